@@ -58,13 +58,12 @@ public final class FuzzCommand implements Callable<Integer> {
     @Option(
             names = "--profile",
             paramLabel = "P",
-            description =
-                    "Which faults may occur: swarm (all but outsider and plans), crashes, partitions, freezes, zookeeper, hosts,"
-                            + " releases, fencing, leases, voters, disks, moves, handovers, belonging, lengths,"
-                            + " minority, versions, replacements, storage, harm, outsider, identities, memory, plans,"
-                            + " witness, shares, files, updates, power, silence, health, replicas, windows; all: swarm for every fifth seed, and the others in turn; default swarm, with --defect"
-                            + " the one that meets it soonest."
-                            + " Each seed enables a random subset.")
+            description = "Which faults may occur: swarm (all but outsider and plans), crashes, partitions, freezes,"
+                    + " zookeeper, hosts, releases, fencing, leases, voters, disks, moves, handovers, belonging,"
+                    + " lengths, minority, versions, replacements, storage, harm, outsider, identities, memory,"
+                    + " plans, witness, shares, files, updates, power, silence, health, replicas, windows; all:"
+                    + " swarm for every fifth seed, and the others in turn; default swarm, with --defect the one"
+                    + " that meets it soonest. Each seed enables a random subset.")
     private @Nullable String profile;
 
     @Option(names = "--minutes", paramLabel = "M", description = "Run from A for this many minutes, ignoring B.")

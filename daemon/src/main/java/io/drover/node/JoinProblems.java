@@ -25,7 +25,8 @@ final class JoinProblems {
                         ErrorKind.REFUSED,
                         what,
                         "another host had that name last" + place
-                                + ", and that host is not fenced yet, still owns VMs, or has a vote that the quorum needs",
+                                + ", and that host is not fenced yet, still owns VMs, or has a vote that the quorum"
+                                + " needs",
                         "wait: the cluster fences that host automatically ('drover node show " + self.id() + "')",
                         "drover node confirm-dead " + self.id() + " --reason TEXT, if that host is permanently off",
                         "otherwise, give this host a name of its own",

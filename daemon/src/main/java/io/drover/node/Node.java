@@ -467,7 +467,8 @@ public final class Node {
                     if (!isStored) {
                         tell(
                                 Severity.WARNING,
-                                "could not record in ZooKeeper that its VMs run without a lease; they are paused unless its agent is back within a minute");
+                                "could not record in ZooKeeper that its VMs run without a lease; they are paused"
+                                        + " unless its agent is back within a minute");
                     }
                 });
         return guestsRest.runAfterBoth(moves.windDown(GuestKeeper.STAND_DOWN_LIMIT), () -> {});

@@ -26,12 +26,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigFileTest {
     private static final String MINIMAL = """
-            cluster: prod-a
-            node: node1
-            dataDirectory: /var/lib/drover
-            zookeeper: {connect: 'zk1:2181,zk2:2181'}
-            hypervisor: {type: qemu, directory: /qemu}
-            """;
+        cluster: prod-a
+        node: node1
+        dataDirectory: /var/lib/drover
+        zookeeper: {connect: 'zk1:2181,zk2:2181'}
+        hypervisor: {type: qemu, directory: /qemu}
+        """;
 
     @TempDir
     Path folder;
@@ -102,42 +102,42 @@ class ConfigFileTest {
     @Test
     void everyKeyIsMappedToItsPlace() throws IOException {
         AgentConfig config = read("""
-                cluster: c
-                node: n
-                dataDirectory: data
-                grpc: '[::1]:1'
-                advertisedGrpc: hv1:2
-                http: 127.0.0.1:3
-                advertisedHttp: hv1:4
-                zookeeper:
-                  sessionTimeout: 10s
-                  embedded:
-                    id: 2
-                    servers:
-                      1: {host: hv1, quorumPort: 1001, electionPort: 1002, clientPort: 1003}
-                      2: {host: '::1', quorumPort: 2001, electionPort: 2002, clientPort: 2003}
-                hypervisor:
-                  {type: qemu, binary: /bin/q, directory: /d, accelerator: kvm, migrationHost: 10.0.0.1, memory: 1.5GiB}
-                memoryReserve: 1GiB
-                builtInProbes: false
-                probes:
-                  - {name: raid, type: command, command: [/bin/check, -q], interval: 20s, timeout: 15s,
-                     failures: 1, window: 5, holdOff: 1m}
-                  - {name: data, type: disk, path: /data, warningBelow: 20%, criticalBelow: 2.5%}
-                  - {name: memory, type: memory, warningBelow: 6%, criticalBelow: 3%}
-                  - {name: hv, type: hypervisor}
-                fencing:
-                  offTimeout: 1m
-                  nodes:
-                    n2:
-                      - {level: 2, type: fenceagent, timeout: 12s, program: /sbin/fence_x, options: {ip: pdu, port: 7},
-                         passwordFile: pdu.password}
-                      - {type: redfish, timeout: 4s, url: 'https://[::1]:8443/', system: /redfish/v1/Systems/1,
-                         uuid: 4C4C4544-0042-3510-8056-B7C04F4D4A32, serial: 'S 1', user: u, passwordFile: /p,
-                         caFile: ca.pem}
-                    n3: [{type: redfish, url: 'https://b', serial: S2, user: u, passwordFile: p, fingerprint: 'PRINT'}]
-                watchdog: {device: /dev/watchdog1, timeout: 2s}
-                """.replace("PRINT", "AB:".repeat(31) + "ab"));
+            cluster: c
+            node: n
+            dataDirectory: data
+            grpc: '[::1]:1'
+            advertisedGrpc: hv1:2
+            http: 127.0.0.1:3
+            advertisedHttp: hv1:4
+            zookeeper:
+              sessionTimeout: 10s
+              embedded:
+                id: 2
+                servers:
+                  1: {host: hv1, quorumPort: 1001, electionPort: 1002, clientPort: 1003}
+                  2: {host: '::1', quorumPort: 2001, electionPort: 2002, clientPort: 2003}
+            hypervisor:
+              {type: qemu, binary: /bin/q, directory: /d, accelerator: kvm, migrationHost: 10.0.0.1, memory: 1.5GiB}
+            memoryReserve: 1GiB
+            builtInProbes: false
+            probes:
+              - {name: raid, type: command, command: [/bin/check, -q], interval: 20s, timeout: 15s,
+                 failures: 1, window: 5, holdOff: 1m}
+              - {name: data, type: disk, path: /data, warningBelow: 20%, criticalBelow: 2.5%}
+              - {name: memory, type: memory, warningBelow: 6%, criticalBelow: 3%}
+              - {name: hv, type: hypervisor}
+            fencing:
+              offTimeout: 1m
+              nodes:
+                n2:
+                  - {level: 2, type: fenceagent, timeout: 12s, program: /sbin/fence_x, options: {ip: pdu, port: 7},
+                     passwordFile: pdu.password}
+                  - {type: redfish, timeout: 4s, url: 'https://[::1]:8443/', system: /redfish/v1/Systems/1,
+                     uuid: 4C4C4544-0042-3510-8056-B7C04F4D4A32, serial: 'S 1', user: u, passwordFile: /p,
+                     caFile: ca.pem}
+                n3: [{type: redfish, url: 'https://b', serial: S2, user: u, passwordFile: p, fingerprint: 'PRINT'}]
+            watchdog: {device: /dev/watchdog1, timeout: 2s}
+            """.replace("PRINT", "AB:".repeat(31) + "ab"));
 
         assertThat(config)
                 .isEqualTo(new AgentConfig(
@@ -330,12 +330,12 @@ class ConfigFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {}                                          | 6000 | 10000
-            {lease.blip: 1250ms}                        | 6000 | 1250
-            {lease.duration: 3500ms}                    | 1000 | 1250
-            {lease.pauseBefore: 3s}                     | 3000 | 8000
-            {lease.pauseBefore: 20s, lease.blip: 10s}   | 20000 | 10000
-            """)
+        {}                                          | 6000 | 10000
+        {lease.blip: 1250ms}                        | 6000 | 1250
+        {lease.duration: 3500ms}                    | 1000 | 1250
+        {lease.pauseBefore: 3s}                     | 3000 | 8000
+        {lease.pauseBefore: 20s, lease.blip: 10s}   | 20000 | 10000
+        """)
     void aNewHypervClusterHasSixSecondsToPauseUnlessItsFileHasOtherTerms(String given, long pauseBefore, long blip)
             throws IOException {
         String hyperv = MINIMAL.replace("{type: qemu, directory: /qemu}", "{type: hyperv, address: hv1}");

@@ -29,17 +29,17 @@ class NameTakeoverTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-    FENCED,  POWER_OFF,     a b c, b c, true
-    FENCED,  POWER_OFF,     a b c, b d, false
-    FENCED,  LEASE_EXPIRED, a b c, b c, true
-    FENCED,  LEASE_EXPIRED, a b c, b,   false
-    LEFT,    NONE,          a b c, b c, true
-    LEFT,    NONE,          a b c, b,   false
-    FENCED,  POWER_OFF,     a,     b c, false
-    FENCED,  POWER_OFF,     b c d, b,   true
-    FENCED,  ADMINISTRATOR, a b c, b,   true
-    FENCING, NONE,          a b c, b c, false
-    """)
+        FENCED,  POWER_OFF,     a b c, b c, true
+        FENCED,  POWER_OFF,     a b c, b d, false
+        FENCED,  LEASE_EXPIRED, a b c, b c, true
+        FENCED,  LEASE_EXPIRED, a b c, b,   false
+        LEFT,    NONE,          a b c, b c, true
+        LEFT,    NONE,          a b c, b,   false
+        FENCED,  POWER_OFF,     a,     b c, false
+        FENCED,  POWER_OFF,     b c d, b,   true
+        FENCED,  ADMINISTRATOR, a b c, b,   true
+        FENCING, NONE,          a b c, b c, false
+        """)
     void newHostTakesTheNameOnlyIfTheQuorumCanDoWithoutTheOldOne(
             FencingState fencing, ProofKind proof, String voters, String live, boolean joins) {
         NodeRecord old = NodeRecordBuilder.builder(on("old").joined())

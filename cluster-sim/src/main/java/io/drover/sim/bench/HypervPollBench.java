@@ -27,11 +27,11 @@ import picocli.CommandLine.Option;
 /** Measures the cost of one poll of all VMs on a Hyper-V host. */
 @Command(
         name = "hyperv-poll",
-        description =
-                "Cost of a list of all VMs of an emulated Hyper-V host, with their heartbeat, load and memory: processor"
-                        + " time of the adapter's own process, the whole time with the host's in it, and bytes that the"
-                        + " adapter allocates and holds. The host is a process of its own. The first polls are not"
-                        + " counted. FOLLOWED is the mean processor time per poll with the survey of all definitions that an agent makes after every tenth, and RATIO compares that with the polls alone.",
+        description = "Cost of a list of all VMs of an emulated Hyper-V host, with their heartbeat, load and memory:"
+                + " processor time of the adapter's own process, the whole time with the host's in it, and bytes"
+                + " that the adapter allocates and holds. The host is a process of its own. The first polls are"
+                + " not counted. FOLLOWED is the mean processor time per poll with the survey of all definitions"
+                + " that an agent makes after every tenth, and RATIO compares that with the polls alone.",
         mixinStandardHelpOptions = true)
 final class HypervPollBench extends Bench {
     private static final Duration UP_LIMIT = Duration.ofMinutes(2);

@@ -149,7 +149,8 @@ final class ControlEndpoint implements AutoCloseable {
         Consumer<ControlQuery> request = estate.get(path);
         if (request == null) {
             throw new IllegalArgumentException(path
-                    + " (expected: /misbehave, /fail-next, /delay, /queue, /pause-time, /stop-time, /restart, /power-off, /power-on, /share/hang, /share/rate, /share/free, "
+                    + " (expected: /misbehave, /fail-next, /delay, /queue, /pause-time, /stop-time, /restart,"
+                    + " /power-off, /power-on, /share/hang, /share/rate, /share/free, "
                     + String.join(", ", estate.keySet()) + ", " + String.join(", ", reports.keySet()) + ")");
         }
         synchronized (hosts.site().lock()) {

@@ -152,7 +152,8 @@ public final class HypervHostsCommand implements Callable<Integer> {
             names = "--samba-unprivileged",
             defaultValue = "${env:DROVER_SIM_SAMBA_UNPRIVILEGED:-false}",
             description =
-                    "Give agents a Samba account that may not close handles. Default: DROVER_SIM_SAMBA_UNPRIVILEGED, or false.")
+                    "Give agents a Samba account that may not close handles. Default: DROVER_SIM_SAMBA_UNPRIVILEGED,"
+                            + " or false.")
     private boolean isUnprivileged;
 
     @Option(
@@ -167,8 +168,8 @@ public final class HypervHostsCommand implements Callable<Integer> {
             names = "--expected-vms",
             paramLabel = "N",
             defaultValue = "${env:DROVER_SIM_EXPECTED_VMS:-0}",
-            description =
-                    "VMs that will be created later. The more VMs, the less often each guest writes to its disk. Default: DROVER_SIM_EXPECTED_VMS, or 0.")
+            description = "VMs that will be created later. The more VMs, the less often each guest writes to its disk."
+                    + " Default: DROVER_SIM_EXPECTED_VMS, or 0.")
     private long expectedVms;
 
     /** Names of misbehaviours, for help and completion. */

@@ -102,11 +102,11 @@ class InvariantLimitsTest {
     @Test
     void randomFaultsExcuseACancelledMigrationOnlyOnceTheyHaveHitOneOfItsHosts() {
         Play play = new Play(ScenarioReader.read("""
-                nodes: {count: 3}
-                vms: [{name: vm1, owner: node1}]
-                timeline: [{at: 1s, slowMigration: {vm: vm1, takes: 10m}}, {at: 10s, migrate: {vm: vm1, to: node2}}]
-                until: 20s
-                """, Path.of("limits.yaml")), Defects.NONE, 0);
+            nodes: {count: 3}
+            vms: [{name: vm1, owner: node1}]
+            timeline: [{at: 1s, slowMigration: {vm: vm1, takes: 10m}}, {at: 10s, migrate: {vm: vm1, to: node2}}]
+            until: 20s
+            """, Path.of("limits.yaml")), Defects.NONE, 0);
         assertThat(play.run()).isEmpty();
         SimCluster cluster = play.cluster();
         Invariant check =
@@ -139,13 +139,13 @@ class InvariantLimitsTest {
 
     private static Seating threeHostsWithOneVmEach(String memory) {
         String scenario = """
-                nodes: [{name: node1, memory: 16GiB}, {name: node2, memory: 16GiB}, {name: node3, memory: 16GiB}]
-                vms:
-                  - {name: vm1, owner: node1, memory: SIZE}
-                  - {name: vm2, owner: node2, memory: SIZE}
-                  - {name: vm3, owner: node3, memory: SIZE}
-                until: 10s
-                """.replace("SIZE", memory);
+            nodes: [{name: node1, memory: 16GiB}, {name: node2, memory: 16GiB}, {name: node3, memory: 16GiB}]
+            vms:
+              - {name: vm1, owner: node1, memory: SIZE}
+              - {name: vm2, owner: node2, memory: SIZE}
+              - {name: vm3, owner: node3, memory: SIZE}
+            until: 10s
+            """.replace("SIZE", memory);
         return new Seating(new Play(ScenarioReader.read(scenario, Path.of("limits.yaml")), Defects.NONE, 0).cluster());
     }
 
@@ -172,10 +172,10 @@ class InvariantLimitsTest {
 
     private static Play tenSeconds(String timeline) {
         String cluster = """
-                nodes: {count: 3}
-                vms: [{name: vm1, owner: node1, possibleOwners: [node1]}]
-                until: 10s
-                """;
+            nodes: {count: 3}
+            vms: [{name: vm1, owner: node1, possibleOwners: [node1]}]
+            until: 10s
+            """;
         Play play = new Play(ScenarioReader.read(cluster + timeline, Path.of("limits.yaml")), Defects.NONE, 0);
         play.cluster().leaps(false);
         return play;

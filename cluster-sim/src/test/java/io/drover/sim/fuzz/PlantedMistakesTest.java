@@ -226,7 +226,8 @@ class PlantedMistakesTest {
                         "an unknown error on the share selects an import in place",
                         "hyperv.failover.FailoverFiles",
                         "switch (ShareFailures.kind(e))",
-                        "switch (ShareFailures.kind(e) == ShareException.Kind.UNKNOWN ? ShareException.Kind.FULL : ShareFailures.kind(e))",
+                        "switch (ShareFailures.kind(e) == ShareException.Kind.UNKNOWN ? ShareException.Kind.FULL :"
+                                + " ShareFailures.kind(e))",
                         Profile.FILES,
                         500),
                 mistake(
@@ -417,7 +418,8 @@ class PlantedMistakesTest {
                         "a guard without identifiers holds every guest",
                         "model.vm.ProtectedGuests",
                         "public Optional<VmId> vmOf(VmId name, String identifier) {",
-                        "public Optional<VmId> vmOf(VmId name, String identifier) { if (identifier.isEmpty()) return Optional.of(name);",
+                        "public Optional<VmId> vmOf(VmId name, String identifier) { if (identifier.isEmpty()) return"
+                                + " Optional.of(name);",
                         Profile.IDENTITIES,
                         500),
                 mistake(

@@ -94,11 +94,11 @@ class PowerOffTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-    5 | failover.closeHandles: false                              | true
-    2 | failover.closeHandles: false                              | true
-    5 | failover.closeHandles: true                               | false
-    5 | failover.closeHandles: true, failover.strictFencing: true | true
-    """)
+        5 | failover.closeHandles: false                              | true
+        2 | failover.closeHandles: false                              | true
+        5 | failover.closeHandles: true                               | false
+        5 | failover.closeHandles: true, failover.strictFencing: true | true
+        """)
     void hostIsPoweredOffIfNothingElseFreesTheConfiguration(int level, String settings, boolean serverCloses) {
         String steps = "{at: 3s, fileServer: {keeps: 2h, closes: " + serverCloses + "}}, " + CUT_OFF;
 
@@ -130,17 +130,17 @@ class PowerOffTest {
 
     private static Result play(String vms, String key, int level, String settings, String steps) {
         String text = """
-                nodes: {count: 3, fencing: device, disk: 200GiB}
-                registrations: true
-                atomicSwitchOver: true
-                featureLevel: %d
-                settings: {lease.blip: 10s, %s}
-                %s
-                vms: [{name: db, owner: node3, share: vms}%s]
-                timeline: [{at: 1s, fileServer: {keeps: 2h, closes: true}}, %s]
-                until: 4m
-                expect: {vms: {db: {node: [node1, node2], state: running}}}
-                """.formatted(level, settings, key, vms, steps);
+            nodes: {count: 3, fencing: device, disk: 200GiB}
+            registrations: true
+            atomicSwitchOver: true
+            featureLevel: %d
+            settings: {lease.blip: 10s, %s}
+            %s
+            vms: [{name: db, owner: node3, share: vms}%s]
+            timeline: [{at: 1s, fileServer: {keeps: 2h, closes: true}}, %s]
+            until: 4m
+            expect: {vms: {db: {node: [node1, node2], state: running}}}
+            """.formatted(level, settings, key, vms, steps);
         Result result = Play.play(ScenarioReader.read(text, Path.of("power-off.yaml")), 20_000);
         assertThat(result.broken()).isEmpty();
         return result;

@@ -93,25 +93,25 @@ class SlowPausesTest {
                 .collect(Collectors.joining());
         int end = OUTAGE_AT + given.seconds;
         String hang = """
-                  - {at: %ds, process: {node: node1, action: freeze}}
-                  - {at: %ds, process: {node: node1, action: thaw}}
-                """.formatted(OUTAGE_AT, end);
+              - {at: %ds, process: {node: node1, action: freeze}}
+              - {at: %ds, process: {node: node1, action: thaw}}
+            """.formatted(OUTAGE_AT, end);
         String text = """
-                nodes: {count: 3}
-                registrations: true
-                atomicSwitchOver: true
-                featureLevel: 8
-                settings: {lease.blip: 10s, lease.pauseBefore: %dms, failover.closeHandles: true}
-                vms:
-                %s
-                timeline:
-                  - {at: 2s, slowToStop: {node: node1, pause: %s, turnOff: 200ms}}
-                  - {at: 2s, queueCalls: {node: node1, atOnce: 2, each: 27ms}}
-                  - {at: %ds, network: %s}
-                  - {at: %ds, network: %s}
-                %s
-                until: 3m
-                """.formatted(
+            nodes: {count: 3}
+            registrations: true
+            atomicSwitchOver: true
+            featureLevel: 8
+            settings: {lease.blip: 10s, lease.pauseBefore: %dms, failover.closeHandles: true}
+            vms:
+            %s
+            timeline:
+              - {at: 2s, slowToStop: {node: node1, pause: %s, turnOff: 200ms}}
+              - {at: 2s, queueCalls: {node: node1, atOnce: 2, each: 27ms}}
+              - {at: %ds, network: %s}
+              - {at: %ds, network: %s}
+            %s
+            until: 3m
+            """.formatted(
                         LeaseTerms.HYPERV.pauseBefore().toMillis(),
                         vms,
                         given.pause,

@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "replace-ca",
         description = {
-            "Replaces the cluster's certificate authority (CA) while VMs keep running. Safe to run again after an interruption.",
+            "Replaces the cluster's certificate authority (CA) while VMs keep running. Safe to run again after an"
+                    + " interruption.",
             "Your own credentials file is rewritten. All other issued credentials, logins and join tokens end."
         })
 final class ReplaceCaCommand extends WriteCommand {

@@ -59,11 +59,11 @@ import picocli.CommandLine.Parameters;
                     + " The check does not affect running VMs.",
             "Also estimates each VM's failover time, and suggests how to shorten it."
                     + " Suggestions do not affect the exit code.",
-            "For Hyper-V hosts, also shows the last test failover, the state of Hyper-V Replica,"
-                    + " and which VMs could be recovered from their replicas. Warns if no voter can see a running host's signs of life.",
-            "Exit code 1: a highly available VM cannot fail over, a host cannot be drained, a"
-                    + " fencing device fails its test, replication is failing or unknown, a Windows failover cluster has a problem, or no VM would"
-                    + " start after a power failure."
+            "For Hyper-V hosts, also shows the last test failover, the state of Hyper-V Replica, and which VMs could"
+                    + " be recovered from their replicas. Warns if no voter can see a running host's signs of life.",
+            "Exit code 1: a highly available VM cannot fail over, a host cannot be drained, a fencing device fails its"
+                + " test, replication is failing or unknown, a Windows failover cluster has a problem, or no VM would"
+                + " start after a power failure."
         })
 public final class ValidateCommand extends BaseCommand.Client {
     private static final Set<FaultKind> DECISIVE = Set.of(FaultKind.FENCING_DEVICE, FaultKind.NO_COLD_START);

@@ -177,7 +177,8 @@ public enum Assumption {
             "Hosts cannot be drained without stopping VMs."),
     MIGRATION_REFUSALS(
             Coverage.CLUSTER,
-            "The hosts' migration limits, processors and versions explain a refused migration, whose job need not have the message ID 21501, 21502 or 10698.",
+            "The hosts' migration limits, processors and versions explain a refused migration, whose job need not have"
+                    + " the message ID 21501, 21502 or 10698.",
             "Such a migration fails with only Hyper-V's message, and a busy host costs it an attempt."),
     SMB_HANDLES(
             Coverage.CLUSTER,
@@ -185,12 +186,15 @@ public enum Assumption {
             "Failovers wait for the file server's timeout."),
     FILE_SERVER_NODES(
             Coverage.CLUSTER,
-            "A clustered file server says that it is one, its name resolves to all active nodes, and each node lists its handles.",
+            "A clustered file server says that it is one, its name resolves to all active nodes, and each node lists"
+                    + " its handles.",
             "Failovers wait for the file server's timeout."),
     HOST_ANSWERS(
             Coverage.CLUSTER,
-            "Before any login, a running host shows other nodes the same WinRM certificate and SMB server GUID as its own agent.",
-            "A running host without Drover's processes counts as dead, and its guests lose their disks. Use a fencing device."),
+            "Before any login, a running host shows other nodes the same WinRM certificate and SMB server GUID as its"
+                    + " own agent.",
+            "A running host without Drover's processes counts as dead, and its guests lose their disks. Use a fencing"
+                    + " device."),
     DISKS_RELEASED(
             Coverage.CLUSTER,
             "A guest has its .vmrs file open for writing, and a VM that is saved or off has no disk open.",
@@ -202,10 +206,12 @@ public enum Assumption {
     WINDOWS_MEMBERSHIP(
             Coverage.SMOKE_TEST,
             "The cluster service is enabled on every node of a Windows cluster, and on no other host.",
-            "A node counts as a standalone host, and its pool disks as its own; or a standalone host cannot be drained."),
+            "A node counts as a standalone host, and its pool disks as its own; or a standalone host cannot be"
+                    + " drained."),
     WINDOWS_STATES(
             Coverage.SMOKE_TEST,
-            "Nodes, groups and volumes have the documented states. StatusInformation shows an isolated or quarantined node, and FaultState is a set of flags.",
+            "Nodes, groups and volumes have the documented states. StatusInformation shows an isolated or quarantined"
+                    + " node, and FaultState is a set of flags.",
             "A state is shown as unknown, and a rolling update waits for such a node."),
     WINDOWS_GROUPS(
             Coverage.SMOKE_TEST,
@@ -213,7 +219,8 @@ public enum Assumption {
             "Nobody reports the roles of a dead node."),
     WINDOWS_POOL_DISKS(
             Coverage.SMOKE_TEST,
-            "MSFT_PhysicalDisk lists the whole pool on each node, with the CannotPoolReason \"In a Pool\", and no other failing disk of another node.",
+            "MSFT_PhysicalDisk lists the whole pool on each node, with the CannotPoolReason \"In a Pool\", and no"
+                    + " other failing disk of another node.",
             "One bad disk becomes a hardware fault of every host."),
     WINDOWS_SERVICE_STOPPED(
             Coverage.WINDOWS_CLUSTER,
@@ -222,7 +229,8 @@ public enum Assumption {
     WINDOWS_PAUSE_REFUSED(
             Coverage.WINDOWS_CLUSTER,
             "The WMI method Pause is refused during a storage repair, as Suspend-ClusterNode is, and may be repeated.",
-            "A rolling update reboots a host too early, and volumes go offline. Have the update command wait for Get-StorageJob."),
+            "A rolling update reboots a host too early, and volumes go offline. Have the update command wait for"
+                    + " Get-StorageJob."),
     WINDOWS_PAUSE_KEPT(
             Coverage.WINDOWS_CLUSTER,
             "A paused node is still paused after its reboot.",
@@ -233,15 +241,18 @@ public enum Assumption {
             "A rolling update fails its first host, because no role returns to it."),
     WINDOWS_INSTALLER(
             Coverage.WINDOWS_CLUSTER,
-            "The registry has a node's ClusterName until its eviction, also while its cluster service is stopped. A node's name is its computer name, in the domain of the other nodes.",
+            "The registry has a node's ClusterName until its eviction, also while its cluster service is stopped. A"
+                    + " node's name is its computer name, in the domain of the other nodes.",
             "The installer takes a node for a standalone host, or names the wrong hosts. Use -OtherHosts."),
     WINDOWS_NO_DELEGATION(
             Coverage.WINDOWS_CLUSTER,
-            "Pausing and resuming a node, and the migrations of its roles, need no delegation and no firewall rule of Drover's.",
+            "Pausing and resuming a node, and the migrations of its roles, need no delegation and no firewall rule of"
+                    + " Drover's.",
             "A drain fails. Install with -OwnVms, and set up delegation."),
     REPLICATION_STATE(
             Coverage.REPLICA,
-            "Both copies of a replicated VM report their peer, state and last replication time, and the primary its disks.",
+            "Both copies of a replicated VM report their peer, state and last replication time, and the primary its"
+                    + " disks.",
             "Replication is shown as unknown or overdue, or its disks as excluded."),
     REPLICA_PROMOTED(
             Coverage.REPLICA,
@@ -249,7 +260,8 @@ public enum Assumption {
             "Drover may start the outdated primary after a failover to its replica."),
     REPLICA_FAILOVER(
             Coverage.REPLICA,
-            "A replica whose primary is off stays in state 3. InitiateFailover takes its latest recovery point, and it can then run without a commit.",
+            "A replica whose primary is off stays in state 3. InitiateFailover takes its latest recovery point, and it"
+                    + " can then run without a commit.",
             "The failover is refused or fails. Use Start-VMFailover."),
     REPLICA_JOBS(
             Coverage.REPLICA,
@@ -257,7 +269,8 @@ public enum Assumption {
             "Drover may repeat a request, or try to start the VM too early."),
     REPLICA_DATA_AGE(
             Coverage.REPLICA,
-            "If two copies arrive about one interval apart, the second has all that was written before the first arrived.",
+            "If two copies arrive about one interval apart, the second has all that was written before the first"
+                    + " arrived.",
             "A failover loses more data than its preview says."),
     REPLICA_START_ACTION(
             Coverage.REPLICA,
@@ -269,7 +282,8 @@ public enum Assumption {
             "Drover does not refuse such a replica."),
     REPLICA_TEST_COPY(
             Coverage.REPLICA,
-            "A replica has at most one test copy. That has mode 3, a GUID and InstallDate of its own, and a link in Msvm_ReplicaSystemDependency.",
+            "A replica has at most one test copy. That has mode 3, a GUID and InstallDate of its own, and a link in"
+                    + " Msvm_ReplicaSystemDependency.",
             "A test fails, or leaves its copy behind. Remove it with Stop-VMFailover."),
     REPLICA_TEST_ISOLATED(
             Coverage.REPLICA,

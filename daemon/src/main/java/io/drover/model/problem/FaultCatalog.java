@@ -61,7 +61,8 @@ public final class FaultCatalog {
     /** ZooKeeper answers, and most voters are connected to it. */
     public static Fault election() {
         String text =
-                "there is no coordinator, and an election is in progress: running VMs keep running, and this is the last stored state";
+                "there is no coordinator, and an election is in progress: running VMs keep running, and this is the"
+                        + " last stored state";
         return Fault.of(FaultKind.NO_COORDINATOR, "", text).withRemedy(FaultRemedy.NONE);
     }
 
@@ -189,7 +190,8 @@ public final class FaultCatalog {
 
     public static Fault noColdStart(List<VmId> controllers) {
         String text =
-                "no VM would start after a power failure: the agents need a domain controller, and all are VMs of this cluster ("
+                "no VM would start after a power failure: the agents need a domain controller, and all are VMs of this"
+                        + " cluster ("
                         + controllers.stream().map(VmId::value).collect(Collectors.joining(", "))
                         + "); take one out and let Hyper-V start it, or log in by certificate";
         return Fault.of(FaultKind.NO_COLD_START, "", text)
@@ -306,7 +308,8 @@ public final class FaultCatalog {
                 "a conflicting copy",
                 vm.isBlockedByCopy()
                         ? "which may have newer data; Drover starts neither, and turns neither off"
-                        : "which has stopped, but may have data that the original lacks; Drover keeps the original available");
+                        : "which has stopped, but may have data that the original lacks; Drover keeps the original"
+                                + " available");
     }
 
     public static Fault rejectedCopyRuns(VmRecord vm, List<NodeId> hosts) {
@@ -450,7 +453,8 @@ public final class FaultCatalog {
             case CHECK_NETWORK -> "check the cables, the switch and the firewalls between them";
             case CHECK_DEVICE -> "check the device's address and password in the agents' configuration";
             case CHECK_WINDOWS_NODE ->
-                "start the host if it is off; otherwise see in its System event log why its cluster service has stopped, and run there: Start-ClusterNode";
+                "start the host if it is off; otherwise see in its System event log why its cluster service has"
+                        + " stopped, and run there: Start-ClusterNode";
             case START_ROLE ->
                 "see the role's critical events in Failover Cluster Manager, fix the cause, and start the role there";
             case CHECK_VOLUME ->
@@ -462,7 +466,8 @@ public final class FaultCatalog {
                         + " then: drover certs revoke SERIAL";
             case UPDATE_HOST ->
                 fault.cause() == Cause.UPDATE_FAILED
-                        ? "fix the host or remove the patch; to allow rolling updates again: drover maintenance dismiss "
+                        ? "fix the host or remove the patch; to allow rolling updates again: drover maintenance"
+                                + " dismiss "
                                 + fault.subject()
                         : "fix the cause, then: drover maintenance start; or accept it: drover maintenance dismiss";
             case CHOOSE_COPY ->
@@ -492,7 +497,8 @@ public final class FaultCatalog {
             return "bring the missing hosts back";
         }
         return "start " + Summaries.names(fault.nodes())
-                + " first; if a host is already up, check its agent, its network and zookeeper/server.log in its data folder";
+                + " first; if a host is already up, check its agent, its network and zookeeper/server.log in its data"
+                + " folder";
     }
 
     private static String argument(String vm) {

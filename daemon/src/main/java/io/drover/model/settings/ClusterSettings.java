@@ -72,15 +72,15 @@ public record ClusterSettings(
         @Setting(
                 label = "Longest migration",
                 byDefault = "30m",
-                help =
-                        "how long a live migration may go without progress; any value but the default limits its total time")
+                help = "how long a live migration may go without progress; any value but the default limits its total"
+                        + " time")
         Duration migrationTimeout,
 
         @Setting(
                 label = "Time to shut down",
                 byDefault = "2m",
-                help =
-                        "how long a guest has to shut down before it is turned off; with the default, one that keeps using its disks gets up to 1h")
+                help = "how long a guest has to shut down before it is turned off; with the default, one that keeps"
+                        + " using its disks gets up to 1h")
         Duration shutdownTimeout,
 
         @Setting.Group LeaseTerms lease,

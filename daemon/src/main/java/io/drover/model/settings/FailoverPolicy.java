@@ -77,8 +77,8 @@ public record FailoverPolicy(
         @Setting(
                 label = "Strict fencing",
                 byDefault = "false",
-                help =
-                        "whether a host keeps its open disks until its power-off is confirmed, even if no node can reach it")
+                help = "whether a host keeps its open disks until its power-off is confirmed, even if no node can"
+                        + " reach it")
         boolean strictFencing,
 
         long acceptedEpoch) {

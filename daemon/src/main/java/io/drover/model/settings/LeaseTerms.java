@@ -21,8 +21,8 @@ public record LeaseTerms(
                 byDefault = "12250ms",
                 least = "1ms",
                 most = "1h",
-                help =
-                        "length of the lease that a voter grants with each renewal; follows from lease.blip, and is at least four times lease.renewEvery")
+                help = "length of the lease that a voter grants with each renewal; follows from lease.blip, and is at"
+                        + " least four times lease.renewEvery")
         Duration duration,
 
         @Setting(

@@ -161,7 +161,8 @@ class WindowsHealthTest {
 
         assertThat(news())
                 .containsExactly(
-                        "hv2 is down: Windows restarted 1 role, 1 role still down; still down: r4; now running on hv3: r2");
+                        "hv2 is down: Windows restarted 1 role, 1 role still down; still down: r4; now running on hv3:"
+                                + " r2");
         assertThat(keys())
                 .containsExactlyInAnyOrder(
                         "node_down/hv2", "quorum_at_risk/", "windows_cluster_degraded/role r4 group of WIN");
