@@ -134,6 +134,7 @@ public final class StatusResponses {
                 Stream.concat(diagnosis.problems().stream(), more.stream()).toList());
         FaultMessages.setNews(answer, diagnosis.news());
         answer.addAllAdvice(Advice.of(view));
+        Advice.onTimeToPause(view).ifPresent(answer::setLeaseAdvice);
         FailoverAdvice.of(validation).stream().map(EstimateCodec::toProto).forEach(answer::addFailoverAdvice);
         answer.setHealth(
                 answer.getProblemsCount() == 0

@@ -66,11 +66,7 @@ class FuzzTest {
 
         assertThat(tally.byCheck())
                 .allSatisfy((check, judged) -> assertThat(judged).as(check).isPositive());
-        long excused = Stream.of(
-                        Excuse.FOUND_ITSELF_SLOWER,
-                        Excuse.LEASE_SHORTENED,
-                        Excuse.LEASE_LENGTHENED,
-                        Excuse.FENCED_ALIVE)
+        long excused = Stream.of(Excuse.QUORUM_FORCED, Excuse.LEASE_LENGTHENED, Excuse.FENCED_ALIVE)
                 .mapToLong(tally::of)
                 .sum();
         assertThat(tally.byCheck().get("no harm")).isGreaterThanOrEqualTo(9 * excused);

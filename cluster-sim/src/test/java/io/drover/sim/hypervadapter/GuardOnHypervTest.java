@@ -43,7 +43,7 @@ class GuardOnHypervTest {
                                         executes.toCompletableFuture().join())
                                 .isFalse());
                 assertThat(session.asked()).contains("GetSummaryInformation");
-                guests.forEach(restraint::kill);
+                guests.forEach(vm -> restraint.turnOff(vm, true, () -> true));
                 assertThat(session.asked()).isNotEmpty().doesNotContain("GetSummaryInformation");
 
                 assertThat(restraint.guests(LISTED)).isEmpty();

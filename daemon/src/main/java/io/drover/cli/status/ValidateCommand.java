@@ -1,6 +1,5 @@
 package io.drover.cli.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -109,7 +108,8 @@ public final class ValidateCommand extends BaseCommand.Client {
         program()
                 .printer()
                 .print(
-                        () -> tree(vms, hosts, problems, rehearsals, advice),
+                        () -> tree(vms, hosts, problems, rehearsals, advice)
+                                .put("leaseAdvice", status.getLeaseAdvice()),
                         () -> lines(vms, hosts, problems, rehearsals, advice, status));
         boolean isWell = vms.stream().noneMatch(this::isUnsafe)
                 && vms.stream()
@@ -157,7 +157,7 @@ public final class ValidateCommand extends BaseCommand.Client {
         return vm.getCare() == Care.CARE_PROTECTED && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
     }
 
-    private static JsonNode tree(
+    private static ObjectNode tree(
             List<VmStatus> vms,
             List<NodeStatus> hosts,
             List<String> problems,
@@ -242,6 +242,9 @@ public final class ValidateCommand extends BaseCommand.Client {
                 program().surroundings().zone(),
                 program().printer().colours()));
         lines.addAll(EstimateView.lines(vms, advice, program().printer().colours()));
+        if (!status.getLeaseAdvice().isEmpty()) {
+            lines.addAll(List.of("", Printable.line("advice: " + status.getLeaseAdvice())));
+        }
         hosts.stream()
                 .filter(host -> host.getBlockedProbesCount() > 0)
                 .forEach(host -> lines.addAll(blockedProbes(host)));

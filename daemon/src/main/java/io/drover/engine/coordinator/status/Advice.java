@@ -27,7 +27,6 @@ public final class Advice {
         return Stream.of(
                         onWitness(view).filter(unused -> needsQuorum),
                         onLease(view.settings().lease()).filter(unused -> needsQuorum),
-                        onTimeToPause(view).filter(unused -> needsQuorum),
                         onRoles(view),
                         new Replications(view).advice(),
                         onFaults(view),
@@ -67,14 +66,14 @@ public final class Advice {
                         + DurationText.format(usual));
     }
 
-    /** A cluster keeps the settings with which it was founded, and only a real host shows whether they suffice. */
-    private static Optional<String> onTimeToPause(ClusterView view) {
+    /** Advises a cluster that was founded with less time to pause than a new one gets. Only a validation shows it. */
+    public static Optional<String> onTimeToPause(ClusterView view) {
         LeaseTerms lease = view.settings().lease();
         Duration usual = LeaseTerms.HYPERV.pauseBefore();
         boolean isHyperv = view.nodes().values().stream()
                 .flatMap(node -> node.report().stream())
                 .anyMatch(report -> report.abilities().hasRegistrations());
-        if (!isHyperv || lease.pauseBefore().compareTo(usual) >= 0) {
+        if (!isHyperv || QuorumView.isUnneeded(view) || lease.pauseBefore().compareTo(usual) >= 0) {
             return Optional.empty();
         }
         return Optional.of("a host that needs more than " + DurationText.format(lease.pauseBefore())

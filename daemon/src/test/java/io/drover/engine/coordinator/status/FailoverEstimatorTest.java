@@ -50,13 +50,13 @@ class FailoverEstimatorTest {
 
     @Test
     void aClusterWithOneSecondToPauseIsAdvisedOfTheCommandForSix() {
-        assertThat(Advice.of(cluster.view()))
-                .anyMatch(advice -> advice.endsWith("drover config set lease.pauseBefore=6s lease.blip=10s"));
+        assertThat(Advice.onTimeToPause(cluster.view()).orElseThrow())
+                .endsWith("drover config set lease.pauseBefore=6s lease.blip=10s");
 
         cluster.model.settings(cluster.model.settings().with(Map.of("lease.pauseBefore", "6s", "lease.blip", "10s")));
 
         assertThat(cluster.model.settings().lease()).isEqualTo(LeaseTerms.HYPERV);
-        assertThat(Advice.of(cluster.view())).noneMatch(advice -> advice.contains("lease."));
+        assertThat(Advice.onTimeToPause(cluster.view())).isEmpty();
     }
 
     private static VmSpec with(VmSpec vm, String setting, String value) {
