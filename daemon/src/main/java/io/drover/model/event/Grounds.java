@@ -51,6 +51,8 @@ public enum Grounds implements Labelled {
     /** A test VM is turned off or removed, or a folder is deleted, because a test failover created it. */
     MADE_BY_REHEARSAL("a test failover created it"),
 
+    /** An old primary becomes a replica, because it has been off since it sent its last changes. */
+    FAILOVER_WAS_PLANNED("the failover was planned, and the old copy has been off since it sent its last changes"),
     /** A file server closes a host's handles on a VM's files, because that host is fenced and the VM has a new owner. */
     HOLDER_FENCED("that host is fenced"),
 

@@ -78,8 +78,11 @@ public final class FeatureLevel {
     /** Records name the hosts that have opened closed files again. Earlier versions would keep the names for ever. */
     public static final int REOPENED_FILES = 8;
 
+    /** A VM may move by a planned failover. Earlier versions would start the old copy, or leave the VM off for ever. */
+    public static final int PLANNED_FAILOVER = 9;
+
     /** The highest level that this version knows. */
-    public static final int NEWEST = REPLICA_FAILOVER;
+    public static final int NEWEST = PLANNED_FAILOVER;
 
     private FeatureLevel() {}
 }
