@@ -222,4 +222,9 @@ public interface Hypervisor extends AutoCloseable {
     default Optional<HostReplicas> replicas() {
         return Optional.empty();
     }
+
+    /** Returns empty unless the hypervisor has Hyper-V Replica. */
+    default Optional<HostPlannedFailovers> plannedFailovers() {
+        return Optional.empty();
+    }
 }

@@ -55,7 +55,7 @@ public final class TraitsCodec {
                 .addAllShares(toProto(host.shares()));
         host.offers().forEach((kind, values) -> message.addOffers(toProto(kind, values)));
         host.disks().forEach((disk, access) -> message.putDisks(disk, Enums.DISK_ACCESS.toProto(access)));
-        message.addAllUnread(host.unread());
+        message.addAllUnread(host.unread()).setRehearsedPlannedFailover(host.hasRehearsedPlannedFailover());
         if (!host.failover().equals(FailoverFacts.UNKNOWN)) {
             message.setFailover(FailoverFactsCodec.toProto(host.failover()));
         }
@@ -103,7 +103,8 @@ public final class TraitsCodec {
                 message.getLostConfigurationsList().stream().map(VmId::new).collect(Collectors.toSet()),
                 message.getReplicaResultsList().stream()
                         .flatMap(result -> ReplicationCodec.fromProto(result).stream())
-                        .toList());
+                        .toList(),
+                message.getRehearsedPlannedFailover());
     }
 
     /** Returns the shares sorted by name. */

@@ -37,6 +37,7 @@ import java.util.Set;
  * @param replications its replicated VMs and its replicas, by upper-case GUID
  * @param lostConfigurations its VMs whose configuration file is gone
  * @param replicaResults the last result of each standing order
+ * @param hasRehearsedPlannedFailover whether a test of a planned failover has passed on it; false if unknown
  */
 @RecordBuilder
 public record HostAbilities(
@@ -52,7 +53,8 @@ public record HostAbilities(
         FailoverFacts failover,
         Map<String, Replication> replications,
         Set<VmId> lostConfigurations,
-        List<ReplicaResult> replicaResults)
+        List<ReplicaResult> replicaResults,
+        boolean hasRehearsedPlannedFailover)
         implements HostAbilitiesBuilder.With {
     public static final HostAbilities UNKNOWN = new HostAbilities(
             "",
@@ -67,7 +69,8 @@ public record HostAbilities(
             FailoverFacts.UNKNOWN,
             Map.of(),
             Set.of(),
-            List.of());
+            List.of(),
+            false);
 
     public HostAbilities {
         offers = Map.copyOf(offers);
