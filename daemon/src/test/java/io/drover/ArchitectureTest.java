@@ -171,7 +171,7 @@ class ArchitectureTest {
                         "config",
                         "proto.."),
                 imports("api.json..", "proto.."),
-                imports("api.backup..", "platform.files", "proto.."),
+                imports("api.backup..", "platform.files", "model.settings", "proto.."),
                 imports("api.maintenance..", "engine.maintenance", "platform.messages", "model..", "proto.."),
                 imports(
                         "cli..",

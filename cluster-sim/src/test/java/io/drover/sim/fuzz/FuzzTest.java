@@ -94,7 +94,7 @@ class FuzzTest {
                 .mapToObj(seed -> fuzz.history(seed).plan())
                 .filter(plan -> plan.hasRegistrations()
                         && plan.settings().featureLevel() == FeatureLevel.NEWEST
-                        && plan.settings().lease().equals(LeaseTerms.DEFAULTS))
+                        && plan.settings().lease().equals(LeaseTerms.HYPERV))
                 .count();
         assertThat(count).isBetween(40L, 80L);
     }

@@ -209,7 +209,7 @@ public final class Duties {
                     hasRegistrations ? off.withOutsideAct(OutsideAct.Kind.SHUT_DOWN, self, now) : off,
                     "was shut down from inside the guest or on its host, and stays off"));
         }
-        boolean startsWithHost = guest.isLostWithHost() && settings.failover().startsWhileDisarmed(record.spec());
+        boolean startsWithHost = guest.isLostWithHost() && record.spec().startsWhileDisarmed(settings.failover());
         if (!settings.failover().isArmed(now) && !startsWithHost) {
             // The operator who disarmed the cluster may have turned the guest off manually.
             return Optional.empty();

@@ -43,15 +43,15 @@ final class AssumptionChecks {
     /** Returns whether the assumption is confirmed. */
     @CanIgnoreReturnValue
     boolean check(Assumption assumption, Body<String> body) {
-        return measure(assumption, () -> Finding.of(body.run()));
+        return measure(assumption, () -> Observation.of(body.run()));
     }
 
     /** Like {@link #check}, for an assumption that may be confirmed with a warning. */
     @CanIgnoreReturnValue
-    boolean measure(Assumption assumption, Body<Finding> body) {
+    boolean measure(Assumption assumption, Body<Observation> body) {
         AssumptionResult result;
         try {
-            Finding finding = body.run();
+            Observation finding = body.run();
             result = new AssumptionResult(assumption, Status.CONFIRMED, finding.detail(), finding.warning());
         } catch (IOException | RuntimeException e) {
             // Even an answer that breaks the client must not end the test.

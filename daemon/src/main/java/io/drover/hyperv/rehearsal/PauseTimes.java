@@ -28,7 +28,7 @@ public record PauseTimes(int paused, Duration pause, Duration reads, int otherVm
      * @param timeToPause by the number of VMs
      * @throws RehearsalFailure if the scratch VMs were not paused in time
      */
-    Finding judge(IntFunction<Duration> timeToPause) {
+    Observation judge(IntFunction<Duration> timeToPause) {
         Duration allowed = timeToPause.apply(paused);
         String figures = String.format(
                 Locale.ROOT,
@@ -54,7 +54,7 @@ public record PauseTimes(int paused, Duration pause, Duration reads, int otherVm
                     estimate.toMillis(),
                     allowedForAll.toMillis());
         }
-        return new Finding(
+        return new Observation(
                 figures,
                 isTight
                         ? "a pause uses a third or more of its time, so a busy host may have to turn guests off; raise"

@@ -29,12 +29,12 @@ final class TrialLog {
      */
     @CanIgnoreReturnValue
     boolean step(String name, String node, Supplier<String> body) {
-        return measure(name, node, () -> Finding.of(body.get()));
+        return measure(name, node, () -> Observation.of(body.get()));
     }
 
     /** Like {@link #step}, for one that may pass with a warning. */
     @CanIgnoreReturnValue
-    boolean measure(String name, String node, Supplier<Finding> body) {
+    boolean measure(String name, String node, Supplier<Observation> body) {
         return !isInterrupted
                 && run(name, node, () -> {
                     patience.check();
@@ -45,18 +45,18 @@ final class TrialLog {
     /** Like {@link #step}, even after an interruption. */
     @CanIgnoreReturnValue
     boolean always(String name, String node, Supplier<String> body) {
-        return run(name, node, () -> Finding.of(body.get()));
+        return run(name, node, () -> Observation.of(body.get()));
     }
 
-    private boolean run(String name, String node, Supplier<Finding> body) {
+    private boolean run(String name, String node, Supplier<Observation> body) {
         Instant begun = patience.clock().instant();
         Verdict verdict = Verdict.PASSED;
-        Finding finding;
+        Observation finding;
         try {
             finding = body.get();
         } catch (RehearsalFailure e) {
             verdict = Verdict.FAILED;
-            finding = Finding.of(String.valueOf(e.getMessage()));
+            finding = Observation.of(String.valueOf(e.getMessage()));
             isInterrupted |= e.blame() == Blame.INTERRUPTION;
             if (e.blame() == Blame.HOST) {
                 faults.putIfAbsent(node, name + ": " + finding.detail());

@@ -67,7 +67,7 @@ final class TrialMoves {
      *
      * @param timeToPause what a lease allows, by the number of VMs
      */
-    Finding timePause(RehearsalHost host, Supplier<TrialMoves> newVm, IntFunction<Duration> timeToPause) {
+    Observation timePause(RehearsalHost host, Supplier<TrialMoves> newVm, IntFunction<Duration> timeToPause) {
         List<TrialMoves> others =
                 Stream.generate(newVm).limit(PAUSED_AT_ONCE - 1).toList();
         for (TrialMoves other : others) {
@@ -79,7 +79,7 @@ final class TrialMoves {
                 .toList());
         others.forEach(other -> other.act(host, ScratchAct.TURN_OFF));
         return times.map(measured -> measured.judge(timeToPause))
-                .orElse(new Finding("nothing was measured", "its agent is too old for this step; upgrade it"));
+                .orElse(new Observation("nothing was measured", "its agent is too old for this step; upgrade it"));
     }
 
     Portrait portrait(RehearsalHost host) {

@@ -1,6 +1,5 @@
 package io.drover.model.settings;
 
-import io.drover.model.vm.VmSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,14 +113,6 @@ public record FailoverPolicy(
     /** Returns whether automatic actions are enabled at the given time. */
     public boolean isArmed(Instant now) {
         return armed() || armedAgainAt.filter(at -> !now.isBefore(at)).isPresent();
-    }
-
-    /**
-     * Returns whether a VM starts on its own host although the cluster is disarmed. For a prepared VM, Drover stands in for
-     * Hyper-V's automatic start action. In safe mode the records may have missed its failover.
-     */
-    public boolean startsWhileDisarmed(VmSpec vm) {
-        return mode == Mode.DISARMED && vm.prepareReplica() && !vm.isProtected();
     }
 
     /** Returns an armed copy. */

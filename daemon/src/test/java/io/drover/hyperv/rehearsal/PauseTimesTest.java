@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PauseTimesTest {
-    private static Finding judged(int pauseMillis, int readsMillis, int otherVms) {
+    private static Observation judged(int pauseMillis, int readsMillis, int otherVms) {
         return new PauseTimes(3, Duration.ofMillis(pauseMillis), Duration.ofMillis(readsMillis), otherVms)
                 .judge(vms -> Duration.ofMillis(6000 + 50L * vms));
     }

@@ -48,7 +48,10 @@ public enum StartBlocker {
                         () -> Obstacles.restartsUsedUp(vm.id()));
             case DISARMED ->
                 when(
-                        !round.isArmed() && !round.view().settings().failover().startsWhileDisarmed(vm.spec()),
+                        !round.isArmed()
+                                && !vm.spec()
+                                        .startsWhileDisarmed(
+                                                round.view().settings().failover()),
                         () -> Obstacles.disarmed().holding(vm.id()));
             case NO_AUTO_START ->
                 when(vm.spec().priority() == Priority.NO_AUTO_START, () -> Obstacles.noAutoStart(vm.id()));

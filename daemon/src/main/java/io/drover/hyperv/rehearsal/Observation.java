@@ -5,8 +5,8 @@ package io.drover.hyperv.rehearsal;
  *
  * @param warning why it still needs attention; empty if it does not
  */
-record Finding(String detail, String warning) {
-    static Finding of(String detail) {
-        return new Finding(detail, "");
+record Observation(String detail, String warning) {
+    static Observation of(String detail) {
+        return new Observation(detail, "");
     }
 }
