@@ -2,7 +2,7 @@ package io.drover.api;
 
 import io.drover.coordination.codec.ReplicationCodec;
 import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
-import io.drover.engine.coordinator.status.ReplicationAssessment;
+import io.drover.engine.coordinator.view.ReplicationAssessment;
 import io.drover.model.NodeId;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.VmRecord;

@@ -3,10 +3,13 @@ package io.drover.engine.coordinator.status;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.ReplicaPreview;
 import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
-import io.drover.engine.coordinator.status.ReplicationAssessment.Finding;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.ReplicationAssessment;
+import io.drover.engine.coordinator.view.ReplicationAssessment.Finding;
+import io.drover.engine.coordinator.view.ReplicationChecks;
+import io.drover.engine.coordinator.view.ReplicationChecks.Side;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Fault;
@@ -34,9 +37,6 @@ import java.util.stream.Collectors;
 public final class Replications {
     private final ClusterView view;
     private final Map<String, List<Side>> byGuid = new HashMap<>();
-
-    /** One copy of a VM, and the node that has reported it. */
-    record Side(NodeView node, Replication copy) {}
 
     public Replications(ClusterView view) {
         this.view = view;

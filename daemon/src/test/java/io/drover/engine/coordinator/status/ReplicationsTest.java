@@ -6,6 +6,8 @@ import io.drover.coordination.codec.TraitsCodec;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.ReplicationAssessment;
+import io.drover.engine.coordinator.view.ReplicationChecks;
 import io.drover.model.NodeId;
 import io.drover.model.problem.Fault;
 import io.drover.model.report.HostAbilities;
@@ -97,7 +99,7 @@ class ReplicationsTest {
     void theCopyOfAVmThatIsOffIsNotOverdue() {
         NodeView host = cluster.view().node(new NodeId("hv1")).orElseThrow();
         assertThat(new ReplicationChecks(VM, false)
-                        .of(new Replications.Side(host, PRIMARY.withAge(OLD)), Optional.empty()))
+                        .of(new ReplicationChecks.Side(host, PRIMARY.withAge(OLD)), Optional.empty()))
                 .isEmpty();
     }
 

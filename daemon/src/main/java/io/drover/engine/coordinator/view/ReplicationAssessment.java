@@ -1,4 +1,4 @@
-package io.drover.engine.coordinator.status;
+package io.drover.engine.coordinator.view;
 
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationFindingKind;

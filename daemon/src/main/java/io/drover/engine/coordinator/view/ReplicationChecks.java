@@ -1,7 +1,6 @@
-package io.drover.engine.coordinator.status;
+package io.drover.engine.coordinator.view;
 
-import io.drover.engine.coordinator.status.ReplicationAssessment.Finding;
-import io.drover.engine.coordinator.status.Replications.Side;
+import io.drover.engine.coordinator.view.ReplicationAssessment.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.report.ResourceReport;
 import io.drover.model.text.DurationText;
@@ -23,14 +22,17 @@ import java.util.Optional;
  * Finds what is wrong with one VM's replication. Hyper-V's own health value summarizes twelve hours, so the age of the last
  * copy is used instead. Pure.
  */
-record ReplicationChecks(VmSpec vm, boolean isRunning) {
+public record ReplicationChecks(VmSpec vm, boolean isRunning) {
     private static final int INTERVALS_TOLERATED = 3;
     private static final Duration AGE_TOLERATED = Duration.ofMinutes(5);
     private static final String MEASURE = "Measure-VMReplication";
     private static final String RESUME = "Resume-VMReplication";
 
+    /** One copy of a VM, and the node that has reported it. */
+    public record Side(NodeView node, Replication copy) {}
+
     /** Checks the copy on the VM's host, and the replica if a node of the cluster has it. */
-    List<Finding> of(Side own, Optional<Side> replica) {
+    public List<Finding> of(Side own, Optional<Side> replica) {
         Optional<Finding> failover = promoted(own).or(() -> replica.flatMap(this::promoted));
         if (failover.isPresent()) {
             // The usual remedies would try to overwrite the copy that now has the newer data.
@@ -48,7 +50,7 @@ record ReplicationChecks(VmSpec vm, boolean isRunning) {
     }
 
     /** Checks a VM whose host reports nothing about its replication. */
-    List<Finding> withoutOwner(Optional<Side> replica) {
+    public List<Finding> withoutOwner(Optional<Side> replica) {
         Finding unreported = new Finding(
                 ReplicationFindingKind.UNREPORTED,
                 "its host does not report on replication",
@@ -86,11 +88,11 @@ record ReplicationChecks(VmSpec vm, boolean isRunning) {
                 stopped(side, "the initial replication has not started", "Start-VMInitialReplication");
             case INITIAL_IN_PROGRESS -> stopped(side, "the initial replication has not finished", MEASURE);
             case PREPARED_FOR_FAILOVER ->
-                Optional.of(
-                        new Finding(
-                                ReplicationFindingKind.NOT_REPLICATING,
-                                "a planned failover was prepared, but not completed",
-                                "complete it with Start-VMFailover on the replica, or cancel it with Stop-VMFailover on the primary"));
+                Optional.of(new Finding(
+                        ReplicationFindingKind.NOT_REPLICATING,
+                        "a planned failover was prepared, but not completed",
+                        "complete it with Start-VMFailover on the replica, or cancel it with Stop-VMFailover"
+                                + " on the primary"));
             // This is not the promoted copy, so the steps to reverse replication would name the wrong hosts.
             case FAILED_OVER ->
                 Optional.of(new Finding(
