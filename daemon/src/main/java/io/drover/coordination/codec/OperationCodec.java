@@ -126,6 +126,7 @@ public final class OperationCodec {
         }
         step.notBefore().ifPresent(at -> message.setNotBefore(Times.toProto(at)));
         step.shuttingDownAt().ifPresent(at -> message.setShuttingDownAt(Times.toProto(at)));
+        step.safeUntil().ifPresent(at -> message.setSafeUntil(Times.toProto(at)));
         step.startedAt().ifPresent(at -> message.setStartedAt(Times.toProto(at)));
         step.finishedAt().ifPresent(at -> message.setFinishedAt(Times.toProto(at)));
         step.result()
@@ -156,7 +157,8 @@ public final class OperationCodec {
                 StorageCodec.fromProto(message.getStorage()),
                 message.hasShuttingDownAt()
                         ? Optional.of(Times.fromProto(message.getShuttingDownAt()))
-                        : Optional.empty());
+                        : Optional.empty(),
+                message.hasSafeUntil() ? Optional.of(Times.fromProto(message.getSafeUntil())) : Optional.empty());
     }
 
     private static Optional<MigrationFigures> figuresOf(io.drover.proto.v1.OperationStep message) {

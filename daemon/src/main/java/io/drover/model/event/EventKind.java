@@ -66,6 +66,8 @@ public enum EventKind implements Labelled {
 
     /** A VM stopped with its host, and did not fail over. Only incidents have it, from the availability history. */
     VM_DOWN_WITH_HOST(Topic.VM),
+    /** An unplanned failover has put a VM's replica in its place, so its latest writes may be lost. */
+    VM_FAILS_OVER_TO_REPLICA(Topic.VM),
 
     /** A guest was found not running, and is restarted on its host. */
     VM_CRASHED(Topic.VM),

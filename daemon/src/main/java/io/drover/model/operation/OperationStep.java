@@ -30,6 +30,7 @@ import java.util.Optional;
  * @param cancelRequested whether cancellation of the current attempt was requested
  * @param storage where the files move, with or without the VM
  * @param shuttingDownAt when the guest was last seen shutting down; empty unless that takes long
+ * @param safeUntil in a Replica failover, the time after which the guest's writes may be lost; empty if unknown
  */
 @RecordBuilder
 public record OperationStep(
@@ -49,7 +50,8 @@ public record OperationStep(
         Optional<MigrationFigures> result,
         boolean cancelRequested,
         StoragePlan storage,
-        Optional<Instant> shuttingDownAt) {
+        Optional<Instant> shuttingDownAt,
+        Optional<Instant> safeUntil) {
 
     public OperationStep {
         refusedBy = List.copyOf(refusedBy);
@@ -114,6 +116,10 @@ public record OperationStep(
     /** Returns a copy whose guest was still shutting down at the given time. */
     public OperationStep shuttingDown(Instant at) {
         return OperationStepBuilder.builder(this).shuttingDownAt(at).build();
+    }
+
+    public OperationStep withSafeUntil(Optional<Instant> time) {
+        return OperationStepBuilder.builder(this).safeUntil(time).build();
     }
 
     /** Returns a copy with a new attempt started. */

@@ -78,6 +78,8 @@ public enum Cause implements Labelled {
 
     /** A replica or restored copy has taken the VM's place. */
     CONFLICTING_COPY,
+    /** The VM's host has failed. An administrator must bring that host back, or fail the VM over to its replica. */
+    DECISION_NEEDED,
     /** Hyper-V has yet to fail over to the VM's replica. */
     REPLICA_FAILOVER,
 

@@ -438,6 +438,10 @@ public final class FaultCatalog {
             case REJOIN_HOST ->
                 "start the host and its agent; it has missed the replacement of the CA, so " + rejoin(fault.host());
             case FAIL_OVER_REPLICAS -> "start the host and its agent; if it is lost, " + failOverReplicas(fault.host());
+            case FORCE_QUORUM_FOR_REPLICAS ->
+                "check the other host. If it has failed, its VMs do not restart by themselves: either start it, which"
+                        + " loses no data, or keep it off, run 'drover quorum force' here, and"
+                        + " " + failOverReplicas("NODE");
             case KEEP_OLD_COPIES_OFF ->
                 "Hyper-V may start the old copies of VMs that have failed over, so " + KEEP_OLD_COPIES_OFF;
             case CHECK_HOST ->

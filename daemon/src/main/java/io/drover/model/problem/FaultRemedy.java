@@ -66,6 +66,8 @@ public enum FaultRemedy implements Labelled {
     REJOIN_HOST,
     /** Start the host, or else fail its VMs over to their replicas. */
     FAIL_OVER_REPLICAS,
+    /** Bring the missing host back, or else force the quorum and fail its VMs over to their replicas. */
+    FORCE_QUORUM_FOR_REPLICAS,
     /** Start the host without its network, because Hyper-V may start the old copies of VMs that have failed over. */
     KEEP_OLD_COPIES_OFF,
 

@@ -454,6 +454,7 @@ final class Samples {
                         Duration.ofMillis(37), Duration.ofSeconds(12), Duration.ofSeconds(11), 1L << 33)),
                 true,
                 PLACES,
-                Optional.of(AT.plusSeconds(4)));
+                Optional.of(AT.plusSeconds(4)),
+                Optional.of(AT.minusSeconds(5)));
     }
 }

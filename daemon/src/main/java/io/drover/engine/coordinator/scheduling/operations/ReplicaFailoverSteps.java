@@ -68,21 +68,21 @@ final class ReplicaFailoverSteps {
                     ? failed(round, step, found.why())
                     : round.holdUp(operation, step, found);
         }
-        String loss = replica.get()
-                .safeUntil()
-                .map(time -> "what it wrote after " + time.truncatedTo(ChronoUnit.SECONDS) + " may be lost")
+        Optional<Instant> safeUntil = replica.get().safeUntil().map(time -> time.truncatedTo(ChronoUnit.SECONDS));
+        String loss = safeUntil
+                .map(time -> "what it wrote after " + time + " may be lost")
                 .orElse("it is unknown how much data is lost");
         round.put(
                 CopyChoices.failedOverTo(view, vm, replica.get()),
                 Set.of(source, target),
                 Reason.of(
                                 Severity.WARNING,
-                                EventKind.VM,
+                                EventKind.VM_FAILS_OVER_TO_REPLICA,
                                 vm.id(),
                                 "fails over from " + source + " to its replica on " + target + "; " + loss)
                         .in(operation.id())
                         .by(operation.actor()));
-        return step;
+        return step.withSafeUntil(safeUntil);
     }
 
     /** Goes by the stored record, because a write of this round may still fail. */
