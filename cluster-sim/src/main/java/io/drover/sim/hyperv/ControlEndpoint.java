@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.drover.sim.hyperv.host.EmulatedHost;
+import io.drover.sim.hyperv.host.EmulatedReplication;
 import io.drover.sim.hyperv.host.NextFailures;
 import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
@@ -251,7 +252,9 @@ final class ControlEndpoint implements AutoCloseable {
                     ObjectNode copy = all.withArrayProperty(vm.name())
                             .addObject()
                             .put("host", host.hostName())
-                            .put("state", vm.state().name());
+                            .put("state", vm.state().name())
+                            .put("replication", new EmulatedReplication(host, vm).modeAndState())
+                            .put("lacking", hosts.site().ledger().lacking(host, vm));
                     host.ticksOf(vm).stream()
                             .max(Comparator.comparing(Tick::at))
                             .ifPresent(last -> copy.put("boot", last.boot())

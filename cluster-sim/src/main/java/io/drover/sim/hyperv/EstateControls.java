@@ -7,6 +7,7 @@ import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.Equipment;
 import io.drover.sim.hyperv.host.Fitting;
 import io.drover.sim.hyperv.host.OtherHands;
+import io.drover.sim.hyperv.host.ReplicaServer;
 import io.drover.sim.hyperv.host.RolePolicy;
 import io.drover.sim.hyperv.host.Vm;
 import io.drover.sim.hyperv.host.VmTemplate;
@@ -88,6 +89,9 @@ final class EstateControls {
         query.number("disk-health").ifPresent(host(query).healthRecords()::setDiskHealth);
         query.flag("disk-in-pool").ifPresent(host(query).healthRecords()::setDiskInPool);
         query.flag("gpu").ifPresent(equipment::setGpu);
+        query.find("replica-server")
+                .map(word -> ControlQuery.choice("authentication", word, ReplicaServer.Accepts.values()))
+                .ifPresent(host(query).replicaServer()::accept);
         query.flag("fibre-channel").ifPresent(equipment::setFibreChannel);
         query.list("keys-of").forEach(other -> equipment.copyKeysOf(hosts.host(other)));
     }

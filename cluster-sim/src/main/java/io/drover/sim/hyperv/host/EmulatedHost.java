@@ -48,8 +48,7 @@ public final class EmulatedHost implements Repository, Methods {
     private boolean isUp = true;
     private boolean isServiceStopped;
 
-    /** Whether it accepts replication. It does from its first replica on. */
-    boolean isReplicaServer;
+    final ReplicaServer replicaServer = new ReplicaServer(this);
 
     /** How long a VM is pausing, and how long it is stopping. Its guest executes meanwhile. */
     Duration pauseTime = PowerMethods.CHANGE;
@@ -105,6 +104,10 @@ public final class EmulatedHost implements Repository, Methods {
                     "time: " + length.toMillis() + " ms (expected: from 0, less than a day)");
         }
         return length;
+    }
+
+    public ReplicaServer replicaServer() {
+        return replicaServer;
     }
 
     public HealthRecords healthRecords() {
@@ -194,7 +197,10 @@ public final class EmulatedHost implements Repository, Methods {
     /** Builds only the VM that is asked for. Building all for each call would hold the site's lock, and stop its time. */
     @Override
     public List<CimObject> candidates(SchemaClass type, Ref target) {
-        return objects.vmSystem(type, target.key("Name")).map(List::of).orElseGet(() -> familyOf(type));
+        return objects.vmSystem(type, target.key("Name"))
+                .or(() -> new FileMethods(this).folder(type, target.key("Name")))
+                .map(List::of)
+                .orElseGet(() -> familyOf(type));
     }
 
     @Override

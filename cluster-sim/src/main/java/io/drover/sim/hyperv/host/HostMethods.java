@@ -34,6 +34,9 @@ final class HostMethods {
         new ManagementMethods(host).addTo(this);
         new RemovalMethods(host).addTo(this);
         new ReplicationMethods(host).addTo(this);
+        new PlannedFailoverMethods(host).addTo(this);
+        new ReplicationSetupMethods(host).addTo(this);
+        new FileMethods(host).addTo(this);
         new ReferencePointMethods(host).addTo(this);
         new SystemParts(host).addTo(this);
         host.merging.addTo(this);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Knows what data each VM should have, whatever the hosts believe, and tells what is lost. A VM's owner is the
  * registration that last started it, received it by migration, or was realized while it did not run. Only the owner may
- * change disks and delete checkpoints. Callers of all but {@link #losses} must hold the site lock.
+ * change disks and delete checkpoints. Callers of all but the public methods must hold the site lock.
  */
 public final class LossLedger {
     private static final int INCIDENTS_MAX = 10_000;
@@ -23,6 +23,7 @@ public final class LossLedger {
     private final Site site;
     private final Map<String, DataAccount> accounts = new LinkedHashMap<>();
     private final Set<String> incidents = new LinkedHashSet<>();
+    private final Map<String, Long> writesById = new LinkedHashMap<>();
 
     LossLedger(Site site) {
         this.site = site;
@@ -36,6 +37,14 @@ public final class LossLedger {
             accounts.values()
                     .forEach(account -> account.missing(ticks).forEach(what -> all.add(about(account.owner, what))));
             return all;
+        }
+    }
+
+    /** Returns how many of the ticks that any copy of a VM has ever written are not on this copy's disk. */
+    public long lacking(EmulatedHost host, Vm vm) {
+        synchronized (site.lock()) {
+            return writesById.getOrDefault(vm.id(), 0L)
+                    - host.ticksOf(vm).stream().distinct().count();
         }
     }
 
@@ -104,6 +113,7 @@ public final class LossLedger {
     }
 
     void wrote(EmulatedHost host, Vm vm, Tick tick) {
+        writesById.merge(vm.id(), 1L, Long::sum);
         account(vm).ifPresent(account -> account.add(tick));
         changed(host, vm, "wrote to its disk");
     }

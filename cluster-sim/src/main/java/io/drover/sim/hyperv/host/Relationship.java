@@ -11,11 +11,20 @@ final class Relationship {
     static final long REPLICA = 2;
     static final long TEST_REPLICA = 3;
 
+    static final long READY = 1;
+    static final long AWAITING_INITIAL = 2;
     static final long REPLICATING = 3;
+    static final long PREPARED = 4;
     static final long RECOVERED = 5;
     static final long COMMITTED = 6;
+    static final long SUSPENDED = 7;
     static final long CRITICAL = 8;
     static final long RESYNC_REQUIRED = 9;
+    static final long RESYNC_SUSPENDED = 11;
+
+    // The types of a copy, and of a failover to it.
+    static final long REGULAR = 1;
+    static final long PLANNED = 3;
 
     long mode;
     long state;
@@ -24,6 +33,18 @@ final class Relationship {
     Instant lastArrival = VmObjects.NEVER;
     boolean isStalled;
     boolean isExtended;
+    long lastType;
+    long failedOverType;
+
+    /** Whether a replica's last copy was that of a preparation, which its type may not show yet. A cancellation leaves it so. */
+    boolean hasLastChanges;
+
+    /** How many copies in a row a primary could not send. */
+    int backlog;
+
+    /** Both copies have the primary's settings, and so its thumbprint. */
+    ReplicaServer.Connection connection = ReplicaServer.Connection.NONE;
+
     Duration interval = EmulatedReplication.INTERVAL;
 
     /** The ID of the replica of which this is a test copy; empty for other VMs. */
@@ -32,7 +53,7 @@ final class Relationship {
     /** The switch that a replica's test copies are connected to; empty for none. */
     String testSwitch = "";
 
-    /** The last failover or test that a caller has begun. */
+    /** The last job that a caller has begun. */
     Optional<Job> job = Optional.empty();
 
     /** How often the primary had booted at the failover. The last copy may be older than its last boot. */
@@ -45,8 +66,25 @@ final class Relationship {
         return mode == REPLICA && (state == RECOVERED || state == COMMITTED);
     }
 
-    boolean refusesStart() {
+    boolean isPrepared() {
+        return mode == PRIMARY && state == PREPARED;
+    }
+
+    /** Returns whether replication is paused, has failed, or needs or is in a resynchronization. */
+    boolean isInterrupted() {
+        return state >= SUSPENDED && state <= RESYNC_SUSPENDED;
+    }
+
+    boolean isStandby() {
         return mode == REPLICA && (!isFailedOver() || isChanging());
+    }
+
+    boolean refusesStart() {
+        return isStandby() || isPrepared() || isCancelling();
+    }
+
+    private boolean isCancelling() {
+        return isChanging() && job.orElseThrow().jobType == PlannedFailoverMethods.JOB_CANCEL;
     }
 
     boolean isChanging() {
@@ -60,12 +98,15 @@ final class Relationship {
         return second;
     }
 
-    /** Returns 0 for not applicable, 1 for OK and 3 for critical. */
+    /** Returns 0 for not applicable, 1 for OK, 2 for a warning and 3 for critical. */
     long health() {
         if (state == 0) {
             return 0;
         }
-        return state == REPLICATING ? 1 : 3;
+        if (state != REPLICATING && state != PREPARED) {
+            return 3;
+        }
+        return backlog == 0 ? 1 : 2;
     }
 
     /** A primary that loses power while it runs also loses track of its unsent changes. */

@@ -155,6 +155,16 @@ public enum Misbehaviour {
     CLUSTER_MARK_STAYS,
     /** Hyper-V migrates a role for a caller other than its cluster. */
     ROLES_MIGRATE,
+    /** The host is a Replica server, but has not authorized the other hosts. */
+    REPLICATION_REFUSED,
+    /** A primary that cannot reach its Replica server goes into the critical state, instead of catching up later. */
+    BACKLOG_ENDS_IN_ERROR,
+    /** The preparation for a planned failover is cancelled by RevertFailover, and a request for state 3 is refused. */
+    CANCEL_NEEDS_REVERT,
+    /** A replica shows only some seconds later that its last copy, or its failover, was a planned one. */
+    PLANNED_TYPE_LATE,
+    /** A reversal by this host makes the old primary a replica, and then fails. */
+    REVERSAL_FAILS_HALFWAY,
     /** Nobody else can read the definition and states of a registered VM. */
     DEFINITION_EXCLUSIVE(Nature.HOSTILE_FORM),
     /** The host opens and imports a definition that another host has open. */
