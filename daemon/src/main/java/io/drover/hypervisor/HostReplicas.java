@@ -17,6 +17,12 @@ public interface HostReplicas {
     void failOver(String guid);
 
     /**
+     * Saves this host's copy if it is running, and then does what {@link #disableAutomaticStart} does, also if the save
+     * has failed. Never turns the copy off.
+     */
+    void saveOldCopy(String guid);
+
+    /**
      * Creates a test copy of the replica, disconnects it from all networks and starts it, as far as that is not done yet.
      *
      * @return whether the test copy's guest sends a heartbeat

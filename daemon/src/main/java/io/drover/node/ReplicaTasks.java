@@ -61,6 +61,7 @@ final class ReplicaTasks {
         tests.orderIs(orders.stream()
                 .filter(order -> order.kind() == ReplicaOrder.Kind.TEST)
                 .findFirst());
+        begin(orders, ReplicaOrder.Kind.SAVE_OLD_COPY, host::saveOldCopy, RETRY_FAILOVER);
         begin(orders, ReplicaOrder.Kind.FAIL_OVER, host::failOver, RETRY_FAILOVER);
         begin(orders, ReplicaOrder.Kind.PREPARE, host::disableAutomaticStart, RETRY_PREPARATION);
     }

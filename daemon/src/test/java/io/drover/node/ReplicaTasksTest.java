@@ -50,6 +50,11 @@ class ReplicaTasksTest {
         }
 
         @Override
+        public CompletionStage<Void> saveOldCopy(String guid) {
+            throw new AssertionError();
+        }
+
+        @Override
         public CompletionStage<Void> failOver(String guid) {
             return broken.contains(guid) ? failure(Kind.REFUSED) : CompletableFuture.completedStage(null);
         }

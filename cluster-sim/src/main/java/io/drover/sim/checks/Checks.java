@@ -237,6 +237,11 @@ public final class Checks implements Truth, Ensemble.Observer {
     }
 
     @Override
+    public void savesOldCopy(VmId vm, NodeId host) {
+        invariants.forEach(each -> each.savesOldCopy(vm, host));
+    }
+
+    @Override
     public void touchesCopy(VmId vm, NodeId host, String call) {
         invariants.forEach(each -> each.touchesCopy(vm, host, call));
     }

@@ -69,6 +69,9 @@ abstract class Invariant {
     /** See {@link Truth#promotesReplica}. */
     void promotesReplica(VmId vm, NodeId host) {}
 
+    /** See {@link Truth#savesOldCopy}. */
+    void savesOldCopy(VmId vm, NodeId host) {}
+
     /** See {@link Truth#touchesCopy}. */
     void touchesCopy(VmId vm, NodeId host, String call) {}
 

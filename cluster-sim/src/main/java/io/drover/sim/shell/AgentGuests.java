@@ -279,6 +279,11 @@ final class AgentGuests implements Guests, GuestMoves {
         }
 
         @Override
+        public CompletionStage<Void> saveOldCopy(String guid) {
+            return call(done -> hypervisor.replicas().saveOldCopy(program, guid, done));
+        }
+
+        @Override
         public CompletionStage<Boolean> runTestCopy(String guid) {
             return call(done -> hypervisor.replicas().runTestCopy(program, guid, done))
                     .thenApply(done -> hypervisor.replicas().hasTestHeartbeat(guid));

@@ -242,6 +242,11 @@ public final class Ledger implements Truth {
     }
 
     @Override
+    public void savesOldCopy(VmId vm, NodeId host) {
+        others.forEach(other -> other.savesOldCopy(vm, host));
+    }
+
+    @Override
     public void touchesCopy(VmId vm, NodeId host, String call) {
         others.forEach(other -> other.touchesCopy(vm, host, call));
     }

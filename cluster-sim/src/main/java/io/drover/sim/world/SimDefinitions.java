@@ -56,8 +56,12 @@ public final class SimDefinitions {
                                 isOn && copy.isReplica() ? ReplicationRole.PROMOTED : copy.replicationRole()));
     }
 
+    void saveCopy(VmId vm) {
+        copies.computeIfPresent(vm, (unused, copy) -> copy.withState(GuestState.SAVED));
+    }
+
     void powerLost() {
-        copies.replaceAll((vm, copy) -> copy.withState(GuestState.OFF));
+        copies.replaceAll((vm, copy) -> copy.state() == GuestState.SAVED ? copy : copy.withState(GuestState.OFF));
     }
 
     public boolean hasCopy(VmId vm) {

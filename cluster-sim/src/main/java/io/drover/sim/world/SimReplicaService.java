@@ -43,6 +43,19 @@ public final class SimReplicaService {
         });
     }
 
+    public void saveOldCopy(Program caller, String guid, Done done) {
+        calls.call(caller, calls.startTime(), unreliable(done), () -> {
+            ReplicaSide side = side(guid);
+            if (side.isRunning()) {
+                host.world.journal().note("the old copy of " + side.spec.id() + " is saved on " + host.self);
+                host.world.truth().savesOldCopy(side.spec.id(), host.self);
+                host.definitions().saveCopy(side.spec.id());
+            }
+            side.startAction = StartAction.NOTHING;
+            return Optional.empty();
+        });
+    }
+
     /** The job goes on without its caller. A backup or a test copy of the replica keeps it from beginning. */
     public void failOver(Program caller, String guid, Done done) {
         ReplicaSide side = side(guid);

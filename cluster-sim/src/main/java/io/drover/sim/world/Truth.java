@@ -80,4 +80,7 @@ public interface Truth {
 
     /** Called when an agent aims an ordinary call, given as a verb, at a standby replica, an old copy or a test copy. */
     default void touchesCopy(VmId vm, NodeId host, String call) {}
+
+    /** Called just before an agent saves a running guest as the copy that a failover has left behind. */
+    default void savesOldCopy(VmId vm, NodeId host) {}
 }

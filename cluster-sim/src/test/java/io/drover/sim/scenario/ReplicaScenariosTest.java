@@ -58,9 +58,9 @@ class ReplicaScenariosTest {
     @CsvSource({
         "prepared-copy-stays-off, false",
         "unprepared-copy-conflicts, true",
-        "unprepared-copy-starts-later, true"
+        "unprepared-copy-starts-later, false"
     })
-    void onlyAnUnpreparedOldCopyRunsAndTheStatusSaysSo(String name, boolean runs) {
+    void anOldCopyRunsOnlyInTheVmsPlaceAndTheStatusSaysSo(String name, boolean runs) {
         SimCluster cluster = play(read(name));
 
         assertThat(cluster.world().replication().side(DB, new NodeId("node1")))

@@ -118,6 +118,15 @@ public final class VmCodec {
         if (!copy.ownerBootId().isEmpty()) {
             message.setOwnerBootId(copy.ownerBootId());
         }
+        if (copy.isToBeSavedIfRunning()) {
+            message.setSaveIfRunning(true);
+        }
+        if (copy.clearance().incarnation() > 0) {
+            message.setClearedIncarnation(copy.clearance().incarnation());
+        }
+        if (copy.clearance().wasAlone()) {
+            message.setWasAlone(true);
+        }
         return message.build();
     }
 
@@ -132,7 +141,9 @@ public final class VmCodec {
                     case ACTIVITY_NOT_SET -> OtherCopy.Activity.MAY_RUN;
                 },
                 message.getProvisional(),
-                message.getOwnerBootId());
+                message.getOwnerBootId(),
+                message.getSaveIfRunning(),
+                new OtherCopy.Clearance(message.getClearedIncarnation(), message.getWasAlone()));
     }
 
     private static GiveUp fromProto(io.drover.proto.v1.GiveUp message) {

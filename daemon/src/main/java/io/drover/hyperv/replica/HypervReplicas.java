@@ -6,11 +6,13 @@ import io.drover.hyperv.guests.AutomaticAction;
 import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.guests.VmPower;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HostReplicas;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
 import java.util.Set;
@@ -26,6 +28,7 @@ public final class HypervReplicas implements HostReplicas {
     private final HostCalls calls;
     private final ReplicationService service;
     private final ReplicaTestCopies tests;
+    private final VmPower power;
 
     /** The replicas whose failover this process was asked for, and has not seen end. */
     private final Set<String> ordered = ConcurrentHashMap.newKeySet();
@@ -35,6 +38,7 @@ public final class HypervReplicas implements HostReplicas {
 
     public HypervReplicas(HostCalls calls, Inventory inventory, Connections connections, FailoverParts parts) {
         this.calls = calls;
+        this.power = new VmPower(calls, inventory);
         this.service = new ReplicationService(calls, inventory);
         this.tests = new ReplicaTestCopies(calls, inventory, connections, service, parts);
     }
@@ -42,6 +46,18 @@ public final class HypervReplicas implements HostReplicas {
     @Override
     public void disableAutomaticStart(String guid) {
         AutomaticAction.START.disable(calls, service.find("cannot change the automatic start action", guid));
+    }
+
+    @Override
+    public void saveOldCopy(String guid) {
+        SystemFacts copy = service.find("cannot save the old copy", guid);
+        try {
+            if (copy.state() == GuestState.RUNNING) {
+                power.change(copy.vm(), guid, VmPower.SAVE, GuestState.SAVED);
+            }
+        } finally {
+            disableAutomaticStart(guid);
+        }
     }
 
     @Override

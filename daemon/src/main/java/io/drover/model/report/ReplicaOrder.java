@@ -20,6 +20,8 @@ public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<Ope
         PREPARE,
         /** Fail over to the replica, and leave it off. */
         FAIL_OVER,
+        /** Save the copy that a failover has left behind, and set its automatic start action to nothing. */
+        SAVE_OLD_COPY,
         /** Run a test failover. */
         TEST
     }
@@ -30,6 +32,10 @@ public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<Ope
 
     public static ReplicaOrder failOver(VmSpec vm) {
         return new ReplicaOrder(Kind.FAIL_OVER, vm.id(), Replication.keyOf(vm), Optional.empty());
+    }
+
+    public static ReplicaOrder saveOldCopy(VmSpec vm) {
+        return new ReplicaOrder(Kind.SAVE_OLD_COPY, vm.id(), Replication.keyOf(vm), Optional.empty());
     }
 
     public static ReplicaOrder test(VmSpec vm, OperationId operation) {

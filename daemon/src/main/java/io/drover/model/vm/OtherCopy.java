@@ -1,6 +1,7 @@
 package io.drover.model.vm;
 
 import io.drover.model.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 
 /**
@@ -11,19 +12,41 @@ import java.time.Instant;
  * @param activity {@link Activity#MAY_RUN} unless it conflicts
  * @param isProvisional whether it conflicts only because the original has not been seen running since it started
  * @param ownerBootId the boot id of the original's host before the copy started; empty if unknown or not needed
+ * @param isToBeSavedIfRunning whether Drover has failed over from it, and has yet to see it at rest with no automatic
+ *     start action. After that, only a person can have started it
+ * @param clearance what is known about whether it has taken the VM's place unseen
  */
+@RecordBuilder
 public record OtherCopy(
-        NodeId node, State state, Instant since, Activity activity, boolean isProvisional, String ownerBootId) {
+        NodeId node,
+        State state,
+        Instant since,
+        Activity activity,
+        boolean isProvisional,
+        String ownerBootId,
+        boolean isToBeSavedIfRunning,
+        Clearance clearance) {
     /** Drops the details of a conflict that is over, which earlier releases preserve. */
     public OtherCopy {
         if (state != State.CONFLICTING) {
             activity = Activity.MAY_RUN;
             isProvisional = false;
         }
+        isToBeSavedIfRunning &= state == State.CONFLICTING || state == State.REJECTED || state == State.OUTDATED;
     }
 
     public OtherCopy(NodeId node, State state, Instant since) {
-        this(node, state, since, Activity.MAY_RUN, false, "");
+        this(node, state, since, Activity.MAY_RUN, false, "", false, Clearance.NONE);
+    }
+
+    /**
+     * The last time at which the copy was known not to have taken the VM's place.
+     *
+     * @param incarnation that of the VM's host at that time; 0 if there was no such time
+     * @param wasAlone whether the cluster has since gone on without the copy's host, and without most of its voters
+     */
+    public record Clearance(long incarnation, boolean wasAlone) {
+        public static final Clearance NONE = new Clearance(0, false);
     }
 
     /** Which of a conflicting copy and its original ran last. */
@@ -71,19 +94,31 @@ public record OtherCopy(
 
     /** Returns the copy in the given state. Its time changes only if its state does. */
     public OtherCopy in(State next, Instant now) {
-        return next == state ? this : new OtherCopy(node, next, now, activity, isProvisional, ownerBootId);
+        return next == state
+                ? this
+                : OtherCopyBuilder.builder(this).state(next).since(now).build();
     }
 
     /** Returns the copy with the given activity. Its time changes only if that does. */
     public OtherCopy with(Activity next, Instant now) {
-        return next == activity ? this : new OtherCopy(node, state, now, next, isProvisional, ownerBootId);
+        return next == activity
+                ? this
+                : OtherCopyBuilder.builder(this).activity(next).since(now).build();
     }
 
     public OtherCopy provisional(boolean isSo) {
-        return new OtherCopy(node, state, since, activity, isSo, ownerBootId);
+        return OtherCopyBuilder.builder(this).isProvisional(isSo).build();
     }
 
     public OtherCopy withOwnerBootId(String id) {
-        return new OtherCopy(node, state, since, activity, isProvisional, id);
+        return OtherCopyBuilder.builder(this).ownerBootId(id).build();
+    }
+
+    public OtherCopy savedIfRunning(boolean isSo) {
+        return OtherCopyBuilder.builder(this).isToBeSavedIfRunning(isSo).build();
+    }
+
+    public OtherCopy withClearance(Clearance next) {
+        return OtherCopyBuilder.builder(this).clearance(next).build();
     }
 }

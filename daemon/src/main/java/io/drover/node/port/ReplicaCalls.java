@@ -9,6 +9,8 @@ public interface ReplicaCalls {
 
     CompletionStage<Void> failOver(String guid);
 
+    CompletionStage<Void> saveOldCopy(String guid);
+
     CompletionStage<Boolean> runTestCopy(String guid);
 
     CompletionStage<Void> removeTestCopies(Announcer acts);

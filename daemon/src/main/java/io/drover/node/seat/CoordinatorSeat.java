@@ -21,6 +21,7 @@ import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.status.BlockedProbes;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OldCopies;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
@@ -45,6 +46,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs the coordinator while this node is leader. It tracks records and reports, runs the engine, and stores the
@@ -293,7 +295,8 @@ public final class CoordinatorSeat implements Election.Listener {
                 GuestResets.due(view, report),
                 ResumeOrders.due(view, report),
                 GuestNames.orders(mirror.records().vms(), waiting, report),
-                mirror.records().replicaOrders(report),
+                Stream.concat(OldCopies.due(view, report).stream(), mirror.records().replicaOrders(report).stream())
+                        .toList(),
                 BlockedProbes.trialFor(report, heard.byNode(), instant()));
     }
 

@@ -19,6 +19,11 @@ record WorkerReplicaCalls(HostReplicas host, Workers workers) implements Replica
     }
 
     @Override
+    public CompletionStage<Void> saveOldCopy(String guid) {
+        return run(() -> host.saveOldCopy(guid));
+    }
+
+    @Override
     public CompletionStage<Boolean> runTestCopy(String guid) {
         return workers.call(() -> host.runTestCopy(guid));
     }

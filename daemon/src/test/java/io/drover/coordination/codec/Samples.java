@@ -176,8 +176,24 @@ final class Samples {
         return VmRecord.added(spec(), DesiredState.RUNNING)
                 .givenUp(new GiveUp(AT, true, 2))
                 .withOtherCopies(List.of(
-                        new OtherCopy(HV1, OtherCopy.State.CONFLICTING, AT, OtherCopy.Activity.OVERTAKEN, true, "boot"),
-                        new OtherCopy(HV2, OtherCopy.State.CONFLICTING, AT, OtherCopy.Activity.STOPPED, true, "boot")))
+                        new OtherCopy(
+                                HV1,
+                                OtherCopy.State.CONFLICTING,
+                                AT,
+                                OtherCopy.Activity.OVERTAKEN,
+                                true,
+                                "boot",
+                                true,
+                                new OtherCopy.Clearance(3, true)),
+                        new OtherCopy(
+                                HV2,
+                                OtherCopy.State.CONFLICTING,
+                                AT,
+                                OtherCopy.Activity.STOPPED,
+                                true,
+                                "boot",
+                                true,
+                                new OtherCopy.Clearance(3, true))))
                 .withSavedState(SavedState.BY_DROVER.withRefusal(HV2));
     }
 

@@ -68,6 +68,7 @@ public final class CopyStates {
                 .map(copy -> copy.isProvisional() ? review(view, vm, copy) : copy)
                 .map(copy -> copy.state() == State.CONFLICTING ? copy.with(activity(view, vm, copy), view.now()) : copy)
                 .map(copy -> copy.state() == State.IDLE ? withOwnersBoot(view, vm, copy) : copy)
+                .map(copy -> OldCopies.reviewed(view, vm, copy))
                 .sorted(Comparator.comparing(OtherCopy::node))
                 .toList();
     }
@@ -134,7 +135,7 @@ public final class CopyStates {
                 if (!report.isRunning()) {
                     yield State.OUTDATED;
                 }
-                yield worksAfter(view, vm, Instant.MIN) ? State.REJECTED : State.CONFLICTING;
+                yield works(view, vm) ? State.REJECTED : State.CONFLICTING;
             }
         };
     }
@@ -232,6 +233,11 @@ public final class CopyStates {
         return vm.spec().isUnleased() && !vm.spec().isLeaseSuspended();
     }
 
+    /** Returns whether a host that is in contact reports that the VM itself works. */
+    static boolean works(ClusterView view, VmRecord vm) {
+        return worksAfter(view, vm, Instant.MIN);
+    }
+
     private static boolean worksAfter(ClusterView view, VmRecord vm, Instant time) {
         return owners(view, vm)
                 .filter(owner -> NodeStates.isInContact(owner, view)
@@ -279,7 +285,7 @@ public final class CopyStates {
                         .flatMap(host -> view.node(host).stream())
                         .anyMatch(host -> !NodeStates.isInContact(host, view)
                                 && !host.record().isConfirmedOff())
-                && worksAfter(view, vm, Instant.MIN);
+                && works(view, vm);
     }
 
     /** Returns another host that is about to report whether it runs a copy of the VM. */

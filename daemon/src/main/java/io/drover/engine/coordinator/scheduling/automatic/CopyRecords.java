@@ -107,6 +107,13 @@ public final class CopyRecords {
                         EventKind.VM,
                         after.id(),
                         "was running when its copy on " + copy.node() + " started, so that copy counts as a test"));
+            } else if (isNew && copy.state() == OtherCopy.State.REJECTED && copy.isToBeSavedIfRunning()) {
+                events.add(Reason.of(
+                        Severity.WARNING,
+                        EventKind.VM,
+                        after.id(),
+                        "has an old copy that is running on " + copy.node()
+                                + "; Drover saves that copy, and sets its automatic start action to Nothing"));
             }
         }
         for (OtherCopy copy : before.otherCopies()) {

@@ -67,7 +67,9 @@ public final class CopyChoices {
         VmRecord next = replacedByCopy(view, vm.withSpec(specOn(replica, vm.spec())), target);
         // The old copy has stopped, so it conflicts if it ever runs in the VM's place.
         List<OtherCopy> copies = next.otherCopies().stream()
-                .map(copy -> copy.node().equals(old) ? copy.in(OtherCopy.State.OUTDATED, view.now()) : copy)
+                .map(copy -> copy.node().equals(old)
+                        ? copy.in(OtherCopy.State.OUTDATED, view.now()).savedIfRunning(true)
+                        : copy)
                 .toList();
         return next.withOtherCopies(copies)
                 .withReplica(vm.replica().failingOver())

@@ -1,0 +1,59 @@
+package io.drover.engine.coordinator.view;
+
+import io.drover.model.VmId;
+import io.drover.model.report.CopyReport;
+import io.drover.model.report.NodeReport;
+import io.drover.model.report.ReplicaOrder;
+import io.drover.model.vm.OtherCopy;
+import io.drover.model.vm.StartAction;
+import io.drover.model.vm.VmRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Decides when the copy that a failover has left behind is saved. That happens if its host returns with it running, and
+ * the recovered VM runs too. Saving destroys nothing, so an administrator can still choose the old copy. Pure.
+ */
+public final class OldCopies {
+    private OldCopies() {}
+
+    /**
+     * Returns the orders for the node that has sent this report.
+     *
+     * @param cluster asked only if the node runs a copy
+     */
+    public static List<ReplicaOrder> due(Supplier<ClusterView> cluster, NodeReport report) {
+        List<VmId> running = report.abilities().host().copyReports().entrySet().stream()
+                .filter(copy -> copy.getValue().isRunning())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        if (running.isEmpty()) {
+            return List.of();
+        }
+        ClusterView view = cluster.get();
+        return running.stream()
+                .flatMap(name -> view.vm(name).stream())
+                .filter(vm -> vm.copyOn(report.node())
+                        .filter(OtherCopy::isToBeSavedIfRunning)
+                        .isPresent())
+                .filter(vm -> CopyStates.works(view, vm))
+                .map(vm -> ReplicaOrder.saveOldCopy(vm.spec()))
+                .toList();
+    }
+
+    /** Ends the watch over an old copy that Hyper-V will not start again, so that a person may start it to rescue data. */
+    static OtherCopy reviewed(ClusterView view, VmRecord vm, OtherCopy copy) {
+        boolean staysAtRest = copy.isToBeSavedIfRunning()
+                && CopyStates.report(view, vm, copy.node())
+                        .map(CopyReport::state)
+                        .filter(state -> !state.isInMemory())
+                        .isPresent()
+                && view.node(copy.node())
+                        .flatMap(host -> host.abilities().replicationOf(vm.spec()))
+                        .filter(replication -> replication.startAction() == StartAction.NOTHING)
+                        .isPresent();
+        return staysAtRest ? copy.savedIfRunning(false) : copy;
+    }
+}
