@@ -32,6 +32,7 @@ import io.drover.hyperv.management.FileServers;
 import io.drover.hyperv.management.HypervManagement;
 import io.drover.hyperv.moves.HypervMigration;
 import io.drover.hyperv.moves.LocalVms;
+import io.drover.hyperv.replica.HypervPlannedFailovers;
 import io.drover.hyperv.replica.HypervReplicas;
 import io.drover.hyperv.smb.SmbFileServers;
 import io.drover.hyperv.wsman.CimSession;
@@ -39,6 +40,7 @@ import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.HostManagement;
+import io.drover.hypervisor.HostPlannedFailovers;
 import io.drover.hypervisor.HostReplicas;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
@@ -106,6 +108,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     private final FailoverParts parts;
     private final HypervFailovers failovers;
     private final HypervReplicas replicas;
+    private final HypervPlannedFailovers plannedFailovers;
 
     private volatile List<SystemFacts> last = List.of();
 
@@ -207,6 +210,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
                 calls, inventory, connections, definitions, fileServers, failovers, parts, () -> last);
         this.names = new VmGuids(inventory, management::learn);
         this.replicas = new HypervReplicas(calls, inventory, connections, parts);
+        this.plannedFailovers = new HypervPlannedFailovers(calls, inventory);
         this.statuses =
                 new GuestStatuses(inventory, names, definitions, endings, migration, management, replicas, parts);
         this.stops = new VmStops(calls, names, execution, power, endings);
@@ -450,6 +454,11 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     @Override
     public Optional<HostReplicas> replicas() {
         return Optional.of(replicas);
+    }
+
+    @Override
+    public Optional<HostPlannedFailovers> plannedFailovers() {
+        return Optional.of(plannedFailovers);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.drover.sim.hypervadapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.drover.hyperv.HypervHypervisor;
 import io.drover.hyperv.failover.FailoverParts;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,12 +80,7 @@ abstract class ReplicaFixture {
 
     /** Makes a call that waits for the host. */
     void whileTimePasses(Runnable call) {
-        CompletableFuture<Void> done = CompletableFuture.runAsync(call, task -> new Thread(task).start());
-        await().atMost(LIMIT).pollInterval(Duration.ofMillis(20)).until(() -> {
-            site.hosts.advance(Duration.ofMillis(250));
-            return done.isDone();
-        });
-        done.join();
+        site.whileTimePasses(call);
     }
 
     static void assertFails(HypervisorException.Kind kind, String text, Runnable call) {

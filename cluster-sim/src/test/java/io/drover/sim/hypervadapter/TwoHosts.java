@@ -1,5 +1,7 @@
 package io.drover.sim.hypervadapter;
 
+import static org.awaitility.Awaitility.await;
+
 import io.drover.hyperv.HypervHypervisor;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanSession;
@@ -22,6 +24,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /** Two emulated hosts, HV1 and HV2, with their adapters, and VMs that a test makes. */
 final class TwoHosts implements AutoCloseable {
@@ -75,6 +79,20 @@ final class TwoHosts implements AutoCloseable {
         String name = host.toLowerCase(Locale.ROOT) + "." + EmulatedHosts.DOMAIN;
         return new HypervHypervisor(
                 session, List.of(EmulatedHosts.SHARE), switches, Optional.of(name), Optional.empty());
+    }
+
+    /** Makes a call that waits for hosts whose time is advanced by hand, and throws what it throws. */
+    void whileTimePasses(Runnable call) {
+        CompletableFuture<Void> done = CompletableFuture.runAsync(call, task -> new Thread(task).start());
+        await().atMost(ReplicaFixture.LIMIT).pollInterval(Duration.ofMillis(20)).until(() -> {
+            hosts.advance(Duration.ofMillis(250));
+            return done.isDone();
+        });
+        try {
+            done.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 
     /** A misbehaviour of a host while a call of a method lasts. */

@@ -292,7 +292,39 @@ public enum Assumption {
     REPLICA_TEST_REMOVAL(
             Coverage.REPLICA,
             "DestroySystem removes a test copy with its own disks, and leaves the replica intact.",
-            "A test leaves files behind, or the replica needs a resynchronization.");
+            "A test leaves files behind, or the replica needs a resynchronization."),
+    PLANNED_CONNECTION(
+            Coverage.PLANNED_FAILOVER,
+            "A replica's host reaches the primary's host at PrimaryConnectionPoint, with the relationship's port and"
+                    + " authentication, and with the certificate of its own Replica server.",
+            "A planned failover is refused before the guest is stopped."),
+    PLANNED_PREPARATION(
+            Coverage.PLANNED_FAILOVER,
+            "Requesting state 4 for a primary that is off sends its last changes, in a job of type 100 whose success"
+                    + " can be read. The primary cannot start afterwards.",
+            "A planned failover is cancelled, and the VM starts where it was."),
+    PLANNED_CANCELLATION(
+            Coverage.PLANNED_FAILOVER,
+            "Requesting state 3, or else RevertFailover, makes a prepared primary replicate and start again.",
+            "After a cancellation, the VM stays off until you run Stop-VMFailover."),
+    PLANNED_TYPES(
+            Coverage.PLANNED_FAILOVER,
+            "Soon after the preparation, the replica's LastReplicationType is 3, and soon after the failover so is its"
+                    + " FailedOverReplicationType.",
+            "A planned failover is cancelled, or replication is not reversed."),
+    PLANNED_REVERSAL(
+            Coverage.PLANNED_FAILOVER,
+            "ReverseReplicationRelationship swaps the roles after a planned failover, without a commit or an initial"
+                    + " replication.",
+            "The VM runs on the new host without a replica, and cannot return."),
+    PLANNED_JOB_STOPS(
+            Coverage.REPLICA,
+            "A preparation that cannot reach the replica fails, or its job can be terminated.",
+            "The VM stays off until the job ends, or you run Stop-VMFailover."),
+    REPLICATION_RESUMES(
+            Coverage.REPLICA,
+            "Requesting state 3 resumes a primary whose replication is critical.",
+            "A planned failover waits until you run Resume-VMReplication.");
 
     /** Whether one host can test an assumption. */
     public enum Coverage {
@@ -304,6 +336,9 @@ public enum Assumption {
         SMOKE_TEST("no; the smoke test on a cluster node", "needs the smoke test on a node of a Windows cluster"),
         WINDOWS_CLUSTER("no", "needs a Windows cluster, and a node that may go down"),
         REPLICA("no", "needs a Replica server"),
+        PLANNED_FAILOVER(
+                "no; the test of a planned failover",
+                "needs two Replica servers, and drover host rehearse --planned-failover"),
         CLUSTER("no", "needs a second host and a share");
 
         private final String summary;

@@ -40,11 +40,14 @@ final class ReplicationService {
         this.cluster = new FailoverCluster(calls);
     }
 
+    /** Returns all jobs of a VM that Hyper-V still lists. */
+    List<CimInstance> jobs(String guid) {
+        return calls.list("the jobs of a replica", associated(guid, "Msvm_AffectedJobElement", "Msvm_ConcreteJob"));
+    }
+
     /** Returns the types of a VM's running replication jobs. */
     List<Integer> runningJobs(String guid) {
-        return calls
-                .list("the jobs of a replica", associated(guid, "Msvm_AffectedJobElement", "Msvm_ConcreteJob"))
-                .stream()
+        return jobs(guid).stream()
                 .filter(job -> JobView.of(job).stage() == JobView.Stage.RUNNING)
                 .map(job -> job.uint16("JobType").orElse(0))
                 .filter(type -> type >= FIRST_JOB && type <= LAST_JOB)

@@ -13,24 +13,29 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Committing, reverting or reversing a failover destroys data, so the adapter must not even know those methods. */
+/** Committing, reverting or reversing a failover destroys data, so only the class that guards such a call may know its method. */
 @Tag("structure")
 class DestructiveReplicaCallsTest {
     private static final Pattern METHOD =
             Pattern.compile("(Initiate|Commit|Revert)Failover|(Reverse|Remove)ReplicationRelationship");
 
     @Test
-    void theAdapterOnlyInitiatesFailovers() throws IOException {
+    void eachCallIsNamedOnlyWhereItIsGuarded() throws IOException {
         Set<String> named = new TreeSet<>();
         try (Stream<Path> files = Files.walk(Path.of("target/classes/io/drover/hyperv"))) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".class")).toList()) {
+            for (Path file : files.filter(
+                            each -> each.toString().endsWith(".class") && !each.endsWith("Assumption.class"))
+                    .toList()) {
                 METHOD.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
                         .results()
-                        .forEach(match -> named.add(match.group()));
+                        .forEach(match -> named.add(match.group() + " in " + file.getFileName()));
             }
         }
 
-        assertThat(named).containsExactly("InitiateFailover");
+        assertThat(named)
+                .containsExactly(
+                        "InitiateFailover in ReplicationService.class",
+                        "ReverseReplicationRelationship in HypervPlannedFailovers.class",
+                        "RevertFailover in FailoverPreparations.class");
     }
 }
