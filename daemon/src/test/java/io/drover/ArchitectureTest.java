@@ -402,7 +402,8 @@ class ArchitectureTest {
     /** A new way to stop a VM needs a {@code TemporaryStop}, and so a column in that class's test. */
     @Test
     void onlyKnownRulesAskForAStop() {
-        List<String> afterAskingTemporaryStop = List.of("KeptSteps", "Preemptions", "RestartRequests", "RestartSteps");
+        List<String> afterAskingTemporaryStop =
+                List.of("KeptSteps", "PlannedFailoverStages", "Preemptions", "RestartRequests", "RestartSteps");
         // SlowShutdowns only amends a stop that is under way.
         List<String> withoutARestart = List.of("ClusterStop", "SlowShutdowns", "VmRequests");
 

@@ -246,6 +246,7 @@ public final class RequestCodec {
                 message.getKind() == io.drover.proto.v1.MoveKind.MOVE_KIND_UNSPECIFIED
                         ? MoveKind.LIVE
                         : Enums.MOVE_KIND.fromProto(message.getKind()),
+                message.getKind() != io.drover.proto.v1.MoveKind.MOVE_KIND_UNSPECIFIED,
                 StorageCodec.fromProto(message.getStorage()));
     }
 

@@ -96,10 +96,11 @@ final class ReplicaTasks {
         return last == null ? Instant.MIN : last.retryAt();
     }
 
-    /** Adds the results, and the age of the replicas' data. */
-    HostAbilities addTo(HostAbilities abilities) {
-        List<ReplicaResult> results = Stream.concat(
-                        attempts.values().stream().map(LastAttempt::result), tests.result().stream())
+    /** Adds its results and those of planned failovers, and the age of the replicas' data. */
+    HostAbilities addTo(HostAbilities abilities, List<ReplicaResult> planned) {
+        List<ReplicaResult> results = Stream.of(
+                        attempts.values().stream().map(LastAttempt::result), tests.result().stream(), planned.stream())
+                .flatMap(Function.identity())
                 .toList();
         return results.isEmpty() && abilities.replications().isEmpty()
                 ? abilities

@@ -19,6 +19,7 @@ import io.drover.model.report.HostAbilities;
 import io.drover.model.report.LeaseReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.PollReport;
+import io.drover.model.report.ReplicaResult;
 import io.drover.model.report.ResourceReport;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.settings.FeatureLevel;
@@ -71,6 +72,7 @@ final class Reporting {
     private final LocalCapacity localRoom;
     private final Optional<WindowsNode> windows;
     private final Optional<ReplicaTasks> replicas;
+    private final Optional<PlannedFailoverTasks> plannedFailovers;
     private final List<Supplier<Optional<String>>> closedFor = new ArrayList<>();
     private volatile List<String> loginServers = List.of();
     private volatile int ensembleSize;
@@ -123,6 +125,9 @@ final class Reporting {
         this.replicas = ports.guests()
                 .replicas()
                 .map(host -> new ReplicaTasks(self.id(), loop, host, ports.log(), this::replicaChanged));
+        this.plannedFailovers = ports.guests()
+                .plannedFailovers()
+                .map(host -> new PlannedFailoverTasks(loop, host, ports.log(), this::replicaChanged));
     }
 
     /** No assignment tells a node that its replica has become the VM, so the record is read again. */
@@ -301,6 +306,7 @@ final class Reporting {
         storage.ifPresent(inspections -> inspections.refresh(orders.shares().keySet()));
         windows.ifPresent(node -> node.orderIs(orders.windows()));
         replicas.ifPresent(tasks -> tasks.obey(orders.replicas()));
+        plannedFailovers.ifPresent(tasks -> tasks.obey(orders.replicas()));
         if (!orders.identifiers().isEmpty()) {
             subject.ifPresent(now -> now.keeper.feed(new NodeEvent.Named(orders.identifiers())));
         }
@@ -406,7 +412,9 @@ final class Reporting {
         HostAbilities host = shares.addTo(keeper.abilities())
                 .withLocalFolder(localRoom.latest())
                 .withFailover(failoverFacts());
-        return replicas.map(tasks -> tasks.addTo(host)).orElse(host);
+        List<ReplicaResult> planned =
+                plannedFailovers.map(PlannedFailoverTasks::results).orElse(List.of());
+        return replicas.map(tasks -> tasks.addTo(host, planned)).orElse(host);
     }
 
     private PollReport pollReport(GuestPoll poll, List<GuestStatus> inventory) {

@@ -85,7 +85,7 @@ class ReplicaTasksTest {
             tasks.obey(List.of(orders));
             loop.pass(Duration.ofSeconds(1));
         }
-        return tasks.addTo(HostAbilities.UNKNOWN).replicaResults().stream()
+        return tasks.addTo(HostAbilities.UNKNOWN, List.of()).replicaResults().stream()
                 .map(ReplicaResult::outcome)
                 .toList();
     }

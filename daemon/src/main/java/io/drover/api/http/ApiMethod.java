@@ -70,6 +70,7 @@ record ApiMethod(String name, MethodDescriptor<Message, Message> grpc, AccessRol
             values.remove("care");
             // Older agents refuse fields that they do not know.
             values.remove("prepareReplica");
+            values.remove("plannedFailover");
             fields.write(values, add.getSpecBuilder());
         }
         return request;

@@ -130,6 +130,7 @@ public final class ClusterSnapshots {
                         drain.map(known -> DrainPolicyCodec.IMMOVABLE
                                 .find(known.getImmovable())
                                 .orElse(Immovable.FAIL)),
+                        drain.map(OperationRecord::getDefersPlannedFailovers).orElse(false),
                         drain.map(OperationRecord::getMessage).orElse("see: drover op show " + id),
                         node.getActor(),
                         node.getReason()));
@@ -168,8 +169,9 @@ public final class ClusterSnapshots {
         return new ClusterSnapshot.Vm(
                 vm.getName(),
                 vm.getCare() == Care.CARE_WATCHED ? given(vm.getNode()).map(NodeId::new) : Optional.empty(),
-                !isPinned && vm.getObstacle().isEmpty(),
+                (!isPinned && vm.getObstacle().isEmpty()) || (vm.getSpec().getPlannedFailover() && !hasOneOwner),
                 isPinned,
+                vm.getSpec().getPlannedFailover(),
                 !vm.getSpec().getTraits().getTiesList().contains(Tie.TIE_ASSIGNED_DEVICE),
                 withoutRoom.contains(vm.getName()) && !hasOneOwner ? Cause.NO_CAPACITY : cause);
     }

@@ -24,6 +24,7 @@ import io.drover.proto.v1.StoragePlan;
 import io.drover.proto.v1.VmStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -124,7 +125,8 @@ public final class VmCommand {
             name = "stop",
             description = {
                 "Shuts a VM down, or turns it off.",
-                "A guest is turned off after shutdownTimeout. By default, one that has accepted the request and keeps using its disks gets up to an hour."
+                "A guest is turned off after shutdownTimeout. By default, one that has accepted the request and keeps"
+                        + " using its disks gets up to an hour."
             })
     static final class Stop extends VmsCommand {
         @Option(
@@ -156,7 +158,8 @@ public final class VmCommand {
             name = "restart",
             description = {
                 "Shuts a running VM down and starts it again on its host.",
-                "The cluster finishes the restart even if this command is interrupted. A guest that does not shut down in time is turned off."
+                "The cluster finishes the restart even if this command is interrupted. A guest that does not shut down"
+                        + " in time is turned off."
             })
     static final class Restart extends VmsCommand {
         @Option(names = "--wait", description = "Show progress until the VM is running again.")
@@ -203,8 +206,9 @@ public final class VmCommand {
                         + " (on QEMU, it is restarted instead)."
                         + " restart: the VM is shut down, and started on the destination."
                         + " auto: live migration if the hosts' compatibility check passes, or else the type in"
-                        + " --otherwise. Default: live.")
-        private MoveKind type = MoveKind.MOVE_KIND_LIVE;
+                        + " --otherwise. Default: live; but with --to the host of the VM's replica, restart, as a"
+                        + " planned failover.")
+        private Optional<MoveKind> type = Optional.empty();
 
         @Option(
                 names = "--otherwise",
@@ -234,7 +238,8 @@ public final class VmCommand {
 
         @Override
         protected ExitCode run(ClusterClient client, String name) {
-            if (otherwise != MoveKind.MOVE_KIND_UNSPECIFIED && type != Choices.AUTO) {
+            boolean isAuto = type.equals(Optional.of(Choices.AUTO));
+            if (otherwise != MoveKind.MOVE_KIND_UNSPECIFIED && !isAuto) {
                 throw CommandException.of(
                         ExitCode.USAGE,
                         "VM '" + name + "' was not migrated",
@@ -250,8 +255,8 @@ public final class VmCommand {
                             .setContext(context)
                             .setVm(name)
                             .setTarget(target)
-                            .setKind(type)
-                            .setAutomatic(type == Choices.AUTO)
+                            .setKind(type.orElse(MoveKind.MOVE_KIND_UNSPECIFIED))
+                            .setAutomatic(isAuto)
                             .setOtherwise(otherwise)
                             .setStorage(
                                     StoragePlan.newBuilder().setFolder(folder).addAllDisks(disks))

@@ -308,8 +308,9 @@ final class VmOptions {
         Map<String, Object> values = fields.defaults();
         // Unless it is given, the cluster chooses the most that the VM can have.
         values.remove("care");
-        // Agents up to version 0.5.0 do not know this field.
+        // Agents up to version 0.6.0 do not know both of these fields.
         values.remove("prepareReplica");
+        values.remove("plannedFailover");
         values.putAll(SETTINGS.parse(settings));
         VmSpec.Builder spec = fields.write(values, VmSpec.newBuilder())
                 .addAllDisks(or(disks, entry.oneOrMore("disk", DISK)))

@@ -118,6 +118,9 @@ public final class OperationCodec {
                 .setMessage(step.message())
                 .setRemedy(step.remedy())
                 .setCancelRequested(step.cancelRequested());
+        if (step.isPlannedFailover()) {
+            message.setPlannedFailover(true);
+        }
         if (step.attemptsPutOff() > 0) {
             message.setAttemptsPutOff(step.attemptsPutOff());
         }
@@ -141,6 +144,7 @@ public final class OperationCodec {
         return new OperationStep(
                 new VmId(message.getVm()),
                 Enums.MOVE_KIND.fromProto(message.getKind()),
+                message.getPlannedFailover(),
                 IdCodec.node(message.getSource()),
                 IdCodec.node(message.getTarget()),
                 Enums.STEP_STATE.fromProto(message.getState()),

@@ -1,11 +1,14 @@
 package io.drover.coordination.codec;
 
 import io.drover.model.Labelled;
+import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.report.ReplicaResult;
+import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.ReplicaRecord;
+import io.drover.model.vm.ReplicatedCopy;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
@@ -13,6 +16,7 @@ import io.drover.model.vm.StartAction;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ReplicationReport;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Converts the reports, orders and records about Hyper-V Replica. A label of a newer release reads as unknown. */
 public final class ReplicationCodec {
@@ -65,6 +69,7 @@ public final class ReplicationCodec {
                 .setFailoverPending(replica.isFailoverPending())
                 .setOldCopyMayStart(replica.mayOldCopyStart());
         replica.lastTest().ifPresent(test -> message.setLastTest(toProto(test)));
+        replica.planned().ifPresent(planned -> message.setPlanned(toProto(planned)));
         return message.build();
     }
 
@@ -73,7 +78,38 @@ public final class ReplicationCodec {
                 startAction(message.getStartAction()),
                 message.getFailoverPending(),
                 message.hasLastTest() ? Optional.of(fromProto(message.getLastTest())) : Optional.empty(),
+                message.hasPlanned() ? Optional.of(fromProto(message.getPlanned())) : Optional.empty(),
                 message.getOldCopyMayStart());
+    }
+
+    private static io.drover.proto.v1.PlannedFailover toProto(PlannedFailover planned) {
+        var message = io.drover.proto.v1.PlannedFailover.newBuilder()
+                .setOperation(planned.operation().value())
+                .setAttempt(planned.attempt())
+                .setSource(planned.source().value())
+                .setTarget(planned.target().value())
+                .setStage(planned.stage().label())
+                .setSince(Times.toProto(planned.since()))
+                .setPercent(planned.percent())
+                .setFailure(planned.failure());
+        planned.owesStart().ifPresent(message::setOwesStart);
+        return message.build();
+    }
+
+    /** No stage can stand in for an unknown one, so that makes the record unreadable. */
+    private static PlannedFailover fromProto(io.drover.proto.v1.PlannedFailover message) {
+        return new PlannedFailover(
+                new OperationId(message.getOperation()),
+                message.getAttempt(),
+                new NodeId(message.getSource()),
+                new NodeId(message.getTarget()),
+                Labelled.find(PlannedFailover.Stage.class, message.getStage())
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "unknown stage of a planned failover: " + message.getStage())),
+                Times.fromProto(message.getSince()),
+                message.getPercent(),
+                message.getFailure(),
+                message.hasOwesStart() ? OptionalLong.of(message.getOwesStart()) : OptionalLong.empty());
     }
 
     public static io.drover.proto.v1.ReplicaTest toProto(ReplicaRecord.TestResult test) {
@@ -95,6 +131,7 @@ public final class ReplicationCodec {
                 .setVm(order.vm().value())
                 .setHypervisorId(order.hypervisorId())
                 .setOperation(order.operation().map(OperationId::value).orElse(""))
+                .setAttempt(order.attempt())
                 .build();
     }
 
@@ -103,20 +140,39 @@ public final class ReplicationCodec {
         Optional<OperationId> operation =
                 Optional.of(message.getOperation()).filter(id -> !id.isEmpty()).map(OperationId::new);
         return Labelled.find(ReplicaOrder.Kind.class, message.getKind())
-                .map(kind -> new ReplicaOrder(kind, new VmId(message.getVm()), message.getHypervisorId(), operation));
+                .map(kind -> new ReplicaOrder(
+                        kind, new VmId(message.getVm()), message.getHypervisorId(), operation, message.getAttempt()));
     }
 
     static io.drover.proto.v1.ReplicaResult toProto(ReplicaResult result) {
-        return io.drover.proto.v1.ReplicaResult.newBuilder()
+        var message = io.drover.proto.v1.ReplicaResult.newBuilder()
                 .setOrder(toProto(result.order()))
                 .setOutcome(result.outcome().label())
                 .setText(result.text())
-                .build();
+                .setPercent(result.percent());
+        result.copy()
+                .ifPresent(copy -> message.getCopyBuilder()
+                        .setRole(copy.role().label())
+                        .setState(copy.state().label())
+                        .setOff(copy.isOff())
+                        .setPlanned(copy.isPlanned()));
+        return message.build();
     }
 
     static Optional<ReplicaResult> fromProto(io.drover.proto.v1.ReplicaResult message) {
         ReplicaResult.Outcome outcome =
                 Labelled.find(ReplicaResult.Outcome.class, message.getOutcome()).orElse(ReplicaResult.Outcome.FAILED);
-        return fromProto(message.getOrder()).map(order -> new ReplicaResult(order, outcome, message.getText()));
+        Optional<ReplicatedCopy> copy =
+                message.hasCopy() ? Optional.of(fromProto(message.getCopy())) : Optional.empty();
+        return fromProto(message.getOrder())
+                .map(order -> new ReplicaResult(order, outcome, message.getText(), copy, message.getPercent()));
+    }
+
+    private static ReplicatedCopy fromProto(io.drover.proto.v1.ReplicatedCopy message) {
+        return new ReplicatedCopy(
+                Labelled.find(ReplicationRole.class, message.getRole()).orElse(ReplicationRole.UNKNOWN),
+                Labelled.find(ReplicationState.class, message.getState()).orElse(ReplicationState.UNKNOWN),
+                message.getOff(),
+                message.getPlanned());
     }
 }

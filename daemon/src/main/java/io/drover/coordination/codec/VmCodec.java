@@ -217,6 +217,9 @@ public final class VmCodec {
         if (!spec.prepareReplica()) {
             message.clearPrepareReplica();
         }
+        if (!spec.plannedFailover()) {
+            message.clearPlannedFailover();
+        }
         if (spec.isCareProvisional()) {
             message.setCareProvisional(true);
         }

@@ -40,6 +40,7 @@ import io.drover.engine.coordinator.scheduling.automatic.UpdatePauses;
 import io.drover.engine.coordinator.scheduling.operations.ClusterStop;
 import io.drover.engine.coordinator.scheduling.operations.MoveFigures;
 import io.drover.engine.coordinator.scheduling.operations.Operations;
+import io.drover.engine.coordinator.scheduling.operations.PlannedFailoverStages;
 import io.drover.engine.coordinator.scheduling.operations.StopFailures;
 import io.drover.engine.coordinator.scheduling.operations.StopRequests;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
@@ -75,6 +76,7 @@ public final class Coordinator {
         CopyRecords.advance(round);
         ReplicaRecords.advance(round);
         Failover.release(round);
+        PlannedFailoverStages.advance(round);
         Strays.advance(round);
         GuestShutdowns.advance(round);
         FailedVmRetries.advance(round);

@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator;
 
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.NodeId;
@@ -17,18 +18,29 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Derives the {@link NodeOrders} about Hyper-V Replica. They follow from stored records, so the record always changes first. Pure. */
 public final class ReplicaOrders {
     private ReplicaOrders() {}
 
-    /** Returns the orders for the node that has sent this report. */
-    public static List<ReplicaOrder> due(VmIndex vms, Collection<Operation> operations, NodeReport report) {
+    /**
+     * Returns the orders for the node that has sent this report.
+     *
+     * @param view asked only during a planned failover
+     */
+    public static List<ReplicaOrder> due(
+            Supplier<ClusterView> view, VmIndex vms, Collection<Operation> operations, NodeReport report) {
         Optional<NodeId> node = Optional.of(report.node());
         List<ReplicaOrder> orders = new ArrayList<>();
         List<VmRecord> failingOver = new ArrayList<>();
         for (VmRecord vm : vms.unsettled()) {
+            vm.replica()
+                    .underWay()
+                    .filter(planned -> planned.involves(report.node()))
+                    .flatMap(planned -> PlannedFailoverOrders.due(view.get(), vm, planned, report.node()))
+                    .ifPresent(orders::add);
             if (vm.replica().isFailoverPending()) {
                 if (Replicas.isOn(vm, report.node()) && !vm.isBlockedByCopy()) {
                     failingOver.add(vm);

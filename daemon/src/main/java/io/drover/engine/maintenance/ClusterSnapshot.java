@@ -117,12 +117,14 @@ public sealed interface ClusterSnapshot {
      * Who took a node out of service, and with which drain. The texts may be empty.
      *
      * @param immovable the drain's option; empty if the status no longer lists the drain
+     * @param defersPlannedFailovers whether the drain has left such VMs running
      * @param outcome the drain's last message
      */
     record Pause(
             OperationId drain,
             DrainStatus status,
             Optional<Immovable> immovable,
+            boolean defersPlannedFailovers,
             String outcome,
             String actor,
             String reason) {}
@@ -154,6 +156,7 @@ public sealed interface ClusterSnapshot {
             Optional<NodeId> watchedOn,
             boolean isMobile,
             boolean isPinned,
+            boolean mayUsePlannedFailover,
             boolean isSavable,
             Cause cause) {}
 }

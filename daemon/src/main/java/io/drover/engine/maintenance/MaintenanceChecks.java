@@ -148,6 +148,7 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
         return blocking.isEmpty()
                 && host().pause()
                         .filter(pause -> pause.status() == DrainStatus.COMPLETED)
+                        .filter(pause -> policy.defersPlannedFailovers() || !pause.defersPlannedFailovers())
                         .filter(pause -> policy.immovable() == Immovable.RUN
                                 || pause.immovable().orElse(Immovable.RUN) != Immovable.RUN)
                         .isPresent();

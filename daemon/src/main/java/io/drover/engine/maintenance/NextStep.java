@@ -18,6 +18,7 @@ import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.TimeOrder;
+import io.drover.model.maintenance.DrainPolicy;
 import io.drover.model.maintenance.Immovable;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.Maintenance.Setback;
@@ -178,7 +179,7 @@ public final class NextStep {
         if (facts.result() instanceof StepResult.Tried dryRun) {
             return checks().lackOfRoom(dryRun)
                     .map(this::giveWay)
-                    .or(() -> checks().futility(dryRun, terms.policyBefore(MaintenanceTask.COMMAND))
+                    .or(() -> checks().futility(dryRun, policyBefore(MaintenanceTask.COMMAND))
                             .map(this::notDrained));
         } else if (run.last() instanceof TryDrain && facts.result() instanceof StepResult.Failed failed) {
             return Optional.of(giveWay(
@@ -187,8 +188,17 @@ public final class NextStep {
         return Optional.of(new TryDrain(node(), terms.policy().withImmovable(Immovable.FAIL)));
     }
 
+    /** A planned failover restarts the guest, so it waits until a reboot is needed, as saving does. */
+    private DrainPolicy policyBefore(MaintenanceTask task) {
+        DrainPolicy policy = terms.policyBefore(task);
+        boolean defers = task == MaintenanceTask.COMMAND
+                && terms.reboots() == Reboots.ON_REQUEST
+                && cluster().vms().stream().anyMatch(ClusterSnapshot.Vm::mayUsePlannedFailover);
+        return defers ? policy.deferringPlannedFailovers() : policy;
+    }
+
     private boolean isReadyFor(MaintenanceTask task) {
-        return checks().holdup().isEmpty() && checks().isEmpty(terms.policyBefore(task)) && !hasStoppedVmsEarly(task);
+        return checks().holdup().isEmpty() && checks().isEmpty(policyBefore(task)) && !hasStoppedVmsEarly(task);
     }
 
     /** The update command may have to run again after VMs were saved for the reboot. They do not wait for it. */
@@ -236,7 +246,7 @@ public final class NextStep {
         }
         return tryDrain().orElseGet(() -> {
             notes.add(node() + ": draining");
-            return new Drain(node(), terms.policyBefore(task));
+            return new Drain(node(), policyBefore(task));
         });
     }
 

@@ -15,6 +15,7 @@ import java.util.Optional;
  * One VM's part of an operation.
  *
  * @param kind how the VM moves
+ * @param isPlannedFailover whether its restart is a planned failover to its replica
  * @param source its node when the operation starts; empty if it is not running
  * @param target its destination, once chosen
  * @param attempts attempts so far
@@ -36,6 +37,7 @@ import java.util.Optional;
 public record OperationStep(
         VmId vm,
         MoveKind kind,
+        boolean isPlannedFailover,
         Optional<NodeId> source,
         Optional<NodeId> target,
         StepState state,
@@ -160,7 +162,18 @@ public record OperationStep(
 
     /** Returns a copy with another kind of move. */
     public OperationStep by(MoveKind kind) {
-        return OperationStepBuilder.builder(this).kind(kind).build();
+        return OperationStepBuilder.builder(this)
+                .kind(kind)
+                .isPlannedFailover(false)
+                .build();
+    }
+
+    /** Returns a copy that restarts the VM on its replica's host. */
+    public OperationStep byPlannedFailover() {
+        return OperationStepBuilder.builder(this)
+                .kind(MoveKind.RESTART)
+                .isPlannedFailover(true)
+                .build();
     }
 
     /** Returns a copy waiting to retry after a failed attempt. */

@@ -82,6 +82,8 @@ public enum Cause implements Labelled {
     DECISION_NEEDED,
     /** Hyper-V has yet to fail over to the VM's replica. */
     REPLICA_FAILOVER,
+    /** The VM is off for a planned failover, or for its cancellation. */
+    PLANNED_FAILOVER,
 
     /** The guest does not answer. */
     NO_HEARTBEAT,

@@ -93,6 +93,8 @@ public enum ObstacleKind implements Labelled {
     DEPENDENCY,
     /** No node that is in contact reports a replica of the VM. */
     NO_REPLICA,
+    /** The VM, its replication or its hosts are not fit for a planned failover. */
+    NO_PLANNED_FAILOVER,
     /** The replica's state does not allow a failover. The cause is the label of that state. */
     REPLICA_NOT_READY,
     /** The VM uses extended replication. */

@@ -3,6 +3,7 @@ package io.drover.model.report;
 import io.drover.model.Labelled;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
+import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.VmSpec;
 import java.util.Optional;
@@ -11,9 +12,10 @@ import java.util.Optional;
  * What a node is to do with its copy of a replicated VM. No order starts the VM itself, so none needs the lease.
  *
  * @param hypervisorId the VM's GUID, in upper case
- * @param operation present only for a test, which runs once for each operation
+ * @param operation present only for a planned failover, and for a test, which runs once for each operation
+ * @param attempt that of a planned failover; otherwise 0
  */
-public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<OperationId> operation) {
+public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<OperationId> operation, int attempt) {
     /** The things that can be ordered. */
     public enum Kind implements Labelled {
         /** Set the copy's automatic start action to nothing. */
@@ -23,22 +25,45 @@ public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<Ope
         /** Save the copy that a failover has left behind, and set its automatic start action to nothing. */
         SAVE_OLD_COPY,
         /** Run a test failover. */
-        TEST
+        TEST,
+        /** Before a planned failover: resume a primary that has an error, or test a replica's connection to it. */
+        CHECK,
+        /** Have the primary send its last changes. */
+        SYNCHRONIZE,
+        /** Only read the copy. */
+        READ,
+        /** Cancel the primary's preparation for a planned failover. */
+        CANCEL,
+        /** Reverse replication after a planned failover. */
+        REVERSE;
+
+        /** Returns whether only a planned failover has it. Its result then describes the copy. */
+        public boolean isOfPlannedFailover() {
+            return switch (this) {
+                case CHECK, SYNCHRONIZE, READ, CANCEL, REVERSE -> true;
+                case PREPARE, FAIL_OVER, SAVE_OLD_COPY, TEST -> false;
+            };
+        }
     }
 
     public static ReplicaOrder prepare(VmSpec vm) {
-        return new ReplicaOrder(Kind.PREPARE, vm.id(), Replication.keyOf(vm), Optional.empty());
+        return new ReplicaOrder(Kind.PREPARE, vm.id(), Replication.keyOf(vm), Optional.empty(), 0);
     }
 
     public static ReplicaOrder failOver(VmSpec vm) {
-        return new ReplicaOrder(Kind.FAIL_OVER, vm.id(), Replication.keyOf(vm), Optional.empty());
+        return new ReplicaOrder(Kind.FAIL_OVER, vm.id(), Replication.keyOf(vm), Optional.empty(), 0);
     }
 
     public static ReplicaOrder saveOldCopy(VmSpec vm) {
-        return new ReplicaOrder(Kind.SAVE_OLD_COPY, vm.id(), Replication.keyOf(vm), Optional.empty());
+        return new ReplicaOrder(Kind.SAVE_OLD_COPY, vm.id(), Replication.keyOf(vm), Optional.empty(), 0);
     }
 
     public static ReplicaOrder test(VmSpec vm, OperationId operation) {
-        return new ReplicaOrder(Kind.TEST, vm.id(), Replication.keyOf(vm), Optional.of(operation));
+        return new ReplicaOrder(Kind.TEST, vm.id(), Replication.keyOf(vm), Optional.of(operation), 0);
+    }
+
+    public static ReplicaOrder planned(Kind kind, VmSpec vm, PlannedFailover planned) {
+        return new ReplicaOrder(
+                kind, vm.id(), Replication.keyOf(vm), Optional.of(planned.operation()), planned.attempt());
     }
 }

@@ -11,19 +11,31 @@ import java.util.Optional;
  * @param startAction that of the primary copy, whose host cannot be asked once it has failed
  * @param isFailoverPending whether the replica has been chosen, and Hyper-V has yet to fail over to it. The VM is
  *     {@linkplain Phase.Stopped stopped} on the replica's host meanwhile
+ * @param planned the current or last planned failover; a failover that was not planned ends it
  * @param mayOldCopyStart whether Hyper-V may start the copy that the last failover left behind when its host boots
  */
 @RecordBuilder
 public record ReplicaRecord(
-        StartAction startAction, boolean isFailoverPending, Optional<TestResult> lastTest, boolean mayOldCopyStart)
+        StartAction startAction,
+        boolean isFailoverPending,
+        Optional<TestResult> lastTest,
+        Optional<PlannedFailover> planned,
+        boolean mayOldCopyStart)
         implements ReplicaRecordBuilder.With {
-    public static final ReplicaRecord NONE = new ReplicaRecord(StartAction.UNKNOWN, false, Optional.empty(), false);
+    public static final ReplicaRecord NONE =
+            new ReplicaRecord(StartAction.UNKNOWN, false, Optional.empty(), Optional.empty(), false);
 
     /** How a test failover ended, and when by the coordinator's clock. */
     public record TestResult(OperationId operation, Instant at, boolean hasPassed) {}
 
     /** Returns the record from the moment at which the replica is chosen. */
     public ReplicaRecord failingOver() {
-        return new ReplicaRecord(StartAction.UNKNOWN, true, Optional.empty(), startAction != StartAction.NOTHING);
+        return new ReplicaRecord(
+                StartAction.UNKNOWN, true, Optional.empty(), Optional.empty(), startAction != StartAction.NOTHING);
+    }
+
+    /** Returns the planned failover that has not ended yet. */
+    public Optional<PlannedFailover> underWay() {
+        return planned.filter(PlannedFailover::isUnderWay);
     }
 }

@@ -136,6 +136,13 @@ public record VmSpec(
                         + " copy stays off after a failover")
         boolean prepareReplica,
 
+        @Setting(
+                label = "Planned failover",
+                byDefault = "false",
+                help = "whether drains, evacuations and failbacks may restart a replicated VM on its replica's host,"
+                        + " without losing data")
+        boolean plannedFailover,
+
         VmTraits traits,
         boolean isCareProvisional,
         boolean isUnleased,

@@ -100,4 +100,9 @@ public interface Guests {
     default Optional<ReplicaCalls> replicas() {
         return Optional.empty();
     }
+
+    /** Returns the calls for planned failovers, if the hypervisor has them. */
+    default Optional<PlannedFailoverCalls> plannedFailovers() {
+        return Optional.empty();
+    }
 }

@@ -150,6 +150,11 @@ public final class Irreversible implements ScratchRemovals {
         return host.removeTestCopies((act, grounds) -> tell(Severity.INFO, EventKind.NODE, node, act, grounds));
     }
 
+    /** See {@link PlannedFailoverCalls#reverseReplication}. */
+    public CompletionStage<Void> reverseReplication(PlannedFailoverCalls host, VmId vm, String guid, Permit permit) {
+        return host.reverseReplication(guid, announcer(vm, permit));
+    }
+
     private Announcer announcer(VmId vm, Permit permit) {
         return (act, grounds) -> {
             permit.check();

@@ -295,7 +295,9 @@ public final class CoordinatorSeat implements Election.Listener {
                 GuestResets.due(view, report),
                 ResumeOrders.due(view, report),
                 GuestNames.orders(mirror.records().vms(), waiting, report),
-                Stream.concat(OldCopies.due(view, report).stream(), mirror.records().replicaOrders(report).stream())
+                Stream.concat(
+                                OldCopies.due(view, report).stream(),
+                                mirror.records().replicaOrders(view, report).stream())
                         .toList(),
                 BlockedProbes.trialFor(report, heard.byNode(), instant()));
     }

@@ -42,6 +42,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The coordinator's cached records, with the versions its writes are based on. Runs on the node's loop. */
@@ -166,8 +167,8 @@ final class KnownRecords {
         return orders;
     }
 
-    List<ReplicaOrder> replicaOrders(NodeReport report) {
-        return ReplicaOrders.due(vms, operations.values(), report);
+    List<ReplicaOrder> replicaOrders(Supplier<ClusterView> view, NodeReport report) {
+        return ReplicaOrders.due(view, vms, operations.values(), report);
     }
 
     /** Builds a view from the records and reports. */

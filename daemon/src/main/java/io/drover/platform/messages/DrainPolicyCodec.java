@@ -17,8 +17,10 @@ public final class DrainPolicyCodec {
 
     /** Begins a request with the policy. */
     public static DrainNodeRequest.Builder toRequest(DrainPolicy policy) {
-        DrainNodeRequest.Builder request =
-                DrainNodeRequest.newBuilder().setForce(policy.force()).setLeaveOthers(policy.leavesOthers());
+        DrainNodeRequest.Builder request = DrainNodeRequest.newBuilder()
+                .setForce(policy.force())
+                .setLeaveOthers(policy.leavesOthers())
+                .setDeferPlannedFailovers(policy.defersPlannedFailovers());
         return policy.immovable() == Immovable.FAIL
                 ? request
                 : request.setImmovable(IMMOVABLE.toProto(policy.immovable()));
@@ -29,12 +31,16 @@ public final class DrainPolicyCodec {
         return new DrainPolicy(
                 request.getForce(),
                 request.getLeaveOthers(),
-                request.getImmovableValue() == 0 ? Immovable.FAIL : IMMOVABLE.fromProto(request.getImmovable()));
+                request.getImmovableValue() == 0 ? Immovable.FAIL : IMMOVABLE.fromProto(request.getImmovable()),
+                request.getDeferPlannedFailovers());
     }
 
     /** Begins a record with the policy. */
     public static OperationRecord.Builder toRecord(DrainPolicy policy) {
         OperationRecord.Builder record = OperationRecord.newBuilder().setForce(policy.force());
+        if (policy.defersPlannedFailovers()) {
+            record.setDefersPlannedFailovers(true);
+        }
         if (policy.leavesOthers()) {
             record.setLeavesOthers(true);
         }
@@ -48,6 +54,7 @@ public final class DrainPolicyCodec {
         return new DrainPolicy(
                 record.getForce(),
                 record.getLeavesOthers(),
-                IMMOVABLE.find(record.getImmovable()).orElse(Immovable.FAIL));
+                IMMOVABLE.find(record.getImmovable()).orElse(Immovable.FAIL),
+                record.getDefersPlannedFailovers());
     }
 }

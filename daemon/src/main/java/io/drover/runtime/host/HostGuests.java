@@ -35,6 +35,7 @@ import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Management;
 import io.drover.node.port.Permit;
+import io.drover.node.port.PlannedFailoverCalls;
 import io.drover.node.port.ReplicaCalls;
 import io.drover.runtime.process.Workers;
 import io.drover.transport.TargetInquiries;
@@ -202,6 +203,11 @@ public final class HostGuests implements Guests, GuestMoves {
     @Override
     public Optional<ReplicaCalls> replicas() {
         return hypervisor.replicas().map(host -> new WorkerReplicaCalls(host, workers));
+    }
+
+    @Override
+    public Optional<PlannedFailoverCalls> plannedFailovers() {
+        return hypervisor.plannedFailovers().map(host -> new WorkerPlannedFailoverCalls(host, workers));
     }
 
     @Override

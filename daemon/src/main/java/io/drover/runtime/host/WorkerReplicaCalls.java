@@ -10,17 +10,17 @@ import java.util.concurrent.CompletionStage;
 record WorkerReplicaCalls(HostReplicas host, Workers workers) implements ReplicaCalls {
     @Override
     public CompletionStage<Void> disableAutomaticStart(String guid) {
-        return run(() -> host.disableAutomaticStart(guid));
+        return workers.run(() -> host.disableAutomaticStart(guid));
     }
 
     @Override
     public CompletionStage<Void> failOver(String guid) {
-        return run(() -> host.failOver(guid));
+        return workers.run(() -> host.failOver(guid));
     }
 
     @Override
     public CompletionStage<Void> saveOldCopy(String guid) {
-        return run(() -> host.saveOldCopy(guid));
+        return workers.run(() -> host.saveOldCopy(guid));
     }
 
     @Override
@@ -30,13 +30,6 @@ record WorkerReplicaCalls(HostReplicas host, Workers workers) implements Replica
 
     @Override
     public CompletionStage<Void> removeTestCopies(Announcer acts) {
-        return run(() -> host.removeTestCopies(acts));
-    }
-
-    private CompletionStage<Void> run(Runnable call) {
-        return workers.call(() -> {
-            call.run();
-            return null;
-        });
+        return workers.run(() -> host.removeTestCopies(acts));
     }
 }

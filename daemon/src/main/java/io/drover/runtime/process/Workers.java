@@ -96,6 +96,14 @@ public final class Workers implements Executor, AutoCloseable {
         return result;
     }
 
+    /** The same for a task without a result. */
+    public CompletionStage<Void> run(Runnable task) {
+        return call(() -> {
+            task.run();
+            return null;
+        });
+    }
+
     /** Interrupts running calls and waits up to two seconds for them. */
     @Override
     public void close() {

@@ -63,6 +63,7 @@ import io.drover.model.vm.Need;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
+import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.Priority;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.ReplicaRecord;
@@ -82,6 +83,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -133,6 +135,7 @@ final class Samples {
                         "pc-q35-7.2", "EPYC", "uefi", "ide", List.of("52:54:00:00:00:01", "52:54:00:00:00:02"))),
                 ProtectionLevel.MOVED,
                 true,
+                true,
                 new VmTraits(
                         "HV1",
                         1L << 30,
@@ -168,7 +171,20 @@ final class Samples {
                 Optional.empty(),
                 false,
                 new ReplicaRecord(
-                        StartAction.START, true, Optional.of(new ReplicaRecord.TestResult(OPERATION, AT, true)), true),
+                        StartAction.START,
+                        true,
+                        Optional.of(new ReplicaRecord.TestResult(OPERATION, AT, true)),
+                        Optional.of(new PlannedFailover(
+                                OPERATION,
+                                2,
+                                HV1,
+                                HV2,
+                                PlannedFailover.Stage.NOT_REVERSED,
+                                AT,
+                                100,
+                                "refused",
+                                OptionalLong.of(4))),
+                        true),
                 Set.of("HV2", "HV3"));
     }
 
@@ -425,7 +441,7 @@ final class Samples {
                 "1 VM is left",
                 "request-1",
                 2,
-                new DrainPolicy(true, true, Immovable.SAVE));
+                new DrainPolicy(true, true, Immovable.SAVE, true));
     }
 
     static Operation bareOperation() {
@@ -455,6 +471,7 @@ final class Samples {
         return new OperationStep(
                 new VmId("sql1"),
                 MoveKind.RESTART,
+                true,
                 Optional.of(HV1),
                 Optional.of(HV2),
                 StepState.FAILED,

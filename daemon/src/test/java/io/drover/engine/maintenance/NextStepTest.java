@@ -92,8 +92,8 @@ class NextStepTest {
                 true,
                 false,
                 "",
-                drain.map(
-                        status -> new ClusterSnapshot.Pause(DRAIN, status, Optional.of(Immovable.FAIL), "", "ada", "")),
+                drain.map(status ->
+                        new ClusterSnapshot.Pause(DRAIN, status, Optional.of(Immovable.FAIL), false, "", "ada", "")),
                 drain.isPresent() || shortfall.isPresent()
                         ? Optional.of(new ClusterSnapshot.Update(
                                 ownsPause && drain.isPresent(), blocking, hasRebooted, shortfall))
@@ -310,8 +310,8 @@ class NextStepTest {
     @Test
     void whileAHostIsMissingOnlyAVmThatCouldMoveHoldsTheRunUp() {
         others.add(other(new NodeId("hv4"), NodeState.DOWN));
-        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, true, Cause.NONE));
-        vms.add(new ClusterSnapshot.Vm("dongle", Optional.empty(), false, true, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("dongle", Optional.empty(), false, true, false, true, Cause.NONE));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("web"))).isEqualTo(new Wait());
         assertThat(poll()).isInstanceOf(TryDrain.class);
@@ -321,14 +321,14 @@ class NextStepTest {
     @Test
     void aVmThatCannotLeaveDuringAStorageOutageIsWaitedFor() {
         withoutStorage = Set.of(HV2, HV3);
-        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, false, true, Cause.NONE));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("web"))).isEqualTo(new Wait());
     }
 
     @Test
     void nothingMovesIfAWatchedVmWouldStay() {
-        vms.add(new ClusterSnapshot.Vm("lab", Optional.of(HV1), true, false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("lab", Optional.of(HV1), true, false, false, true, Cause.NONE));
         assertThat(takeUp(Stage.DRAINING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("lab"))).isEqualTo(FAILED);
     }

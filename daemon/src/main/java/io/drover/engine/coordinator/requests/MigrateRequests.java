@@ -6,8 +6,10 @@ import io.drover.engine.coordinator.scheduling.operations.MoveSteps;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Choice;
 import io.drover.model.NodeId;
@@ -44,7 +46,7 @@ final class MigrateRequests {
             return refusal.get();
         }
         Round round = new Round(view);
-        NodeId source = ((Phase.Placed) vm.phase()).owner();
+        NodeId source = vm.phase().node().orElseThrow();
         boolean isStorageOnly = isStorageOnly(request, source);
         Optional<NodeId> target = isStorageOnly ? request.target() : target(round, vm, request);
         List<VmRecord> movers = isStorageOnly ? List.of(vm) : movers(round, vm, target);
@@ -55,14 +57,8 @@ final class MigrateRequests {
         if (tied.isPresent()) {
             return tied.get();
         }
-        List<OperationStep> steps = movers.stream()
-                .map(member -> OperationStep.waiting(
-                                member.id(),
-                                kind(request, member),
-                                member.phase().node(),
-                                "")
-                        .with(member.id().equals(vm.id()) ? request.storage() : StoragePlan.NONE))
-                .toList();
+        List<OperationStep> steps =
+                movers.stream().map(member -> step(view, request, member)).toList();
         Operation operation = VmRequests.operation(round.view(), OperationKind.MIGRATE, vm, request.context(), target)
                 .withSteps(steps);
         Plan plan = MovePreview.of(round, operation);
@@ -76,6 +72,33 @@ final class MigrateRequests {
             return Verdicts.refused(what(vm), whose + first.why(), "choose another target", first.remedy());
         }
         return begin(round, operation, plan);
+    }
+
+    private static OperationStep step(ClusterView view, Request.MigrateVm request, VmRecord vm) {
+        OperationStep step =
+                OperationStep.waiting(vm.id(), kind(request, vm), vm.phase().node(), "");
+        return isPlannedFailover(view, request, vm)
+                ? step.byPlannedFailover()
+                : step.with(vm.id().equals(request.vm()) ? request.storage() : StoragePlan.NONE);
+    }
+
+    /** Naming the replica's host permits it. Otherwise it takes the VM's setting, and a request for a restart. */
+    private static boolean isPlannedFailover(ClusterView view, Request.MigrateVm request, VmRecord vm) {
+        boolean isRestart = request.kind() == MoveKind.RESTART;
+        if (request.target().isEmpty()) {
+            return isRestart
+                    && PlannedFailoverPermission.permittedTarget(view, vm).isPresent();
+        }
+        boolean isPermitted = vm.id().equals(request.vm()) || vm.spec().plannedFailover();
+        return (isRestart || !request.isKindGiven())
+                && isPermitted
+                && request.storage().isEmpty()
+                && isReplicaHost(view, vm, request.target().get());
+    }
+
+    private static boolean isReplicaHost(ClusterView view, VmRecord vm, NodeId node) {
+        return Replicas.of(view, vm).stream()
+                .anyMatch(replica -> replica.host().id().equals(node));
     }
 
     private static Verdict begin(Round round, Operation operation, Plan plan) {
@@ -143,7 +166,9 @@ final class MigrateRequests {
         if (why.isPresent()) {
             return Optional.of(Verdicts.refused(what(vm), why.get(), remedy(view, request, vm)));
         }
-        Phase.Placed placed = (Phase.Placed) vm.phase();
+        if (!(vm.phase() instanceof Phase.Placed placed)) {
+            return Optional.empty();
+        }
         if (!request.storage().isEmpty() && request.kind() != MoveKind.LIVE) {
             return Optional.of(Verdicts.refused(
                     what(vm), "storage migration requires a running VM", "omit --type, or use --type live"));
@@ -164,6 +189,14 @@ final class MigrateRequests {
 
     /** Returns why a VM cannot move now, or empty if it can. */
     private static Optional<String> immovable(ClusterView view, Request.MigrateVm request, VmRecord vm) {
+        Optional<String> busy = new Round(view)
+                .operationOn(vm.id())
+                .map(operation -> "operation " + operation.id() + " is working on it")
+                .or(() -> vm.replica().underWay().map(planned -> "it " + planned.text()));
+        boolean isPlannedFailover = isPlannedFailover(view, request, vm);
+        if (isPlannedFailover && vm.phase() instanceof Phase.Stopped) {
+            return busy;
+        }
         if (!(vm.phase() instanceof Phase.Placed placed)) {
             return Optional.of(
                     vm.phase() instanceof Phase.Migrating
@@ -171,13 +204,12 @@ final class MigrateRequests {
                             : "it does not run, so there is nothing to move");
         }
         boolean isStaying = isStorageOnly(request, placed.owner());
-        if (vm.spec().isWatched() || (!isStaying && isNotLive(request, vm))) {
+        if (vm.spec().isWatched() || (!isStaying && !isPlannedFailover && isNotLive(request, vm))) {
             return Optional.of(
                     Obstacles.notLive(vm.spec().takingAlong(request.storage())).why());
         }
-        Optional<Operation> busy = new Round(view).operationOn(vm.id());
         if (busy.isPresent()) {
-            return Optional.of("operation " + busy.get().id() + " is working on it");
+            return busy;
         }
         if (vm.desired() == DesiredState.OFF) {
             return Optional.of("it is being shut down");
@@ -198,7 +230,15 @@ final class MigrateRequests {
         if (!(vm.phase() instanceof Phase.Placed placed)) {
             return "drover vm show " + vm.id().argument();
         }
-        if (isNotLive(request, vm)) {
+        Optional<NodeId> replicaHost = Replicas.of(view, vm).stream()
+                .map(replica -> replica.host().id())
+                .filter(host -> request.target().map(host::equals).orElse(true))
+                .findFirst();
+        boolean isNotLive = isNotLive(request, vm) && !isPlannedFailover(view, request, vm);
+        if (isNotLive && replicaHost.isPresent()) {
+            return "to restart it from its replica, without losing data: drover vm migrate "
+                    + vm.id().argument() + " --to " + replicaHost.get() + " --type restart";
+        } else if (isNotLive) {
             return vm.spec()
                     .traits()
                     .pin()

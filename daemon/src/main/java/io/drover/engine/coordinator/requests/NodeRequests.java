@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.automatic.MovePreview;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -261,7 +262,10 @@ final class NodeRequests {
                         && !placed.owner().equals(node))
                 .sorted(Comparator.comparing(VmRecord::id))
                 .collect(Collectors.partitioningBy(
-                        vm -> vm.spec().leavesLive(), Collectors.mapping(VmRecord::id, Collectors.toList())));
+                        vm -> vm.spec().leavesLive()
+                                || PlannedFailoverPermission.permittedTarget(round.view(), vm)
+                                        .equals(Optional.of(node)),
+                        Collectors.mapping(VmRecord::id, Collectors.toList())));
         List<String> notes = new ArrayList<>();
         List<VmId> live = byLive.getOrDefault(true, List.of());
         if (!live.isEmpty()) {

@@ -54,7 +54,12 @@ public final class References {
                     replicas.isTest());
         } else if (request instanceof Request.MigrateVm move) {
             return new Request.MigrateVm(
-                    context, vm(view, move.vm()), node(view, move.target()), move.kind(), move.storage());
+                    context,
+                    vm(view, move.vm()),
+                    node(view, move.target()),
+                    move.kind(),
+                    move.isKindGiven(),
+                    move.storage());
         } else if (request instanceof Request.SetVm set) {
             return new Request.SetVm(context, vm(view, set.vm()), set.values());
         } else if (request instanceof Request.CancelVm cancel) {

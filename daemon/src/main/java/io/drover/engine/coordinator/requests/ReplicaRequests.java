@@ -177,6 +177,13 @@ final class ReplicaRequests {
         return unlessStorable(view, what).or(() -> ProtectionLevels.unlessCaredFor(what, vm));
     }
 
+    /** Returns why a VM cannot be given {@code plannedFailover}, if it asks for that. */
+    static Optional<Verdict> unlessLevelAllowsPlannedFailover(ClusterView view, String what, VmSpec vm) {
+        return vm.plannedFailover() && view.settings().featureLevel() < FeatureLevel.PLANNED_FAILOVER
+                ? Optional.of(Verdicts.levelTooLow(what, "cannot make planned failovers"))
+                : Optional.empty();
+    }
+
     private static Optional<Verdict> unlessStorable(ClusterView view, String what) {
         return view.settings().featureLevel() >= FeatureLevel.REPLICA_FAILOVER
                 ? Optional.empty()

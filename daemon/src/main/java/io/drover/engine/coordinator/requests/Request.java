@@ -131,10 +131,17 @@ public sealed interface Request {
      * Move a VM and the VMs that must stay with it.
      *
      * @param target if empty, placement chooses; with {@code storage}, empty means the current node
+     * @param isKindGiven false if nobody has asked for this kind; a move to the replica's host then is a planned failover
      * @param storage where its files go; the files of accompanying VMs do not move
      */
-    record MigrateVm(Context context, VmId vm, Optional<NodeId> target, MoveKind kind, StoragePlan storage)
+    record MigrateVm(
+            Context context, VmId vm, Optional<NodeId> target, MoveKind kind, boolean isKindGiven, StoragePlan storage)
             implements Request {
+        /** Creates a move of exactly this kind. */
+        public MigrateVm(Context context, VmId vm, Optional<NodeId> target, MoveKind kind, StoragePlan storage) {
+            this(context, vm, target, kind, true, storage);
+        }
+
         /** Creates a move that leaves the files in place. */
         public MigrateVm(Context context, VmId vm, Optional<NodeId> target, MoveKind kind) {
             this(context, vm, target, kind, StoragePlan.NONE);

@@ -139,6 +139,7 @@ final class VmAdditions {
                 .or(() -> Verdicts.unlessOrderly(view, what, request.spec()))
                 .or(() -> ProtectionLevels.unlessStorable(view, what, request.spec()))
                 .or(() -> ReplicaRequests.unlessPreparable(view, what, request.spec()))
+                .or(() -> ReplicaRequests.unlessLevelAllowsPlannedFailover(view, what, request.spec()))
                 .or(() -> NewMachines.refusal(view, what, request.spec()))
                 .or(() ->
                         view.isUnreadable(id) ? Optional.of(Verdicts.unreadable("VM '" + id + "'")) : Optional.empty())

@@ -56,7 +56,14 @@ final class VmRequests {
             return Verdicts.unknownVm(view, request.vm());
         }
         Optional<Operation> busy = new Round(view).operationOn(request.vm());
-        if (busy.isPresent() || found.get().phase() instanceof Phase.Migrating) {
+        // A copy that is left prepared for a planned failover cannot start.
+        boolean failsOver = found.get().replica().underWay().isPresent()
+                && found.get()
+                        .phase()
+                        .node()
+                        .filter(host -> Reports.isHeard(view, host))
+                        .isPresent();
+        if (busy.isPresent() || failsOver || found.get().phase() instanceof Phase.Migrating) {
             return Verdicts.refused(
                     "VM '" + request.vm() + "' is not removed",
                     busy.map(operation -> "operation " + operation.id() + " is working on it")

@@ -308,7 +308,9 @@ final class Occupancy {
             if (!isReported(vm.id(), node)) {
                 load.promised += sign * vm.spec().memory();
             }
-            if (vm.spec().traits().localBytes() > 0 && !areFilesMeasured(vm, node)) {
+            if (vm.spec().traits().localBytes() > 0
+                    && vm.replica().underWay().isEmpty()
+                    && !areFilesMeasured(vm, node)) {
                 load.files += sign * vm.spec().traits().localBytes();
             }
         }
@@ -366,7 +368,9 @@ final class Occupancy {
         if (next != null && vm.phase() instanceof Phase.Placed placed) {
             return placed.owner().equals(next) ? Set.of(next) : Set.of(placed.owner(), next);
         }
-        boolean leaves = vm.phase() instanceof Phase.Stopped || vm.stopRequest().isPresent();
+        boolean leaves = vm.phase() instanceof Phase.Stopped
+                || vm.stopRequest().isPresent()
+                || vm.replica().underWay().isPresent();
         NodeId target = kept.get(vm.id());
         if (target == null || !leaves || vm.desired() == DesiredState.OFF) {
             return vm.phase().nodes();

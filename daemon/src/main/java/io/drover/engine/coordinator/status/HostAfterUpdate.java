@@ -140,7 +140,9 @@ public final class HostAfterUpdate {
     /** One VM that fails to move back is no fault of the host, if another has arrived. */
     private Optional<Shortfall> ofFailback() {
         List<OperationStep> steps = failback().map(Operation::steps).orElse(List.of());
-        if (steps.stream().anyMatch(step -> step.result().isPresent())) {
+        if (steps.stream()
+                .anyMatch(step ->
+                        step.result().isPresent() || (step.isPlannedFailover() && step.state() == StepState.DONE))) {
             return Optional.empty();
         } else if (steps.stream().anyMatch(step -> !step.state().isFinal())) {
             return Optional.of(Shortfall.notYet("none of its VMs has migrated back to it"));

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.PlannedFailovers;
 import io.drover.engine.coordinator.view.ReplicationAssessment;
 import io.drover.engine.coordinator.view.ReplicationAssessment.Finding;
 import io.drover.engine.coordinator.view.ReplicationChecks;
@@ -70,7 +71,11 @@ public final class Replications {
                 .isPresent();
         ReplicationChecks checks = new ReplicationChecks(vm.spec(), isRunning);
         if (own.isPresent() && isHeard(own.get().node())) {
-            return Optional.of(new ReplicationAssessment(own.get().copy(), checks.of(own.get(), replica)));
+            List<Finding> findings = checks.of(own.get(), replica).stream()
+                    .filter(finding -> finding.kind().health() == ReplicationHealth.WARNING
+                            || !PlannedFailovers.mayOutdateSurveys(view, vm))
+                    .toList();
+            return Optional.of(new ReplicationAssessment(own.get().copy(), findings));
         }
         // The age of the replica matters most when the primary's host has died.
         ReplicationRole role = own.map(side -> side.copy().role()).orElse(ReplicationRole.UNKNOWN);

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The state of one host in a rolling update, whoever leads that. Pure. */
@@ -122,7 +123,12 @@ public record UpdatedHost(ClusterView view, NodeView host) {
                 drain.filter(known -> known.policy().leavesOthers()).isPresent()
                         ? Stream.empty()
                         : OtherVms.left(view, host.id()).stream().flatMap(obstacle -> obstacle.vm().stream());
-        return Stream.concat(managed, others).toList();
+        Stream<VmId> failingOver =
+                PlannedFailovers.needing(view, view.vms(), host.id()).stream().map(VmRecord::id);
+        return Stream.of(managed, others, failingOver)
+                .flatMap(Function.identity())
+                .distinct()
+                .toList();
     }
 
     /** Returns whether the update has saved a VM or shut it down for this host's turn. */
@@ -135,7 +141,7 @@ public record UpdatedHost(ClusterView view, NodeView host) {
     }
 
     private static boolean leavesRunning(Operation drain, VmId vm) {
-        return drain.policy().immovable() == Immovable.RUN
+        return (drain.policy().immovable() == Immovable.RUN || drain.policy().defersPlannedFailovers())
                 && drain.step(vm).filter(OperationStep::isKept).isPresent();
     }
 

@@ -151,6 +151,7 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
                 && vm.outsideAct().isEmpty()
                 && vm.otherCopies().isEmpty()
                 && !vm.replica().isFailoverPending()
+                && vm.replica().underWay().isEmpty()
                 && !vm.spec().isCareProvisional();
     }
 

@@ -127,6 +127,7 @@ class ReplicaRequestsTest {
 
     private List<ReplicaOrder> orders(String host) {
         return ReplicaOrders.due(
+                cluster::view,
                 cluster.view().vms(),
                 cluster.operations().values(),
                 cluster.host(host).report());

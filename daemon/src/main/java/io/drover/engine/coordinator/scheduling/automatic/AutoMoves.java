@@ -4,6 +4,8 @@ import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.operations.LostInMigration;
 import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
+import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverRules;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.PlanChecker;
 import io.drover.model.BackOff;
@@ -32,7 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Automatic live migrations. Each is its own operation; only a few run at once, and failures back off. */
+/** Automatic moves. Each is its own operation; only a few run at once, and failures back off. */
 public final class AutoMoves {
     /** How long automatic moves pause after one fails. Doubles with each further failure. */
     static final Duration REST = Duration.ofMinutes(1);
@@ -72,6 +74,21 @@ public final class AutoMoves {
                 operation,
                 Reason.of(Severity.INFO, event, first, "will move to " + target + with(moves) + ": " + why)
                         .in(operation.id()));
+    }
+
+    /** Starts moving a VM to its replica's host, if nothing is in the way. */
+    static void beginPlannedFailover(Round round, VmRecord vm, NodeId target, EventKind event, String why) {
+        OperationStep step = OperationStep.queued(
+                        vm.id(), MoveKind.RESTART, vm.phase().node())
+                .byPlannedFailover();
+        Operation operation = operation(round, vm.id(), target, List.of(step), why);
+        if (PlannedFailoverRules.choose(round, round.hosts(), operation, vm) instanceof MovePlanner.Target) {
+            round.plan(vm.id(), target);
+            round.put(
+                    operation,
+                    Reason.of(Severity.INFO, event, vm.id(), "will restart on " + target + " from its replica: " + why)
+                            .in(operation.id()));
+        }
     }
 
     private static String with(List<PlanChecker.Move> moves) {
@@ -151,6 +168,7 @@ public final class AutoMoves {
                 && vm.stopRequest().isEmpty()
                 && !vm.failed()
                 && vm.outsideAct().isEmpty()
+                && vm.replica().underWay().isEmpty()
                 && Reports.guest(round.view(), vm.id(), placed.owner())
                         .filter(guest -> !guest.awaited().isWaiting())
                         .isPresent()

@@ -3,6 +3,9 @@ package io.drover.engine.coordinator.scheduling.automatic;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.operations.LostInMigration;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
+import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission;
+import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverRules;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.coordinator.view.HostHealth;
@@ -103,15 +106,7 @@ public final class Evacuations {
         if (count == 0 || isBeingEmptied(round, node) || rests(round, node, here, restarts)) {
             return;
         }
-        Operation evacuation = Operation.begun(
-                        round.nextOperation(),
-                        OperationKind.EVACUATE,
-                        Purpose.FAILING_HOST,
-                        round.view().now())
-                .node(node)
-                .reason(why)
-                .policy(DrainPolicy.DEFAULT.withForce(restarts))
-                .build();
+        Operation evacuation = evacuation(round, node, why, restarts);
         round.put(
                 evacuation,
                 Reason.of(
@@ -121,6 +116,18 @@ public final class Evacuations {
                                 "is evacuating its " + count
                                         + (restarts ? " VMs by restarting them elsewhere: " : " VMs: ") + why)
                         .in(evacuation.id()));
+    }
+
+    private static Operation evacuation(Round round, NodeId node, String why, boolean restarts) {
+        return Operation.begun(
+                        round.nextOperation(),
+                        OperationKind.EVACUATE,
+                        Purpose.FAILING_HOST,
+                        round.view().now())
+                .node(node)
+                .reason(why)
+                .policy(DrainPolicy.DEFAULT.withForce(restarts))
+                .build();
     }
 
     /** Pausing the last node of a Windows cluster would only keep its roles from being restarted there. */
@@ -189,6 +196,11 @@ public final class Evacuations {
     }
 
     private static boolean canLeave(Round round, NodeId node, VmRecord vm, boolean restarts) {
+        Operation evacuation = evacuation(round, node, "", restarts);
+        if (PlannedFailoverPermission.isPermitted(round.view(), evacuation, vm)
+                && PlannedFailoverRules.choose(round, round.hosts(), evacuation, vm) instanceof MovePlanner.Target) {
+            return true;
+        }
         boolean isRestarted = restarts && vm.spec().failsOver();
         VmSpec moving = isRestarted ? vm.spec().atRest() : vm.spec().carryingFiles();
         return (isRestarted || (vm.spec().leavesLive() && !LostInMigration.isRecent(round.view(), vm)))

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.scheduling.automatic;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission;
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.scheduling.targets.StartPolicy;
 import io.drover.engine.coordinator.view.HostHealth;
@@ -50,6 +51,7 @@ public final class Failback {
                     && !seen.contains(vm.id())) {
                 seen.addAll(round.affinity().group(vm.id()));
                 consider(round, vm, placed.owner());
+                considerPlannedFailover(round, vm, placed.owner());
             }
         }
     }
@@ -87,6 +89,22 @@ public final class Failback {
                 .findFirst()
                 .ifPresent(moves ->
                         AutoMoves.begin(round, moves, EventKind.FAILBACK_BEGUN, "it prefers that node to " + owner));
+    }
+
+    /** A group returns only on request, because its members could not all be checked first. */
+    private static void considerPlannedFailover(Round round, VmRecord vm, NodeId owner) {
+        PlannedFailoverPermission.permittedTarget(round.view(), vm)
+                .filter(target ->
+                        Placement.preferenceRank(vm.spec(), target) < Placement.preferenceRank(vm.spec(), owner)
+                                && round.view()
+                                        .node(target)
+                                        .filter(node -> isInviting(round, node))
+                                        .isPresent()
+                                && !round.affinity().isGrouped(vm.id())
+                                && AutoMoves.isUndisturbed(round, vm)
+                                && !AutoMoves.rest(round, List.of(vm.id())))
+                .ifPresent(target -> AutoMoves.beginPlannedFailover(
+                        round, vm, target, EventKind.FAILBACK_BEGUN, "it prefers that node to " + owner));
     }
 
     /** A partner that waits to start may have to do so where the VM is now. */

@@ -284,6 +284,8 @@ public final class JointPlan {
         for (OperationStep step : operation.steps()) {
             round.vm(step.vm())
                     .filter(vm -> step.state() == StepState.WAITING && vm.desired() == DesiredState.RUNNING)
+                    // A replica leaves no choice of host.
+                    .filter(vm -> !step.isPlannedFailover())
                     .filter(vm -> vm.phase() instanceof Phase.Placed placed
                             && operation.node().equals(Optional.of(placed.owner())))
                     // Another operation may have planned a place for it already.

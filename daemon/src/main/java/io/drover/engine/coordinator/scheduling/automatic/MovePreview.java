@@ -7,6 +7,8 @@ import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
 import io.drover.engine.coordinator.scheduling.targets.Links;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission;
+import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverRules;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
@@ -140,14 +142,18 @@ public final class MovePreview {
         VmRecord vm = round.vm(step.vm()).orElseThrow();
         if (step.state().isFinal()) {
             // Nothing else ends a step before its operation has begun.
-            blocked.add(Obstacles.notLive(vm.spec()));
+            blocked.add(PlannedFailoverPermission.notLive(round.view(), vm));
             return;
         }
         NodeId source = step.source().orElseThrow();
-        MovePlanner.Decision decision = MovePlanner.heldByGroup(round, operation, vm, source)
-                .orElseGet(() -> MovePlanner.choose(
-                        round, hosts, operation, step, source, Optional.ofNullable(reserved.get(vm.id()))));
-        if (decision instanceof MovePlanner.Target target) {
+        MovePlanner.Decision decision = step.isPlannedFailover()
+                ? PlannedFailoverRules.choose(round, hosts, operation, vm)
+                : MovePlanner.heldByGroup(round, operation, vm, source)
+                        .orElseGet(() -> MovePlanner.choose(
+                                round, hosts, operation, step, source, Optional.ofNullable(reserved.get(vm.id()))));
+        if (!step.isPlannedFailover() && MovePlanner.yieldsToPlannedFailover(round, operation, vm, decision)) {
+            add(step.byPlannedFailover());
+        } else if (decision instanceof MovePlanner.Target target) {
             change(target.node(), host -> host.with(MovePlanner.moving(vm.spec(), step)));
             change(source, host -> host.leftBy(vm.spec()));
             moves.add(new Plan.Move(

@@ -8,9 +8,11 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
+import java.util.Optional;
 
 /** Keeps each VM's {@link VmRecord#replica} in line with the reports of its host. This needs no operation, so a failover outlasts its own. */
 public final class ReplicaRecords {
@@ -39,8 +41,12 @@ public final class ReplicaRecords {
                             && action != vm.replica().startAction())
                     .ifPresent(action -> round.put(vm.withReplica(vm.replica().withStartAction(action))));
         } else if (hasFailedOver(vm, host)) {
+            // The time for a planned failover's reversal begins now.
+            Optional<PlannedFailover> planned = vm.replica()
+                    .planned()
+                    .map(known -> known.withSince(round.view().now()));
             round.put(
-                    vm.withReplica(vm.replica().withIsFailoverPending(false)),
+                    vm.withReplica(vm.replica().withIsFailoverPending(false).withPlanned(planned)),
                     Reason.of(Severity.INFO, EventKind.VM, vm.id(), "has failed over to its replica on " + host.id())
                             .on(host.id()));
         }

@@ -2,12 +2,12 @@ package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverRules;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
-import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
@@ -17,7 +17,6 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
-import io.drover.model.report.GuestReport;
 import io.drover.model.report.LocalFolder;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
@@ -25,6 +24,7 @@ import io.drover.model.vm.MigrationResult;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
+import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
@@ -60,6 +60,9 @@ public final class MoveSteps {
         if (current.isKept()) {
             return KeptSteps.settle(round, operation, current, vm);
         }
+        if (current.isPlannedFailover()) {
+            return PlannedFailoverSteps.settle(round, operation, current);
+        }
         return current.kind() == MoveKind.LIVE
                 ? settleLive(round, operation, current, vm)
                 : RestartSteps.settle(round, operation, current, vm);
@@ -71,6 +74,10 @@ public final class MoveSteps {
      */
     private static OperationStep adopted(Operation operation, OperationStep step, VmRecord vm, Instant now) {
         int next = step.attempts() + 1;
+        Optional<PlannedFailover> planned = PlannedFailoverSteps.of(operation, vm, next);
+        if (planned.isPresent()) {
+            return step.byPlannedFailover().begun(planned.get().target(), now);
+        }
         if (vm.phase() instanceof Phase.Migrating migrating
                 && migrating.operation().equals(operation.id())
                 && migrating.attempt() == next) {
@@ -170,6 +177,12 @@ public final class MoveSteps {
             return round.holdUp(operation, step, Obstacles.busy(vm.id(), "the shutdown of its host"));
         }
 
+        if (vm.replica().underWay().isPresent() && !operation.isForShutdown()) {
+            return round.holdUp(operation, step, Obstacles.moving(vm.id()));
+        }
+        if (vm.phase() instanceof Phase.Stopped && step.isPlannedFailover() && !operation.emptiesNode()) {
+            return PlannedFailoverSteps.start(round, operation, step, vm);
+        }
         if (vm.phase() instanceof Phase.Stopped) {
             StepState end = operation.emptiesNode() ? StepState.DONE : StepState.CANCELLED;
             return step.ended(end, now, "it is off", "", Optional.empty());
@@ -196,7 +209,7 @@ public final class MoveSteps {
         if (step.kind() != MoveKind.LIVE && ShutdownRules.leavesToHypervisor(round, operation, vm)) {
             return RestartSteps.leave(round, step, placed.owner());
         }
-        Optional<String> busy = busyWith(round, vm.id());
+        Optional<String> busy = HostActivity.awaited(round, vm.id());
         boolean isOutOfTime = ShutdownRules.isOutOfTime(round, operation, busy.isPresent());
         if (busy.isPresent() && !isOutOfTime) {
             return round.holdUp(operation, step, Obstacles.busy(vm.id(), busy.get()));
@@ -211,6 +224,9 @@ public final class MoveSteps {
         }
         if (isStorageOnly) {
             return StorageSteps.start(round, operation, step, vm, placed);
+        }
+        if (step.isPlannedFailover()) {
+            return PlannedFailoverSteps.start(round, operation, step, vm);
         }
         if (ShutdownRules.freezes(round, operation)) {
             return RestartSteps.shutDown(
@@ -232,18 +248,6 @@ public final class MoveSteps {
                         .anyMatch(loss -> operation.node().equals(Optional.of(loss.node()))
                                 && loss.at().isAfter(operation.createdAt())
                                 && !vm.phase().nodes().contains(loss.node()));
-    }
-
-    /** Returns what a running VM's host is doing that a move has to wait for. That uses up no attempt. */
-    static Optional<String> busyWith(Round round, VmId vm) {
-        ClusterView view = round.view();
-        return round.vm(vm)
-                .flatMap(record -> record.phase().node())
-                .filter(owner -> Reports.isHeard(view, owner))
-                .flatMap(owner -> Reports.guest(view, vm, owner)
-                        .filter(guest -> guest.isInMemory() && guest.awaited().isWaiting())
-                        .map(GuestReport::waitsFor)
-                        .or(() -> WindowsDrains.awaited(view, owner)));
     }
 
     /** Returns a message if no move is needed: the VM is on its target, or off the node it had to leave. */
@@ -274,6 +278,10 @@ public final class MoveSteps {
             return LostInMigration.refuse(round, operation, step, vm, placed);
         }
         MovePlanner.Decision decision = MovePlanner.next(round, operation, step, vm, owner);
+        if (MovePlanner.yieldsToPlannedFailover(round, operation, vm, decision)
+                && PlannedFailoverRules.choose(round, round.hosts(), operation, vm) instanceof MovePlanner.Target) {
+            return PlannedFailoverSteps.start(round, operation, step.byPlannedFailover(), vm);
+        }
         if (!(decision instanceof MovePlanner.Target chosen)) {
             return RestartSteps.waitOrShutDown(round, operation, step, vm, owner, (MovePlanner.Blocked) decision);
         }
@@ -338,7 +346,9 @@ public final class MoveSteps {
     /** Returns whether a waiting step will proceed once the current moves between reachable nodes end. */
     static boolean isQueued(Round round, Operation operation, OperationStep step) {
         Optional<VmRecord> vm = round.vm(step.vm());
-        if (vm.isEmpty() || round.vms().unsettled().stream().noneMatch(other -> moves(round, other))) {
+        if (vm.isEmpty()
+                || step.isPlannedFailover()
+                || round.vms().unsettled().stream().noneMatch(other -> moves(round, other))) {
             return false;
         }
         if (!(vm.get().phase() instanceof Phase.Placed placed)) {

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.PlannedFailovers;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
@@ -44,6 +45,8 @@ public final class Operations {
 
     /** A rolling update's deadline is hours away, which is too long to wait for a VM that no host takes. */
     private static final Duration UPDATE_IDLE_LIMIT = Duration.ofMinutes(5);
+    /** A host that has just booted needs this long to report its replicas. */
+    private static final Duration PLANNED_FAILOVER_IDLE_LIMIT = Duration.ofMinutes(1);
 
     private Operations() {}
 
@@ -163,9 +166,15 @@ public final class Operations {
         Instant since = TimeOrder.later(moved, round.view().since());
         Duration limit = operation.kind() == OperationKind.STOP
                 ? round.view().settings().shutdownTimeout().plus(Operation.IDLE_LIMIT)
-                : waitsForDeadline ? UPDATE_IDLE_LIMIT : Operation.IDLE_LIMIT;
+                : waitsForDeadline ? UPDATE_IDLE_LIMIT : idleLimit(waiting);
         return Duration.between(since, round.view().now()).compareTo(limit) >= 0
                 && waiting.stream().noneMatch(step -> goesOn(round, operation, step));
+    }
+
+    private static Duration idleLimit(List<OperationStep> waiting) {
+        return waiting.stream().anyMatch(OperationStep::isPlannedFailover)
+                ? PLANNED_FAILOVER_IDLE_LIMIT
+                : Operation.IDLE_LIMIT;
     }
 
     /** Returns whether a step is waiting for something that ends by itself: other moves, a backup, or the VM's stop. */
@@ -176,9 +185,15 @@ public final class Operations {
         boolean stops = round.running().stream()
                 .anyMatch(other ->
                         other.kind() == OperationKind.STOP && other.vm().equals(Optional.of(step.vm())));
+        boolean failsOver = round.vm(step.vm())
+                .flatMap(vm -> vm.replica().underWay())
+                .flatMap(planned -> round.operation(planned.operation()))
+                .filter(other -> !other.state().isFinal())
+                .isPresent();
         return stops
+                || failsOver
                 || ShutdownRules.isOverridden(round, operation, step.vm())
-                || MoveSteps.busyWith(round, step.vm()).isPresent()
+                || HostActivity.awaited(round, step.vm()).isPresent()
                 || MovePlanner.isRoomComing(round, step.vm())
                 || MoveSteps.isQueued(round, operation, step);
     }
@@ -290,9 +305,19 @@ public final class Operations {
     /** Returns the VMs assigned to, arriving at or leaving the node. A drain stays open until they settle. */
     private static List<VmId> onTheirWay(Round round, Operation operation) {
         NodeId node = operation.node().orElseThrow();
-        return round.vms().on(node).stream()
-                .filter(vm -> isOnItsWay(vm, node, operation))
+        // A failed step has reported its planned failover already, and one whose other host is lost may last for ever.
+        Stream<VmRecord> failingOver = PlannedFailovers.needing(round.view(), round.vms(), node).stream()
+                .filter(vm -> operation
+                        .step(vm.id())
+                        .filter(step -> step.state() == StepState.FAILED)
+                        .isEmpty())
+                .filter(vm -> vm.phase()
+                        .node()
+                        .filter(host -> Reports.isHeard(round.view(), host))
+                        .isPresent());
+        return Stream.concat(round.vms().on(node).stream().filter(vm -> isOnItsWay(vm, node, operation)), failingOver)
                 .map(VmRecord::id)
+                .distinct()
                 .toList();
     }
 

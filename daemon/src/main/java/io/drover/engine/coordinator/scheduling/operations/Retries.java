@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission;
 import io.drover.model.TimeOrder;
 import io.drover.model.maintenance.Immovable;
 import io.drover.model.operation.Operation;
@@ -34,7 +35,11 @@ final class Retries {
         }
         Instant nextAt = now.plus(settings.delayAfter(step.attempts()));
         boolean mayRestart = mayRestart(round, operation, step);
-        boolean hasFallback = mayRestart || operation.policy().immovable() != Immovable.FAIL;
+        boolean mayFailOver = step.kind() == MoveKind.LIVE
+                && round.vm(step.vm())
+                        .filter(vm -> PlannedFailoverPermission.isPermitted(round.view(), operation, vm))
+                        .isPresent();
+        boolean hasFallback = mayRestart || mayFailOver || operation.policy().immovable() != Immovable.FAIL;
         int extraAttempts = step.attempts() - step.attemptsPutOff() - settings.attemptsPerStep();
         boolean hasUsedAttempts = extraAttempts >= 0;
         boolean waitsForDeadline = operation.deadline().isPresent()
@@ -52,6 +57,9 @@ final class Retries {
                         .isPresent();
         if (!exhausted && !onlyTarget && !isOutOfTime) {
             return step.retry(step.target(), nextAt, why, remedy);
+        }
+        if (mayFailOver) {
+            return byRestart(round, step, why, remedy).byPlannedFailover();
         }
         return mayRestart
                 ? byRestart(round, step, why, remedy)

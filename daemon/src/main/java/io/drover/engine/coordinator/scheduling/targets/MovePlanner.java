@@ -19,9 +19,11 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Phase;
@@ -74,6 +76,13 @@ public final class MovePlanner {
                 ? Destinations.tied(round, vm, source, operation.policy().force())
                         .map(Blocked::new)
                 : Optional.empty();
+    }
+
+    /** Returns whether a live migration that no host takes gives way to a planned failover. */
+    public static boolean yieldsToPlannedFailover(Round round, Operation operation, VmRecord vm, Decision live) {
+        return live instanceof Blocked blocked
+                && blocked.obstacle().kind() == ObstacleKind.NO_HOST
+                && PlannedFailoverPermission.isPermitted(round.view(), operation, vm);
     }
 
     /** Returns whether a VM has a place in the joint plan, and other VMs are moving to make room. */
@@ -321,12 +330,15 @@ public final class MovePlanner {
         if (vm.spec().leavesLive()) {
             return OperationStep.queued(vm.id(), MoveKind.LIVE, source);
         }
+        if (PlannedFailoverPermission.isPermitted(view, operation, vm)) {
+            return OperationStep.queued(vm.id(), MoveKind.RESTART, source).byPlannedFailover();
+        }
         if (operation.policy().force()
                 && !isLastStep
                 && vm.spec().traits().pin().isEmpty()) {
             return OperationStep.queued(vm.id(), MoveKind.RESTART, source);
         }
-        Obstacle notLive = Obstacles.notLive(vm.spec());
+        Obstacle notLive = PlannedFailoverPermission.notLive(view, vm);
         return OperationStep.waiting(vm.id(), MoveKind.RESTART, source, "")
                 .ended(StepState.FAILED, view.now(), notLive.why(), notLive.remedy(), Optional.empty());
     }
@@ -334,15 +346,24 @@ public final class MovePlanner {
     /** Returns the steps for the VMs that fail back to a node, in order. */
     public static List<OperationStep> returning(Round round, NodeId node, FailbackMode mode) {
         List<VmRecord> back = round.vms().displaced().stream()
-                .filter(vm -> returns(vm, node, mode))
+                .filter(vm -> returns(round.view(), vm, node, mode))
                 .filter(vm -> round.operationOn(vm.id())
                         .filter(operation -> !operation.node().equals(Optional.of(node)))
                         .isEmpty())
                 .toList();
         return inOrder(round, back).stream()
                 .limit(Limits.VMS_PER_NODE)
-                .map(vm -> OperationStep.queued(vm.id(), MoveKind.LIVE, destination(vm.phase())))
+                .map(vm -> {
+                    OperationStep step = OperationStep.queued(vm.id(), MoveKind.LIVE, destination(vm.phase()));
+                    return returnsByPlannedFailover(round.view(), vm, node) ? step.byPlannedFailover() : step;
+                })
                 .toList();
+    }
+
+    /** A VM that does not start where a planned failover has taken it returns too. */
+    private static boolean returnsByPlannedFailover(ClusterView view, VmRecord vm, NodeId node) {
+        return vm.desired() == DesiredState.RUNNING
+                && PlannedFailoverPermission.permittedTarget(view, vm).equals(Optional.of(node));
     }
 
     /** Returns the node that a VM is on, or will be on if its migration succeeds. */
@@ -350,10 +371,11 @@ public final class MovePlanner {
         return phase instanceof Phase.Migrating migrating ? Optional.of(migrating.target()) : phase.node();
     }
 
-    private static boolean returns(VmRecord vm, NodeId node, FailbackMode mode) {
+    private static boolean returns(ClusterView view, VmRecord vm, NodeId node, FailbackMode mode) {
         boolean runs = vm.phase() instanceof Phase.Placed || vm.phase() instanceof Phase.Migrating;
         Optional<NodeId> there = destination(vm.phase());
-        if (!runs || there.equals(Optional.of(node)) || !vm.spec().leavesLive()) {
+        boolean canMove = (runs && vm.spec().leavesLive()) || returnsByPlannedFailover(view, vm, node);
+        if (!canMove || there.equals(Optional.of(node))) {
             return false;
         }
         return switch (mode) {

@@ -20,6 +20,7 @@ import io.drover.model.text.DurationText;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
+import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.util.ArrayDeque;
@@ -94,8 +95,10 @@ public final class StartOrder {
 
     private static boolean isStuck(Round round, VmRecord vm) {
         ClusterView view = round.view();
-        if (vm.phase() instanceof Phase.Stopped) {
-            return !hasHost(round, vm);
+        if (isInPlannedFailover(round, vm)) {
+            return false;
+        } else if (vm.phase() instanceof Phase.Stopped) {
+            return StartPolicy.restartHost(round, vm).isEmpty() && !hasHost(round, vm);
         }
         return vm.phase()
                 .node()
@@ -124,7 +127,18 @@ public final class StartOrder {
         boolean isComing = vm.phase() instanceof Phase.Stopped
                 ? StartPolicy.startsByItself(round, vm)
                 : (vm.phase() instanceof Phase.Assigned || isAbsent(round.view(), vm)) && !waitsForItsHost(round, vm);
-        return isComing && !vm.isBlockedByCopy();
+        return (isComing || isInPlannedFailover(round, vm)) && !vm.isBlockedByCopy();
+    }
+
+    /** Whether a VM is about to restart by a planned failover, although it may still be running. */
+    private static boolean isInPlannedFailover(Round round, VmRecord vm) {
+        return vm.desired() == DesiredState.RUNNING
+                && vm.replica()
+                        .underWay()
+                        .filter(planned -> planned.stage() != PlannedFailover.Stage.CANCELLING)
+                        .flatMap(planned -> vm.phase().node().flatMap(round::node))
+                        .filter(host -> !NodeStates.isGone(host))
+                        .isPresent();
     }
 
     private static Optional<String> unready(Round round, VmRecord vm) {

@@ -2,8 +2,13 @@ package io.drover.engine.coordinator.scheduling.targets;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.PlannedFailovers;
+import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.NodeMode;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationStep;
@@ -27,7 +32,8 @@ public final class StartPolicy {
                         .filter(operation -> operation.kind() != OperationKind.STOP)
                         .isPresent()
                 || round.vm(vm)
-                        .filter(record -> ShutdownRules.isOwedAStart(round.view(), record))
+                        .filter(record ->
+                                ShutdownRules.isOwedAStart(round.view(), record) || PlannedFailovers.owesStart(record))
                         .isPresent();
     }
 
@@ -51,6 +57,16 @@ public final class StartPolicy {
 
     /** Returns the host on which a VM is being restarted, while that host accepts VMs. */
     public static Optional<NodeId> restartHost(Round round, VmRecord vm) {
+        if (PlannedFailovers.owesStart(vm)) {
+            // It has only this host, even if that is being drained. Only a drain that has completed keeps it off.
+            return vm.phase()
+                    .node()
+                    .flatMap(round.view()::node)
+                    .filter(host -> new UpdatedHost(round.view(), host).isUp()
+                            && (host.record().mode() == NodeMode.ACTIVE
+                                    || host.record().drainStatus() != DrainStatus.COMPLETED))
+                    .map(NodeView::id);
+        }
         return round.operationOn(vm.id())
                 .filter(Operation::isRestart)
                 .flatMap(operation -> operation.step(vm.id()))
@@ -69,7 +85,7 @@ public final class StartPolicy {
                         && !operation.isRestart()
                         && !operation.kind().isOfReplicas())
                 .flatMap(operation -> operation.step(vm.id()))
-                .filter(step -> step.kind() != MoveKind.LIVE)
+                .filter(step -> step.kind() != MoveKind.LIVE && !step.isPlannedFailover())
                 .isPresent();
         return vm.spec().isProtected() || isSentAway
                 ? Optional.empty()

@@ -27,6 +27,7 @@ import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
+import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.HashSet;
@@ -125,13 +126,21 @@ public final class Starts {
 
     /** Returns where an ownerless VM that should run goes now, or what it is waiting for. */
     public static Answer answer(Round round, VmRecord vm) {
+        Optional<Answer> plannedFailover = vm.replica()
+                .planned()
+                .filter(PlannedFailover::keepsVmOff)
+                .map(planned -> new Answer.Waits(
+                        Cause.PLANNED_FAILOVER, WaitReasons.forPlannedFailover(round.view(), vm, planned)));
         if (vm.replica().isFailoverPending()) {
-            return new Answer.Waits(Cause.REPLICA_FAILOVER, Replicas.pendingFailover(round.view(), vm));
+            return plannedFailover.orElseGet(
+                    () -> new Answer.Waits(Cause.REPLICA_FAILOVER, Replicas.pendingFailover(round.view(), vm)));
         }
         Optional<NodeId> last = vm.phase().node();
         Whereabouts found = Whereabouts.of(round.view(), vm.spec(), last);
         if (found instanceof Whereabouts.Runs runs) {
             return new Answer.Stay(runs);
+        } else if (plannedFailover.isPresent() && !vm.isBlockedByCopy()) {
+            return plannedFailover.get();
         } else if (found.isUnsure()) {
             return new Answer.Waits(Cause.WHEREABOUTS_UNKNOWN, "waiting to know where it runs: " + found.text());
         }

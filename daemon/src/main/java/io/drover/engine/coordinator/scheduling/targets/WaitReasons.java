@@ -3,11 +3,15 @@ package io.drover.engine.coordinator.scheduling.targets;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.PlannedFailovers;
+import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
 import io.drover.model.node.VoterSet;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.report.ReplicaOrder;
+import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.VmRecord;
 import java.util.List;
 import java.util.Optional;
@@ -55,5 +59,37 @@ public final class WaitReasons {
                 + (heard.isEmpty()
                         ? ""
                         : " (" + heard.stream().map(NodeId::value).collect(Collectors.joining(", ")) + ")"));
+    }
+
+    /** Says what a VM that is off for a planned failover waits for, and what to do if its host has failed. */
+    public static String forPlannedFailover(ClusterView view, VmRecord vm, PlannedFailover planned) {
+        NodeId host = vm.phase().node().orElseThrow();
+        boolean isDown = view.node(host)
+                .filter(node -> !NodeStates.isGone(node.record()))
+                .isEmpty();
+        if (planned.stage() == PlannedFailover.Stage.REVERSING && isDown) {
+            return "waiting for " + host + ", which went down during the planned failover; " + planned.source()
+                    + " has all its data: to go back, switch " + host + " off, run 'drover node confirm-dead " + host
+                    + "', then Stop-VMFailover on " + planned.source() + ", then 'drover vm keep "
+                    + vm.id().argument()
+                    + " --on " + planned.source() + "'";
+        } else if (vm.replica().isFailoverPending()) {
+            return Replicas.pendingFailover(view, vm);
+        }
+        return switch (planned.stage()) {
+            case REVERSING -> "waiting for " + host + " to reverse replication";
+            case CANCELLING ->
+                "waiting for " + host + " to cancel the planned failover (" + planned.failure() + ")"
+                        + PlannedFailovers.result(view, vm, host, ReplicaOrder.Kind.CANCEL)
+                                .filter(result -> !result.isSuccess())
+                                .map(result -> ": " + result.text())
+                                .orElse("")
+                        + (isDown
+                                ? "; if " + host + " does not return: drover replica failover "
+                                        + vm.id().argument()
+                                : "");
+            case CHECKING, SYNCHRONIZING, NOT_BEGUN, CANCELLED, REVERSED, NOT_REVERSED ->
+                "waiting for its last changes to reach " + planned.target();
+        };
     }
 }
