@@ -61,7 +61,8 @@ public final class FuzzCommand implements Callable<Integer> {
             description = "Which faults may occur: swarm (all but outsider and plans), crashes, partitions, freezes,"
                     + " zookeeper, hosts, releases, fencing, leases, voters, disks, moves, handovers, belonging,"
                     + " lengths, minority, versions, replacements, storage, harm, outsider, identities, memory,"
-                    + " plans, witness, shares, files, updates, power, silence, health, replicas, windows; all:"
+                    + " plans, witness, shares, files, updates, power, silence, health, replicas, planned-failovers,"
+                    + " windows; all:"
                     + " swarm for every fifth seed, and the others in turn; default swarm, with --defect the one"
                     + " that meets it soonest. Each seed enables a random subset.")
     private @Nullable String profile;

@@ -96,6 +96,7 @@ public final class Checks implements Truth, Ensemble.Observer {
             invariants.add(new ReplicaNeedsPowerOff(cluster, judgements));
             invariants.add(new OneCopyIsStarted(cluster, judgements));
             invariants.add(new ReplicasStartInOrder(cluster, judgements));
+            invariants.add(new PlannedFailoversAreSafe(cluster, judgements));
         }
         for (FileRule rule : FileRule.values()) {
             fileInvariants.put(rule, new FileInvariant(rule, cluster, judgements));
@@ -234,6 +235,16 @@ public final class Checks implements Truth, Ensemble.Observer {
     @Override
     public void promotesReplica(VmId vm, NodeId host) {
         invariants.forEach(each -> each.promotesReplica(vm, host));
+    }
+
+    @Override
+    public void cancelsPreparation(VmId vm, NodeId host) {
+        invariants.forEach(each -> each.cancelsPreparation(vm, host));
+    }
+
+    @Override
+    public void reversesReplication(VmId vm, NodeId host) {
+        invariants.forEach(each -> each.reversesReplication(vm, host));
     }
 
     @Override

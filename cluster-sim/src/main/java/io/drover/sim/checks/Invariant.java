@@ -72,6 +72,12 @@ abstract class Invariant {
     /** See {@link Truth#savesOldCopy}. */
     void savesOldCopy(VmId vm, NodeId host) {}
 
+    /** See {@link Truth#cancelsPreparation}. */
+    void cancelsPreparation(VmId vm, NodeId host) {}
+
+    /** See {@link Truth#reversesReplication}. */
+    void reversesReplication(VmId vm, NodeId host) {}
+
     /** See {@link Truth#touchesCopy}. */
     void touchesCopy(VmId vm, NodeId host, String call) {}
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * A VM's record passes to its replica only if its host has really been down since it last joined, and a person or a fencing device has
- * said so. Hyper-V fails over only after that write, and nothing else gives the VM another host. No excuse applies.
+ * said so. Hyper-V fails over only after that write, and only a planned failover gives the VM another host without that. No excuse applies.
  */
 final class ReplicaNeedsPowerOff extends Invariant {
     /** How old a device's answer may be when the write that rests on it reaches ZooKeeper, in nanoseconds. */
@@ -46,6 +46,7 @@ final class ReplicaNeedsPowerOff extends Invariant {
             } else if (change.before() instanceof VmRecord before
                     && change.after() instanceof VmRecord after
                     && cluster.world().replication().covers(after.id())
+                    && !PlannedFailoversAreSafe.isCommit(before, after)
                     && !before.phase().node().equals(after.phase().node())) {
                 judges();
                 NodeId old = before.phase().node().orElseThrow();

@@ -134,13 +134,17 @@ final class StopsAreNeeded extends Invariant {
     private boolean isNeeded(VmRecord record, NodeId host, Operation operation) {
         VmId vm = record.id();
         return switch (operation.purpose()) {
-            case REQUEST, CLUSTER_STOP, ROLLING_UPDATE -> allowsDowntime(operation, vm);
+            case REQUEST, CLUSTER_STOP, ROLLING_UPDATE -> allowsDowntime(operation, vm) || isPermittedFailover(record);
             case HOST_SHUTDOWN ->
                 excuses(Excuse.HOST_SHUTS_DOWN, shuttingDown.wasTrue(host) && !isLeftToHyperV(record));
             case FAILING_HOST -> failing.wasTrue(host) || notWorking.wasTrue(vm);
             case PREEMPTION -> outranked.wasTrue(vm);
-            case PLACEMENT, HOST_RETURN -> false;
+            case PLACEMENT, HOST_RETURN -> isPermittedFailover(record);
         };
+    }
+
+    private static boolean isPermittedFailover(VmRecord vm) {
+        return vm.spec().plannedFailover() && vm.replica().underWay().isPresent();
     }
 
     /** Such a VM would not start on another host, so a stop gains nothing over Hyper-V's own stop action. */
@@ -172,7 +176,9 @@ final class StopsAreNeeded extends Invariant {
         if (vm.isParked() || operation.purpose() == Purpose.PREEMPTION) {
             return restarts.obstacleToRestore(vm.id());
         }
-        return operation.isRestart() || stopsInPlace(operation)
+        return operation.isRestart()
+                        || stopsInPlace(operation)
+                        || vm.replica().underWay().isPresent()
                 ? restarts.obstacleToStart(vm.id())
                 : restarts.obstacleToMove(vm.id());
     }

@@ -74,7 +74,7 @@ final class HistoryGenerator {
                         && generator.dice.of("whole update").chance(0.4))) {
             return generator.withWholeUpdate(count, newClusters);
         }
-        return profile == Profile.REPLICAS
+        return profile == Profile.REPLICAS || profile == Profile.PLANNED_FAILOVERS
                 ? generator.withReplicas(count, newClusters)
                 : generator.history(count, newClusters);
     }
@@ -201,13 +201,17 @@ final class HistoryGenerator {
 
     private Scenario withReplicas(OptionalInt count, double newClusters) {
         Set<Trouble> on = switchedOn();
-        ClusterPlan varied = ReplicaClusters.plan(dice.of("cluster"), count, settings(true), DRIFT_PPM);
+        boolean isPlanned = profile == Profile.PLANNED_FAILOVERS;
+        ClusterPlan pair = ReplicaClusters.plan(dice.of("cluster"), count, settings(true), DRIFT_PPM);
+        ClusterPlan varied = isPlanned ? PlannedFailoverTroubles.permitted(pair, dice.of("permission")) : pair;
         ClusterPlan plan = dice.of("new cluster").chance(newClusters) ? varied.asNewHypervCluster() : varied;
         plan.nodes().forEach(node -> nodes.add(node.id()));
         plan.vms().forEach(vm -> vms.add(vm.spec()));
         Chance chance = new Chance(dice.of("acts"), nodes, vms);
         List<Scenario.Moment> moments = new ArrayList<>();
-        long end = new ReplicaTroubles(chance, plan, moments).generate();
+        long end = isPlanned
+                ? new PlannedFailoverTroubles(chance, moments).generate()
+                : new ReplicaTroubles(chance, plan, moments).generate();
         List<Trouble> momentary =
                 on.stream().filter(HistoryGenerator::isMomentary).toList();
         for (int left = momentary.isEmpty() ? 0 : dice.below(4); left > 0; left--) {
@@ -344,7 +348,7 @@ final class HistoryGenerator {
         StoragePlan plan = new StoragePlan("/vms", new TreeMap<>());
         List<Act> acts = moment.acts().stream()
                 .map(act -> act instanceof Act.Migrate move
-                        ? new Act.Migrate(move.vm(), move.to(), MoveKind.LIVE, plan)
+                        ? new Act.Migrate(move.vm(), move.to(), Optional.of(MoveKind.LIVE), plan)
                         : act)
                 .toList();
         return new Scenario.Moment(moment.at(), acts, moment.line());

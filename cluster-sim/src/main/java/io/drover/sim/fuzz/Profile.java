@@ -392,6 +392,20 @@ public enum Profile {
             Trouble.BAD_NETWORK,
             Trouble.BAD_HYPERVISOR,
             Trouble.BAD_ZOOKEEPER)),
+    /** Moves by planned failover, disturbed at every step. See {@link PlannedFailoverTroubles}. */
+    PLANNED_FAILOVERS(EnumSet.of(
+            Trouble.RESTART,
+            Trouble.KILL,
+            Trouble.FREEZE,
+            Trouble.NETWORK,
+            Trouble.STORE_LINK,
+            Trouble.LEADER_CHANGE,
+            Trouble.START_STOP,
+            Trouble.GUEST_CRASH,
+            Trouble.DISARM,
+            Trouble.BAD_NETWORK,
+            Trouble.BAD_HYPERVISOR,
+            Trouble.BAD_ZOOKEEPER)),
     /** Rolling updates and failing hosts in a Windows cluster. See {@link WindowsPlans} and {@link WindowsTroubles}. */
     WINDOWS(EnumSet.of(
             Trouble.POWER,

@@ -5,7 +5,6 @@ import static io.drover.sim.fuzz.Chance.at;
 
 import io.drover.model.VmId;
 import io.drover.model.vm.MoveKind;
-import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
@@ -45,6 +44,6 @@ record SlowGuests(Chance chance) {
         return at(
                 time,
                 new Act.SlowMigration(vm, Duration.ofMinutes(32)),
-                new Act.Migrate(vm, Optional.empty(), MoveKind.LIVE, StoragePlan.NONE));
+                new Act.Migrate(vm, Optional.empty(), MoveKind.LIVE));
     }
 }

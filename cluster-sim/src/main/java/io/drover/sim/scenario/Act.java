@@ -19,6 +19,7 @@ import io.drover.sim.world.FileFaults;
 import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.Outsider;
+import io.drover.sim.world.ReplicationFault;
 import io.drover.sim.world.SimDisk;
 import io.drover.sim.world.SimShares;
 import java.time.Duration;
@@ -224,6 +225,12 @@ public sealed interface Act {
     /** Somebody turns off the old copy of a VM that has failed over to its replica, and reverses replication. */
     record ReverseReplication(VmId vm) implements Outside {}
 
+    /** Somebody cancels a planned failover and runs the old copy for some seconds, while the VM's new host is off. */
+    record RunOldCopy(VmId vm) implements Outside {}
+
+    /** A fault of a VM's replication begins or ends. */
+    record DisturbReplication(VmId vm, ReplicationFault fault, boolean isPresent) implements Outside {}
+
     /** Somebody gives a VM another name in its hypervisor. */
     record Rename(VmId vm) implements Outside {}
 
@@ -348,6 +355,20 @@ public sealed interface Act {
         FAILING_OVER,
         /** Hyper-V has failed over to a replica. */
         FAILED_OVER,
+        /** The checks for a planned failover have begun. */
+        CHECKING,
+        /** A guest is to shut down for a planned failover. */
+        SYNCHRONIZING,
+        /** A primary has begun to send its last changes. */
+        PREPARING,
+        /** Those have arrived. */
+        PREPARED,
+        /** A primary can start again. */
+        PREPARATION_CANCELLED,
+        /** An old copy has become a replica, and the reversal goes on. */
+        REVERSING,
+        /** Replication is reversed. */
+        REVERSED,
         /** A test copy of a replica exists. */
         TEST_CREATED,
         /** A test copy runs. */
@@ -438,11 +459,11 @@ public sealed interface Act {
     /** Shut a VM down and start it again. */
     record RestartVm(VmId vm) implements Command {}
 
-    /** Move a VM. */
-    record Migrate(VmId vm, Optional<NodeId> to, MoveKind kind, StoragePlan storage) implements Command {
+    /** Move a VM. Without a kind, the cluster chooses it as for the command line. */
+    record Migrate(VmId vm, Optional<NodeId> to, Optional<MoveKind> kind, StoragePlan storage) implements Command {
         /** Creates a move that leaves the files in place. */
         public Migrate(VmId vm, Optional<NodeId> to, MoveKind kind) {
-            this(vm, to, kind, StoragePlan.NONE);
+            this(vm, to, Optional.of(kind), StoragePlan.NONE);
         }
     }
 

@@ -9,6 +9,7 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
+import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.VmRecord;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.shell.SimCluster;
@@ -63,6 +64,8 @@ final class Ambushes {
             return Optional.of(Act.Point.MIGRATING);
         } else if (after instanceof VmRecord vm && vm.replica().isFailoverPending()) {
             return Optional.of(Act.Point.REPLICA_CHOSEN);
+        } else if (after instanceof VmRecord vm && vm.replica().underWay().isPresent()) {
+            return point(vm.replica().underWay().get().stage());
         } else if (after instanceof Operation operation
                 && operation.kind() == OperationKind.REPLICA_FAILOVER
                 && change.before() == null) {
@@ -71,6 +74,14 @@ final class Ambushes {
             return Optional.of(Act.Point.VOTERS);
         }
         return after instanceof Epoch ? Optional.of(Act.Point.EPOCH) : Optional.empty();
+    }
+
+    private static Optional<Act.Point> point(PlannedFailover.Stage stage) {
+        return switch (stage) {
+            case CHECKING -> Optional.of(Act.Point.CHECKING);
+            case SYNCHRONIZING -> Optional.of(Act.Point.SYNCHRONIZING);
+            case CANCELLING, REVERSING, NOT_BEGUN, CANCELLED, REVERSED, NOT_REVERSED -> Optional.empty();
+        };
     }
 
     private static Optional<Act.Point> point(GuestState state) {
@@ -86,6 +97,11 @@ final class Ambushes {
         return switch (event) {
             case FAILING_OVER -> Act.Point.FAILING_OVER;
             case FAILED_OVER -> Act.Point.FAILED_OVER;
+            case PREPARING -> Act.Point.PREPARING;
+            case PREPARED -> Act.Point.PREPARED;
+            case PREPARATION_CANCELLED -> Act.Point.PREPARATION_CANCELLED;
+            case REVERSING -> Act.Point.REVERSING;
+            case REVERSED -> Act.Point.REVERSED;
             case TEST_CREATED -> Act.Point.TEST_CREATED;
             case TEST_STARTED -> Act.Point.TEST_STARTED;
             case TEST_REMOVED -> Act.Point.TEST_REMOVED;

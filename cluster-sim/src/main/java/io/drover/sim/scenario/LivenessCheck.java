@@ -150,6 +150,8 @@ public final class LivenessCheck {
     private static Optional<String> replica(SimCluster cluster, VmRecord vm) {
         if (vm.replica().isFailoverPending()) {
             return Optional.of(vm.id() + " has not failed over to its replica");
+        } else if (vm.replica().underWay().isPresent()) {
+            return Optional.of(vm.id() + " " + vm.replica().underWay().get().text());
         }
         return cluster.world().replication().sides(vm.id()).stream()
                 .filter(side -> vm.spec().prepareReplica() && side.startAction() != StartAction.NOTHING)

@@ -162,10 +162,9 @@ public record OperatorCall<Q>(MethodDescriptor<Q, ?> method, Q request) {
                     StopVmRequest.newBuilder().setVm(stop.vm().value()).setTurnOff(stop.turnOff()),
                     context);
         } else if (command instanceof Act.Migrate move) {
-            MigrateVmRequest.Builder request = MigrateVmRequest.newBuilder()
-                    .setVm(move.vm().value())
-                    .setTarget(orEmpty(move.to()))
-                    .setKind(Enums.MOVE_KIND.toProto(move.kind()));
+            MigrateVmRequest.Builder request =
+                    MigrateVmRequest.newBuilder().setVm(move.vm().value()).setTarget(orEmpty(move.to()));
+            move.kind().map(Enums.MOVE_KIND::toProto).ifPresent(request::setKind);
             if (!move.storage().isEmpty()) {
                 request.setStorage(StorageCodec.toProto(move.storage()));
             }

@@ -95,13 +95,7 @@ public final class ScenarioReader {
         Scenario scenario = new Scenario(
                 root.optional("name", ValueKind.TEXT, String.valueOf(file.getFileName())),
                 root.optional("seed", ScenarioValues.SEED, 1L),
-                plan(
-                        guests,
-                        settings(
-                                cluster,
-                                windows.isPresent() || needsCare(guests, timeline),
-                                startsMaintenance(timeline)),
-                        windows),
+                plan(guests, settings(cluster, levelOf(guests, timeline, windows.isPresent())), windows),
                 root.section("faultRates").flatMap(FAULT_RATES::readWhole).orElse(FaultRates.FAIR),
                 faults(cluster.vm, cluster.node),
                 timeline,
@@ -170,7 +164,17 @@ public final class ScenarioReader {
                                 || (act instanceof Act.Drain drain && drain.immovable() != Immovable.FAIL));
     }
 
-    private ClusterSettings settings(ClusterFields cluster, boolean needsCare, boolean startsMaintenance) {
+    /** Returns the lowest functional level that can store these VMs and steps. */
+    private static int levelOf(List<ClusterPlan.Vm> vms, List<Scenario.Moment> timeline, boolean hasWindows) {
+        if (vms.stream().anyMatch(vm -> vm.spec().plannedFailover())) {
+            return FeatureLevel.PLANNED_FAILOVER;
+        } else if (startsMaintenance(timeline)) {
+            return FeatureLevel.OWN_MAINTENANCE;
+        }
+        return hasWindows || needsCare(vms, timeline) ? FeatureLevel.CARE : FeatureLevel.FIRST;
+    }
+
+    private ClusterSettings settings(ClusterFields cluster, int lowestLevel) {
         ClusterSettings settings = root.section("settings")
                 .flatMap(ClusterFields.settings()::readWhole)
                 .orElse(ClusterSettings.UNSTORED);
@@ -182,15 +186,12 @@ public final class ScenarioReader {
         }
         List<AffinityRule> rules = all(root.sections("rules"), number -> cluster.rule("rule" + number));
         // As in an upgraded cluster, the level is the lowest that can store the scenario's start.
-        int needed = FeatureLevel.FIRST;
-        if (startsMaintenance) {
-            needed = FeatureLevel.OWN_MAINTENANCE;
-        } else if (needsCare) {
-            needed = FeatureLevel.CARE;
-        } else if (rules.stream().anyMatch(rule -> rule.scope() != RuleScope.HOST)) {
-            needed = FeatureLevel.RULE_SCOPES;
-        } else if (!knownVms.stream().allMatch(VmId::isPlain)) {
-            needed = FeatureLevel.FREE_NAMES;
+        int needed = lowestLevel;
+        if (rules.stream().anyMatch(rule -> rule.scope() != RuleScope.HOST)) {
+            needed = Math.max(needed, FeatureLevel.RULE_SCOPES);
+        }
+        if (!knownVms.stream().allMatch(VmId::isPlain)) {
+            needed = Math.max(needed, FeatureLevel.FREE_NAMES);
         }
         return settings.withRules(rules)
                 .withPlacement(settings.placement().withRacks(racks))

@@ -183,6 +183,10 @@ public final class Stage {
             outsider.attach(act.vm(), MobilityLimit.ASSIGNED_DEVICE);
         } else if (act instanceof Act.ReverseReplication) {
             world.replication().reverse(act.vm());
+        } else if (act instanceof Act.RunOldCopy) {
+            world.replication().runOldCopy(act.vm());
+        } else if (act instanceof Act.DisturbReplication disturbance) {
+            world.replication().fault(act.vm(), disturbance.fault(), disturbance.isPresent());
         } else if (act instanceof Act.Rename) {
             outsider.rename(act.vm());
         } else if (act instanceof Act.NameAlike) {
@@ -446,6 +450,7 @@ public final class Stage {
         world.faults().clear();
         world.patches().remove();
         world.windows().mend();
+        world.replication().mend();
         world.network().heal();
         world.ensemble().run(true);
         world.ensemble().writes().makeReadable();

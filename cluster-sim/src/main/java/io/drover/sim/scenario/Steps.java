@@ -20,6 +20,7 @@ import io.drover.sim.world.FileFaults;
 import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.Outsider;
+import io.drover.sim.world.ReplicationFault;
 import io.drover.sim.world.SimDisk;
 import io.drover.sim.world.SimShares;
 import java.time.Duration;
@@ -181,6 +182,13 @@ final class Steps {
                 vm,
                 Field.required("action", ScenarioValues.constant(FileAdministration.Task.values())));
         add("reverseReplication", Act.ReverseReplication.class, vm);
+        add("runOldCopy", Act.RunOldCopy.class, vm);
+        add(
+                "replicationFault",
+                Act.DisturbReplication.class,
+                vm,
+                Field.required("kind", ScenarioValues.constant(ReplicationFault.values())),
+                Field.required("on", ValueKind.TRUTH));
         add("rename", Act.Rename.class, vm);
         add("nameAlike", Act.NameAlike.class, vm);
         add("bystander", Act.Bystander.class, node);
@@ -264,7 +272,7 @@ final class Steps {
                 Act.Migrate.class,
                 vm,
                 Field.optional("to", cluster.node),
-                Field.optional("type", ScenarioValues.constant(MoveKind.values()), MoveKind.LIVE),
+                Field.optional("type", ScenarioValues.constant(MoveKind.values())),
                 Field.optional("withStorage", ValueKind.TEXT, "")
                         .as(folder -> new StoragePlan(folder, new TreeMap<>()), StoragePlan::folder));
         add(

@@ -32,6 +32,7 @@ import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Management;
 import io.drover.node.port.Permit;
+import io.drover.node.port.PlannedFailoverCalls;
 import io.drover.node.port.ReplicaCalls;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
@@ -265,6 +266,11 @@ final class AgentGuests implements Guests, GuestMoves {
         return cluster.world().replication().on(machine.id()).isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Replicated());
+    }
+
+    @Override
+    public Optional<PlannedFailoverCalls> plannedFailovers() {
+        return replicas().map(unused -> new AgentPlannedFailovers(hypervisor.plannedFailovers(), program, this::call));
     }
 
     private final class Replicated implements ReplicaCalls {

@@ -182,7 +182,9 @@ final class IdleSkipper {
                         && hosts.stream()
                                 .anyMatch(host ->
                                         cluster.machine(host).hypervisor().hasHung(vm.id())));
-        if (isAgentWaiting) {
+        boolean isFailingOver = vm.replica().underWay().isPresent()
+                && vm.phase().node().filter(cluster::isRenewing).isPresent();
+        if (isAgentWaiting || isFailingOver) {
             return false;
         }
         if (vm.phase() instanceof Phase.Stopped) {

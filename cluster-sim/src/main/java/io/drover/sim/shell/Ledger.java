@@ -242,6 +242,16 @@ public final class Ledger implements Truth {
     }
 
     @Override
+    public void cancelsPreparation(VmId vm, NodeId host) {
+        others.forEach(other -> other.cancelsPreparation(vm, host));
+    }
+
+    @Override
+    public void reversesReplication(VmId vm, NodeId host) {
+        others.forEach(other -> other.reversesReplication(vm, host));
+    }
+
+    @Override
     public void savesOldCopy(VmId vm, NodeId host) {
         others.forEach(other -> other.savesOldCopy(vm, host));
     }

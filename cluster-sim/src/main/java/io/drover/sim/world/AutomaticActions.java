@@ -82,13 +82,13 @@ public final class AutomaticActions {
     }
 
     private boolean starts(VmId vm) {
-        boolean isStandby = host.world
+        boolean cannotStart = host.world
                 .replication()
                 .side(vm, host.self)
-                .filter(side -> side.role == ReplicationRole.STANDBY)
+                .filter(side -> side.role == ReplicationRole.STANDBY || side.isPrepared)
                 .isPresent();
         StartAction action = startAction(vm);
-        if (!isStandby
+        if (!cannotStart
                 && (action == StartAction.START
                         || (action == StartAction.START_IF_RUNNING && wereRunning.contains(vm)))) {
             startedAtBoot.add(vm);

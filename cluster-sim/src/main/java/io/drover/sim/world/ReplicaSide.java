@@ -16,14 +16,24 @@ import java.util.Locale;
 /** One of the two copies of a replicated VM, on its host's own disk. Times are virtual, in nanoseconds. */
 public final class ReplicaSide {
     private static final Duration INTERVAL = Duration.ofSeconds(30);
+    /** The type of the last copy changes with the next one, which Hyper-V sends at least this often. */
+    private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(15);
 
     final VmSpec spec;
     ReplicationRole role;
     StartAction startAction;
     boolean isFailingOver;
     long backupEndsAt;
+    /** Whether it is a primary that cannot start, because a planned failover was begun. */
+    boolean isPrepared;
+    /** Whether its guest has run since its last changes were sent for a planned failover. */
+    boolean hasUnsentWrites = true;
 
     private final SimHypervisor host;
+    /** From when and until when its last changes are shown as those for a planned failover. */
+    private long plannedTypeFrom = Long.MAX_VALUE;
+
+    private long plannedTypeUntil;
     private long arrivedAt;
 
     /** The same moment by the host's clock, which must read the same in every survey. */
@@ -56,6 +66,43 @@ public final class ReplicaSide {
         return host.automaticActions().isStartedAtBoot(spec.id());
     }
 
+    public boolean isPrepared() {
+        return isPrepared;
+    }
+
+    public boolean hasUnsentWrites() {
+        return hasUnsentWrites;
+    }
+
+    boolean isOff() {
+        return host.state(spec.id())
+                        .or(() -> host.definitions().stateOfCopy(spec.id()))
+                        .orElse(GuestState.OFF)
+                == GuestState.OFF;
+    }
+
+    ReplicaSide peer() {
+        return host.world.replication().peerOf(this);
+    }
+
+    boolean has(ReplicationFault fault) {
+        return host.world.replication().hasHadSince(spec.id(), fault, host.kernel.now());
+    }
+
+    void receivedLastChanges(long typeDelay) {
+        plannedTypeFrom = host.kernel.now() + typeDelay;
+        plannedTypeUntil = Long.MAX_VALUE;
+    }
+
+    void awaitRegularCopy() {
+        plannedTypeUntil = Math.min(plannedTypeUntil, host.kernel.now() + LONGEST_INTERVAL.toNanos());
+    }
+
+    boolean showsPlannedType() {
+        long now = host.kernel.now();
+        return role != ReplicationRole.PRIMARY && plannedTypeFrom <= now && now < plannedTypeUntil;
+    }
+
     String guid() {
         return SimDefinitions.identifierOf(spec.id()).toUpperCase(Locale.ROOT);
     }
@@ -82,6 +129,9 @@ public final class ReplicaSide {
 
     void becomeStandby() {
         role = ReplicationRole.STANDBY;
+        isPrepared = false;
+        hasUnsentWrites = false;
+        plannedTypeFrom = Long.MAX_VALUE;
         becomeCopy();
     }
 
@@ -91,8 +141,8 @@ public final class ReplicaSide {
 
     /** Arrivals are worked out when somebody asks, so that they do not keep idle time from being skipped. */
     Replication describe() {
-        ReplicaSide peer = host.world.replication().peerOf(this);
-        ReplicationState state = state(peer);
+        ReplicaSide peer = peer();
+        ReplicationState state = state();
         long now = host.kernel.now();
         long due = now - now % INTERVAL.toNanos();
         if (due > arrivedAt && state == ReplicationState.REPLICATING && reaches(peer)) {
@@ -111,14 +161,18 @@ public final class ReplicaSide {
                 .build();
     }
 
-    private ReplicationState state(ReplicaSide peer) {
+    ReplicationState state() {
         if (isFailingOver) {
             return ReplicationState.IN_TRANSITION;
         } else if (role == ReplicationRole.PROMOTED) {
             return ReplicationState.FAILED_OVER;
-        } else if (peer.role == ReplicationRole.PROMOTED) {
+        } else if (isPrepared) {
+            return ReplicationState.PREPARED_FOR_FAILOVER;
+        } else if (peer().role == ReplicationRole.PROMOTED) {
             return role == ReplicationRole.STANDBY ? ReplicationState.INITIAL_IN_PROGRESS : ReplicationState.ERROR;
         }
-        return ReplicationState.REPLICATING;
+        boolean hasStopped =
+                role == ReplicationRole.PRIMARY && (has(ReplicationFault.ERROR) || has(ReplicationFault.LASTING_ERROR));
+        return hasStopped ? ReplicationState.ERROR : ReplicationState.REPLICATING;
     }
 }

@@ -13,6 +13,7 @@ import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** What a simulated hypervisor with registrations knows about its VMs, besides their states. */
@@ -49,6 +50,9 @@ public final class SimDefinitions {
 
     /** Starts a copy or turns it off. Starting a replica fails it over. */
     void runCopy(VmId vm, boolean isOn) {
+        if (isOn && !host.world.replication().letsRun(vm, host.self)) {
+            return;
+        }
         copies.computeIfPresent(
                 vm,
                 (unused, copy) -> copy.withState(isOn ? GuestState.RUNNING : GuestState.OFF)
@@ -83,6 +87,10 @@ public final class SimDefinitions {
         copies.remove(vm);
     }
 
+    Optional<GuestState> stateOfCopy(VmId vm) {
+        return Optional.ofNullable(copies.get(vm)).map(GuestStatus::state);
+    }
+
     boolean runsCopy(VmId vm) {
         GuestStatus copy = copies.get(vm);
         return copy != null && copy.state() == GuestState.RUNNING;
@@ -105,6 +113,8 @@ public final class SimDefinitions {
                 vms,
                 HostAbilities.UNKNOWN
                         .withComputer(host.self.value())
+                        .withHasRehearsedPlannedFailover(
+                                host.world.replication().isUsed())
                         .withReplications(host.replicas().describe()));
     }
 

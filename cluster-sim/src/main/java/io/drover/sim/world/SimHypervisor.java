@@ -44,6 +44,7 @@ public final class SimHypervisor {
     private final SimDefinitions definitions = new SimDefinitions(this);
     private final SimRegistrations registrations = new SimRegistrations(this, calls);
     private final SimReplicaService replicas = new SimReplicaService(this, calls);
+    private final SimPlannedFailovers plannedFailovers = new SimPlannedFailovers(this, calls);
     private final AutomaticActions automaticActions = new AutomaticActions(this);
 
     SimHypervisor(Kernel kernel, Dice dice, Machine machine, World world) {
@@ -96,6 +97,10 @@ public final class SimHypervisor {
 
     public SimReplicaService replicas() {
         return replicas;
+    }
+
+    public SimPlannedFailovers plannedFailovers() {
+        return plannedFailovers;
     }
 
     public AutomaticActions automaticActions() {
@@ -267,6 +272,9 @@ public final class SimHypervisor {
         if ((now == null || !now.hasMemory()) && world.patches().fails(self, BadPatches.Effect.NO_START)) {
             return failure(Kind.FAILED, "the worker process of VM '" + vm.id() + "' does not start");
         }
+        if (!world.replication().letsRun(vm.id(), self)) {
+            return failure(Kind.FAILED, "VM '" + vm.id() + "' is prepared for a planned failover");
+        }
         if (!hasProcessorsFor(vm)) {
             return failure(Kind.REFUSED, self + " has too few processors for VM '" + vm.id() + "'");
         }
@@ -417,6 +425,7 @@ public final class SimHypervisor {
     void powerLost() {
         automaticActions.powerLost();
         replicas.powerLost();
+        plannedFailovers.powerLost();
         definitions.powerLost();
         calls.stopServiceFor(0);
         for (Guest guest : List.copyOf(guests.values())) {

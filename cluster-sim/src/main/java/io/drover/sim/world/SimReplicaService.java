@@ -167,7 +167,7 @@ public final class SimReplicaService {
         return host.world.replication().on(host.self);
     }
 
-    private ReplicaSide side(String guid) {
+    ReplicaSide side(String guid) {
         return sides().stream()
                 .filter(side -> side.guid().equals(guid))
                 .findFirst()
@@ -175,7 +175,7 @@ public final class SimReplicaService {
     }
 
     /** Loses the answers of calls that have taken effect, as often as calls fail. */
-    private Done unreliable(Done done) {
+    Done unreliable(Done done) {
         return outcome -> done.accept(
                 host.dice.chance(host.machine.faultRates().callFailure())
                         ? failure(Kind.UNREACHABLE, "the answer of " + host.self + " is lost")

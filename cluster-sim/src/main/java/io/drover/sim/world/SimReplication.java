@@ -8,6 +8,7 @@ import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,11 @@ public final class SimReplication {
     public enum Event {
         FAILING_OVER,
         FAILED_OVER,
+        PREPARING,
+        PREPARED,
+        PREPARATION_CANCELLED,
+        REVERSING,
+        REVERSED,
         TEST_CREATED,
         TEST_STARTED,
         TEST_REMOVED
@@ -33,6 +39,9 @@ public final class SimReplication {
     private final World world;
     private final Dice dice;
     private final Map<VmId, List<ReplicaSide>> sides = new TreeMap<>();
+    /** When each fault of a VM began. */
+    private final Map<VmId, Map<ReplicationFault, Long>> faults = new TreeMap<>();
+
     private Consumer<Event> watcher = event -> {};
 
     SimReplication(World world, Dice dice) {
@@ -103,6 +112,54 @@ public final class SimReplication {
                         side.role = ReplicationRole.PRIMARY;
                     }
                 });
+            }
+        }
+    }
+
+    /** Begins or ends a fault. */
+    public void fault(VmId vm, ReplicationFault fault, boolean isPresent) {
+        Map<ReplicationFault, Long> present =
+                faults.computeIfAbsent(vm, unused -> new EnumMap<>(ReplicationFault.class));
+        if (isPresent) {
+            present.putIfAbsent(fault, world.kernel().now());
+        } else {
+            present.remove(fault);
+        }
+    }
+
+    /** Returns whether a fault has lasted since a virtual time in nanoseconds. */
+    public boolean hasHadSince(VmId vm, ReplicationFault fault, long time) {
+        return faults.getOrDefault(vm, Map.of()).getOrDefault(fault, Long.MAX_VALUE) <= time;
+    }
+
+    /** Ends all faults. */
+    public void mend() {
+        faults.clear();
+    }
+
+    /** Returns false for a copy that is prepared for a planned failover. Otherwise notes that it writes from now on. */
+    boolean letsRun(VmId vm, NodeId host) {
+        Optional<ReplicaSide> side = side(vm, host);
+        side.filter(copy -> !copy.isPrepared).ifPresent(copy -> copy.hasUnsentWrites = true);
+        return side.filter(copy -> copy.isPrepared).isEmpty();
+    }
+
+    /** Cancels the preparation of an old copy and runs it for some seconds, if the host that it has failed over to is off. */
+    public void runOldCopy(VmId vm) {
+        for (ReplicaSide side : sides(vm)) {
+            Machine machine = world.machine(side.node());
+            SimHypervisor host = machine.hypervisor();
+            if (side.isPrepared
+                    && machine.isAwake()
+                    && host.definitions().hasCopy(vm)
+                    && !world.machine(side.peer().node()).isPowered()) {
+                world.journal().note("somebody cancels the planned failover of " + vm + ", and runs its old copy");
+                host.plannedFailovers().cancel(side);
+                host.definitions().runCopy(vm, true);
+                world.kernel()
+                        .after(
+                                dice.between(SECOND, 15 * SECOND),
+                                () -> host.definitions().runCopy(vm, false));
             }
         }
     }

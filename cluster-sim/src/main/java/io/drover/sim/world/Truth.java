@@ -83,4 +83,10 @@ public interface Truth {
 
     /** Called just before an agent saves a running guest as the copy that a failover has left behind. */
     default void savesOldCopy(VmId vm, NodeId host) {}
+
+    /** Called when an agent sends the call that cancels the preparation for a planned failover. */
+    default void cancelsPreparation(VmId vm, NodeId host) {}
+
+    /** Called just before an agent's call makes the copy on the other host a replica. */
+    default void reversesReplication(VmId vm, NodeId host) {}
 }

@@ -74,7 +74,10 @@ public final class PlannedFailovers {
     public static boolean mayReverse(ClusterView view, VmRecord vm, PlannedFailover planned) {
         return !vm.replica().isFailoverPending()
                 && vm.conflictingHosts().isEmpty()
-                && oldCopy(view, vm, planned).filter(ReplicatedCopy::isPrepared).isPresent();
+                && oldCopy(view, vm, planned)
+                        // A reversal that has failed halfway has made it a replica already.
+                        .filter(old -> old.isPrepared() || old.role() == ReplicationRole.STANDBY)
+                        .isPresent();
     }
 
     /** The answer to the reversal may be lost, so the new copy's role decides. */
