@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -166,6 +167,16 @@ public final class Node {
      */
     public void loginServersAre(List<String> names) {
         reporting.loginServersAre(names);
+    }
+
+    /**
+     * Sets the source of {@link io.drover.model.report.HostAbilities#hasRehearsedPlannedFailover}. Call it before
+     * {@link #start}.
+     *
+     * @param hasPassed called on the node's loop for each report, must not block
+     */
+    public void plannedFailoverIsRehearsed(BooleanSupplier hasPassed) {
+        reporting.plannedFailoverIsRehearsed(hasPassed);
     }
 
     /** See {@link io.drover.model.report.NodeReport#ensembleSize}. Thread-safe. */

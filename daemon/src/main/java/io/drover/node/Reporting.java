@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Reports this node's state to the coordinator and passes on the orders in the reply. Runs on the node's loop. */
@@ -78,6 +79,7 @@ final class Reporting {
     private volatile int ensembleSize;
     private volatile Optional<NodeReport> lastSent = Optional.empty();
     private boolean updatesHost;
+    private BooleanSupplier hasRehearsedPlannedFailover = () -> false;
     private Runnable answered = () -> {};
     private Optional<Subject> subject = Optional.empty();
     private HostLoad load = new HostLoad(0, 0);
@@ -153,6 +155,11 @@ final class Reporting {
     /** See {@link NodeReport#ensembleSize}. Thread-safe. */
     void ensembleSizeIs(int size) {
         ensembleSize = size;
+    }
+
+    /** See {@link Node#plannedFailoverIsRehearsed}. */
+    void plannedFailoverIsRehearsed(BooleanSupplier hasPassed) {
+        hasRehearsedPlannedFailover = hasPassed;
     }
 
     /** See {@link AbilityReport#updatesHost}. */
@@ -411,7 +418,9 @@ final class Reporting {
     private HostAbilities abilities(GuestKeeper keeper) {
         HostAbilities host = shares.addTo(keeper.abilities())
                 .withLocalFolder(localRoom.latest())
-                .withFailover(failoverFacts());
+                .withFailover(failoverFacts())
+                .withHasRehearsedPlannedFailover(hasRehearsedPlannedFailover.getAsBoolean()
+                        || keeper.abilities().hasRehearsedPlannedFailover());
         List<ReplicaResult> planned =
                 plannedFailovers.map(PlannedFailoverTasks::results).orElse(List.of());
         return replicas.map(tasks -> tasks.addTo(host, planned)).orElse(host);

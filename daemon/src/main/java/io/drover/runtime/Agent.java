@@ -206,6 +206,7 @@ final class Agent implements AutoCloseable {
                 memory.bootId(),
                 ownProbes,
                 new End());
+        node.node().plannedFailoverIsRehearsed(rehearsals::hasPassedPlannedFailover);
         AgentAccess access = new AgentAccess(
                 config.cluster(),
                 config.node(),

@@ -46,6 +46,10 @@ final class Rehearsals {
                 .with(results::of);
     }
 
+    boolean hasPassedPlannedFailover() {
+        return results.plannedFailover().hasPassed();
+    }
+
     Optional<ProbeStatus> warning() {
         return results.warning();
     }

@@ -6,6 +6,7 @@ import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.guests.KnownRegistrations;
 import io.drover.hyperv.rehearsal.HostRehearsals;
 import io.drover.hyperv.rehearsal.HostResults;
+import io.drover.hyperv.rehearsal.PlannedFailoverTrial;
 import io.drover.hyperv.rehearsal.TrialPlan;
 import io.drover.hyperv.rehearsal.TrialStep;
 import io.drover.hyperv.rehearsal.Trials;
@@ -104,6 +105,19 @@ final class RehearsalStage implements AutoCloseable {
     void rehearse(TrialPlan plan, BooleanSupplier isCancelled) {
         steps.clear();
         var unused = new Trials(plan, Trials.newTag(), hosts::now, isCancelled, steps::add).run();
+    }
+
+    void rehearsePlannedFailover(BooleanSupplier isCancelled) {
+        steps.clear();
+        PlannedFailoverTrial.of(agents.get("HV1"), agents.get("HV2"))
+                .run(Trials.newTag(), hosts::now, isCancelled, steps::add);
+    }
+
+    /** Returns what the hosts' agents report. */
+    List<Boolean> hasPassedPlannedFailover() {
+        return HOSTS.stream()
+                .map(host -> results.get(host).plannedFailover().hasPassed())
+                .toList();
     }
 
     List<String> stepsThat(TrialStep.Verdict verdict) {

@@ -125,6 +125,8 @@ public final class MethodRoles {
                 HostCheckServiceGrpc.getCheckHostMethod(),
                 ScratchServiceGrpc.getExamineMethod(),
                 ScratchServiceGrpc.getBeginMethod(),
+                ScratchServiceGrpc.getExamineReplicaServerMethod(),
+                ScratchServiceGrpc.getKeepPlannedFailoverResultMethod(),
                 ScratchServiceGrpc.getContinueMethod(),
                 ScratchServiceGrpc.getActMethod(),
                 ScratchServiceGrpc.getTimePauseMethod(),

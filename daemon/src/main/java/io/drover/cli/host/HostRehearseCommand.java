@@ -60,6 +60,13 @@ final class HostRehearseCommand extends WriteCommand {
     private String folder = "";
 
     @Option(
+            names = "--planned-failover",
+            description = "Test a planned failover of Hyper-V Replica instead: replicate a test VM, cancel one"
+                    + " failover, and move the VM there and back. Both hosts must be Replica servers; no share is"
+                    + " needed. Drains and evacuations use planned failovers only after this test has passed.")
+    private boolean isPlannedFailover;
+
+    @Option(
             names = "--restart-service",
             description = "Also simulate a failure of the first host by restarting its Hyper-V Virtual Machine"
                     + " Management service (vmms). That host must have no running or paused VMs.")
@@ -78,6 +85,13 @@ final class HostRehearseCommand extends WriteCommand {
         RehearseRequest request = request(client.status());
         RehearsalReport plan =
                 write(client, (stub, context) -> call(stub, context, request).next(), true, WITH_HOSTS);
+        if (isPlannedFailover && !plan.getPlannedFailover()) {
+            throw CommandException.of(
+                    ExitCode.REFUSED,
+                    "the test failover cannot start",
+                    "the agent is too old to test a planned failover",
+                    "upgrade the agents");
+        }
         Printer printer = program().printer();
         if (isDryRun()) {
             printer.print(() -> ProtoJson.tree(plan), () -> effects("would be done: ", plan));
@@ -89,7 +103,8 @@ final class HostRehearseCommand extends WriteCommand {
                     ExitCode.USAGE,
                     "--restart-service needs confirmation; nothing was changed",
                     "the VMs of " + plan.getFirst()
-                            + " cannot be managed during the restarts, and there is no terminal to ask for confirmation",
+                            + " cannot be managed during the restarts, and there is no terminal to ask for"
+                            + " confirmation",
                     "add --yes if you are sure");
         }
         effects("", plan).forEach(program()::note);
@@ -118,7 +133,8 @@ final class HostRehearseCommand extends WriteCommand {
         RehearseRequest.Builder request = RehearseRequest.newBuilder()
                 .setFirst(host(status, first))
                 .setSecond(host(status, second))
-                .setFolder(folder);
+                .setFolder(folder)
+                .setPlannedFailover(isPlannedFailover);
         return (restartsService ? request.setWatch(Times.toProto(watchTime())) : request).build();
     }
 
@@ -135,6 +151,12 @@ final class HostRehearseCommand extends WriteCommand {
     }
 
     private List<String> effects(String prefix, RehearsalReport plan) {
+        if (plan.getPlannedFailover()) {
+            return List.of(
+                    prefix + "test a planned failover between " + plan.getFirst() + " and " + plan.getSecond(),
+                    "  a small test VM is created in Hyper-V's default folder on " + plan.getFirst()
+                            + " and replicated to " + plan.getSecond() + "; both copies are removed afterwards");
+        }
         List<String> lines = new ArrayList<>(List.of(
                 prefix + "run a test failover between " + plan.getFirst() + " and " + plan.getSecond(),
                 "  small test VMs are created in a new folder in " + plan.getFolder()

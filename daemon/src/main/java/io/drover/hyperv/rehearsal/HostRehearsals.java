@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * This host's part in rehearsals, one at a time. A rehearsal that it finds at its start, or of which it hears no more, is
  * cleared away by {@link #tend}. Thread-safe.
  */
-public final class HostRehearsals implements RehearsalHost, AutoCloseable {
+public final class HostRehearsals implements PlannedFailoverHost, AutoCloseable {
     /** A rehearsal whose leader has been silent for so long is abandoned. */
     public static final Duration SILENCE = Duration.ofSeconds(30);
 
@@ -153,13 +153,23 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
                         "neither the cluster's VMs nor hypervisor.folders name a share; name one with --folder"));
     }
 
-    private void requireFit(String folder) throws IOException {
+    @Override
+    public ReplicaEndpoint examineReplicaServer() {
+        requireIdle();
+        return worded(() -> ReplicaEndpoint.read(calls));
+    }
+
+    private void requireIdle() {
         if (!note.tag().isEmpty()) {
             throw RehearsalFailure.hindered(
                     work.isPresent()
                             ? "another test failover is under way there"
                             : "it is still cleaning up after an earlier test failover, in " + note.folder());
         }
+    }
+
+    private void requireFit(String folder) throws IOException {
+        requireIdle();
         if (!Shares.isShared(folder) || folder.contains("/") || folder.matches(".*\\\\[. ]+(\\\\.*)?")) {
             throw RehearsalFailure.hindered("the folder is '" + folder + "' (expected: a full path on a share)");
         }
@@ -171,19 +181,33 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
 
     @Override
     public void begin(String tag, String folder) {
+        begin(tag, () -> {
+            requireFit(folder);
+            note.begin(tag, folder);
+            ScratchClearing clearing = clearing(() -> isGivenUp);
+            clearing.mark();
+            return clearing;
+        });
+    }
+
+    @Override
+    public void beginLocally(String tag) {
+        begin(tag, () -> {
+            requireIdle();
+            note.beginLocally(tag, new ScratchBuilder(calls).defaultFolder());
+            return clearing(() -> isGivenUp);
+        });
+    }
+
+    private void begin(String tag, Task<ScratchClearing> noting) {
         if (!ScratchNames.isTag(tag)) {
             throw new IllegalArgumentException("tag '" + tag + "' (expected: twelve hexadecimal digits)");
         }
         synchronized (turn) {
-            work = worded(() -> {
-                requireFit(folder);
-                note.begin(tag, folder);
-                isGivenUp = false;
-                heardAt = parts.clock().instant();
-                ScratchClearing clearing = clearing(() -> isGivenUp);
-                clearing.mark();
-                return Optional.of(new ScratchWork(config, parts, clearing, wire));
-            });
+            ScratchClearing clearing = worded(noting);
+            isGivenUp = false;
+            heardAt = parts.clock().instant();
+            work = Optional.of(worded(() -> new ScratchWork(config, parts, clearing, wire)));
         }
     }
 
@@ -246,6 +270,11 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
         }
     }
 
+    @Override
+    public void keepPlannedFailoverResult(boolean hasPassed) {
+        results.plannedFailover().keep(hasPassed);
+    }
+
     /** Cleans up the rehearsal in the note, whichever process began it. */
     void endAny() {
         end(note.tag(), Optional.empty());
@@ -256,7 +285,9 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
             if (note.tag().equals(tag)) {
                 work.ifPresent(ScratchWork::close);
                 work = Optional.empty();
-                if (worded(clearing(() -> false)::run) || !lingers) {
+                ScratchClearing clearing = clearing(() -> false);
+                Task<Boolean> removal = note.isLocal() ? new LocalScratchClearing(clearing)::run : clearing::run;
+                if (worded(removal) || !lingers) {
                     note.end();
                 }
             }

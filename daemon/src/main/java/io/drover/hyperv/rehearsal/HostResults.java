@@ -22,12 +22,14 @@ public final class HostResults {
     private static final int FIELDS = 4;
 
     private final StoredProperties stored;
+    private final PlannedFailoverResult plannedFailover;
     private final Map<String, HostResult> byShare = new TreeMap<>();
 
     /** Empty until the host has answered. */
     private String build = "";
 
     public HostResults(Path dataFolder) {
+        plannedFailover = new PlannedFailoverResult(dataFolder);
         stored = new StoredProperties(dataFolder.resolve("rehearsed"));
         Properties found = stored.read();
         for (String share : found.stringPropertyNames()) {
@@ -46,6 +48,10 @@ public final class HostResults {
     /** Returns what is known of this host with a VM's share. Makes no call. */
     public Rehearsed of(VmSpec vm) {
         return at(vm.definition());
+    }
+
+    public PlannedFailoverResult plannedFailover() {
+        return plannedFailover;
     }
 
     Rehearsed at(String path) {

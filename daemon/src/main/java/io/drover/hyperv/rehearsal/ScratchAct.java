@@ -44,5 +44,22 @@ public enum ScratchAct {
     /** After {@link #COPY}: renames the original files, and marks the copy as started, as another host would. */
     SUPERSEDE,
     /** The last part of {@link #TAKE_OVER}: imports the copy and starts it. */
-    IMPORT
+    IMPORT,
+    /** Defines it on the host's own disks, without a TPM or a reference point. */
+    CREATE_PLAIN,
+    /** Enables its replication. Takes a {@link ReplicaEndpoint}, and answers with the connection. */
+    REPLICATE,
+    /** Waits until this host's copy is a primary that replicates. */
+    AWAIT_PRIMARY,
+    /** Waits until this host's copy is a replica that receives changes. */
+    AWAIT_REPLICA,
+    /** Tests that the primary's host would accept replication from this one. */
+    TEST_REVERSE_CONNECTION,
+    /** Sends the last changes of a primary that is off. */
+    PREPARE_FAILOVER,
+    CANCEL_FAILOVER,
+    /** Fails over to the replica, once that shows that the last changes have arrived. */
+    FAIL_OVER,
+    /** Reverses replication after {@link #FAIL_OVER}. */
+    REVERSE
 }

@@ -7,6 +7,7 @@ import io.drover.hyperv.guests.VmSizes;
 import io.drover.hyperv.management.Guardians;
 import io.drover.hyperv.management.HostOffers;
 import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.model.vm.VmSpec;
@@ -29,6 +30,18 @@ final class ScratchBuilder {
 
     ScratchBuilder(HostCalls calls) {
         this.calls = calls;
+    }
+
+    /** Returns the folder in which Hyper-V stores new VMs, without a final backslash. */
+    String defaultFolder() {
+        CimQuery settings = CimQuery.all(HostCalls.type("Msvm_VirtualSystemManagementServiceSettingData"));
+        return calls.list("Hyper-V's settings", settings).stream()
+                .flatMap(found -> found.text("DefaultExternalDataRoot").stream())
+                .filter(folder -> folder.matches("[A-Za-z]:\\\\.*"))
+                .findFirst()
+                .orElseThrow(() -> RehearsalFailure.hindered("Hyper-V's default folder for VMs is not on a local drive;"
+                        + " choose one with Set-VMHost -VirtualMachinePath"))
+                .replaceFirst("\\\\+$", "");
     }
 
     /** Defines a VM without a disk. The host may give it another GUID than the one that is asked for. */

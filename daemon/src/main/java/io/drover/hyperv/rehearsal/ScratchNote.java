@@ -1,5 +1,6 @@
 package io.drover.hyperv.rehearsal;
 
+import io.drover.model.VmId;
 import io.drover.model.vm.ScratchNames;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,8 @@ final class ScratchNote {
     private static final String FOLDER = "folder";
     private static final String SERVICE = "service";
     private static final String VM = "vm.";
+    private static final String LOCAL = "local";
+    private static final String ADDED_FOLDER = "folder.";
 
     private final StoredProperties stored;
     private Properties known;
@@ -33,10 +36,24 @@ final class ScratchNote {
         return known.getProperty(FOLDER, "") + "\\" + ScratchNames.folder(tag());
     }
 
-    synchronized List<String> guids() {
+    /** Returns whether the rehearsal's files are on this host's own disks. */
+    synchronized boolean isLocal() {
+        return known.containsKey(LOCAL);
+    }
+
+    List<String> guids() {
+        return keysAfter(VM);
+    }
+
+    /** Returns the folders that Hyper-V has made for the rehearsal's replicas. */
+    List<String> addedFolders() {
+        return keysAfter(ADDED_FOLDER);
+    }
+
+    private synchronized List<String> keysAfter(String prefix) {
         return known.stringPropertyNames().stream()
-                .filter(key -> key.startsWith(VM))
-                .map(key -> key.substring(VM.length()))
+                .filter(key -> key.startsWith(prefix))
+                .map(key -> key.substring(prefix.length()))
                 .toList();
     }
 
@@ -48,8 +65,16 @@ final class ScratchNote {
         change(next -> next.putAll(Map.of(TAG, tag, FOLDER, parent)));
     }
 
-    void add(Scratch vm) {
-        change(next -> next.setProperty(VM + vm.guid(), vm.id().value()));
+    void beginLocally(String tag, String parent) {
+        change(next -> next.putAll(Map.of(TAG, tag, FOLDER, parent, LOCAL, "true")));
+    }
+
+    void add(String guid, VmId vm) {
+        change(next -> next.setProperty(VM + guid, vm.value()));
+    }
+
+    void addFolder(String folder) {
+        change(next -> next.setProperty(ADDED_FOLDER + folder, ""));
     }
 
     void serviceStops() {

@@ -25,6 +25,7 @@ import io.drover.model.VmId;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -56,6 +57,7 @@ final class ScratchWork implements AutoCloseable {
     private final Patience patience;
     private final Inventory inventory;
     private final ScratchHandles handles;
+    private final ScratchReplication replication;
     private final Map<VmId, LiveMigration.Incoming> incoming = new HashMap<>();
 
     /** @param shared the agent's. The rehearsal has an adapter of its own, to which no earlier result applies */
@@ -75,6 +77,7 @@ final class ScratchWork implements AutoCloseable {
         this.management = adapter.management().orElseThrow();
         this.clearing = clearing;
         this.handles = new ScratchHandles(config, parts);
+        this.replication = new ScratchReplication(adapter, clearing);
         this.calls = clearing.calls();
         this.note = clearing.note();
         this.patience = clearing.patience();
@@ -84,12 +87,16 @@ final class ScratchWork implements AutoCloseable {
     Answer act(ScratchAct act, Scratch asked, String argument) throws IOException {
         admit(asked);
         Scratch vm = asked;
-        VmSpec spec = vm.spec(note.folder());
+        VmSpec spec = specOf(vm);
         adapter.learn(spec);
         String text = "";
         long begun = System.nanoTime();
         switch (act) {
             case CREATE -> {
+                parts.files()
+                        .write(
+                                asked.definition(note.folder()).root() + "\\about.txt",
+                                "A test VM of drover host rehearse.\r\n");
                 vm = create(asked);
                 text = addExtras(vm, argument);
             }
@@ -132,6 +139,15 @@ final class ScratchWork implements AutoCloseable {
             case DESTROY -> clearing.remove(vm.id(), vm.guid());
             case STOP_SERVICE -> new VmmsControl(calls, note, patience).stop();
             case START_SERVICE -> new VmmsControl(calls, note, patience).start();
+            case CREATE_PLAIN -> vm = create(asked);
+            case REPLICATE -> text = replication.enable(vm, ReplicaEndpoint.parse(argument));
+            case AWAIT_PRIMARY -> replication.awaitReplicating(vm, ReplicationRole.PRIMARY);
+            case AWAIT_REPLICA -> replication.awaitReplicating(vm, ReplicationRole.STANDBY);
+            case TEST_REVERSE_CONNECTION -> replication.testWayBack(vm);
+            case PREPARE_FAILOVER -> replication.prepare(vm);
+            case CANCEL_FAILOVER -> replication.cancel(vm);
+            case FAIL_OVER -> replication.failOver(vm);
+            case REVERSE -> replication.reverse(vm);
         }
         Duration took = Duration.ofNanos(System.nanoTime() - begun);
         if (!note.mayServiceBeStopped()) {
@@ -139,6 +155,14 @@ final class ScratchWork implements AutoCloseable {
             var unused = adapter.guests();
         }
         return new Answer(vm, text, took);
+    }
+
+    /** A replica is wherever its host stores replicas. */
+    private VmSpec specOf(Scratch vm) {
+        VmSpec spec = vm.spec(note.folder());
+        return note.isLocal()
+                ? spec.knownAs(vm.guid(), new Definitions(calls).now(vm.guid()).orElse(spec.definition()))
+                : spec;
     }
 
     PauseTimes timePause(List<Scratch> vms) {
@@ -160,13 +184,12 @@ final class ScratchWork implements AutoCloseable {
             if (isOfOthers) {
                 throw RehearsalFailure.hindered("VM " + vm.guid() + " does not belong to this test failover");
             }
-            note.add(vm);
+            note.add(vm.guid(), vm.id());
         }
     }
 
-    private Scratch create(Scratch asked) throws IOException {
+    private Scratch create(Scratch asked) {
         String root = asked.definition(note.folder()).root();
-        parts.files().write(root + "\\about.txt", "A test VM of drover host rehearse.\r\n");
         ScratchBuilder builder = new ScratchBuilder(calls);
         builder.define(asked.spec(note.folder()), root);
         SystemFacts made = Inventory.find(inventory.systems(), asked.id(), "")

@@ -42,7 +42,7 @@ final class TrialMoves {
     }
 
     @CanIgnoreReturnValue
-    private Answer ask(RehearsalHost host, ScratchAct act, String argument) {
+    Answer ask(RehearsalHost host, ScratchAct act, String argument) {
         patience.check();
         Answer answer = host.act(act, vm, argument);
         vm = answer.vm();

@@ -73,7 +73,8 @@ public final class Trials {
             }
         } finally {
             for (RehearsalHost host : List.of(first, second)) {
-                log.always("clean-up", host.name(), () -> end(host));
+                log.always(
+                        "clean-up", host.name(), () -> end(host, tag, Optional.ofNullable(results.get(host.name()))));
             }
         }
         return results;
@@ -85,9 +86,9 @@ public final class Trials {
         return "both agents write to " + plan.folder() + "\\" + ScratchNames.folder(tag);
     }
 
-    private String end(RehearsalHost host) {
+    static String end(RehearsalHost host, String tag, Optional<HostResult> result) {
         try {
-            host.end(tag, Optional.ofNullable(results.get(host.name())));
+            host.end(tag, result);
             return "it has no test VM left";
         } catch (RehearsalFailure e) {
             throw RehearsalFailure.hindered(e.getMessage() + "; its agent continues the cleanup automatically");

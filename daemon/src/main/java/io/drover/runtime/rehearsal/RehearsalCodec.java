@@ -101,7 +101,7 @@ final class RehearsalCodec {
             case FAILED_PRECONDITION -> new RehearsalFailure(Blame.CIRCUMSTANCES, text);
             case ABORTED -> new RehearsalFailure(Blame.INTERRUPTION, text);
             case UNIMPLEMENTED ->
-                new RehearsalFailure(Blame.INTERRUPTION, "its agent is too old for test failovers; upgrade it");
+                new RehearsalFailure(Blame.INTERRUPTION, "its agent is too old for this test; upgrade it");
             default -> new RehearsalFailure(Blame.INTERRUPTION, "the agent of " + node + " does not answer: " + text);
         };
     }

@@ -7,8 +7,10 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.rehearsal.HostRehearsals;
+import io.drover.hyperv.rehearsal.PlannedFailoverTrial;
 import io.drover.hyperv.rehearsal.RehearsalFailure;
 import io.drover.hyperv.rehearsal.TrialPlan;
+import io.drover.hyperv.rehearsal.TrialStep;
 import io.drover.hyperv.rehearsal.Trials;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
@@ -103,10 +105,41 @@ public final class RehearsalServer extends RehearsalServiceGrpc.RehearsalService
     private void lead(RehearseRequest request, BooleanSupplier isCancelled, Consumer<RehearsalReport> out) {
         if (request.getFirst().equals(request.getSecond())) {
             throw new RequestException(refusal(ErrorKind.USAGE, "both are the same node", "name two nodes"));
+        } else if (request.getPlannedFailover()
+                && (request.hasWatch() || !request.getFolder().isEmpty())) {
+            throw new RequestException(refusal(
+                    ErrorKind.USAGE,
+                    "the test of a planned failover uses no share, and restarts no service",
+                    "leave out --folder and --restart-service"));
         }
         RemoteRehearsalHost first = host(request.getFirst());
         RemoteRehearsalHost second = host(request.getSecond());
-        TrialPlan plan = TrialPlan.of(
+        RehearsalReport.Builder report = RehearsalReport.newBuilder()
+                .setFirst(first.name())
+                .setSecond(second.name())
+                .setPlannedFailover(request.getPlannedFailover());
+        Consumer<TrialStep> steps =
+                step -> out.accept(report.addSteps(RehearsalCodec.toProto(step)).build());
+        Consumer<String> trial;
+        if (request.getPlannedFailover()) {
+            PlannedFailoverTrial planned = PlannedFailoverTrial.of(first, second);
+            trial = tag -> planned.run(tag, clock, isCancelled, steps);
+        } else {
+            TrialPlan plan = plan(request, first, second);
+            report.setFolder(plan.folder());
+            trial = tag -> new Trials(plan, tag, clock, isCancelled, steps)
+                    .run()
+                    .forEach((node, result) -> report.addResults(RehearsalCodec.toProto(node, result)));
+        }
+        if (!request.getContext().getDryRun()) {
+            run(request, List.of(first, second), trial);
+            conclude(request, report);
+        }
+        out.accept(report.build());
+    }
+
+    private TrialPlan plan(RehearseRequest request, RemoteRehearsalHost first, RemoteRehearsalHost second) {
+        return TrialPlan.of(
                 first,
                 second,
                 request.getFolder().isEmpty()
@@ -114,40 +147,32 @@ public final class RehearsalServer extends RehearsalServiceGrpc.RehearsalService
                         : request.getFolder().replaceFirst("\\\\+$", ""),
                 terms.get()::timeToPause,
                 request.hasWatch() ? Optional.of(Times.fromProto(request.getWatch())) : Optional.empty());
-        RehearsalReport.Builder report = RehearsalReport.newBuilder()
-                .setFirst(first.name())
-                .setSecond(second.name())
-                .setFolder(plan.folder());
-        if (!request.getContext().getDryRun()) {
-            String why = request.getContext().getReason();
-            tell(
-                    request,
-                    Severity.INFO,
-                    "begins" + (request.hasWatch() ? ", and restarts vmms" : "") + (why.isBlank() ? "" : ": " + why));
-            String tag = Trials.newTag();
-            try (EventLoop signs = new EventLoop("drover-rehearsal", clock, Thread.NORM_PRIORITY)) {
-                signs.every(SIGN_OF_LIFE, () -> List.of(first, second).forEach(host -> host.goOn(tag)));
-                new Trials(
-                                plan,
-                                tag,
-                                clock,
-                                isCancelled,
-                                step -> out.accept(report.addSteps(RehearsalCodec.toProto(step))
-                                        .build()))
-                        .run()
-                        .forEach((node, result) -> report.addResults(RehearsalCodec.toProto(node, result)));
-            }
-            Optional<RehearsalStep> failed = report.getStepsList().stream()
-                    .filter(step -> step.getVerdict() == RehearsalVerdict.REHEARSAL_VERDICT_FAILED)
-                    .findFirst();
-            report.setPassed(failed.isEmpty());
-            tell(
-                    request,
-                    failed.isEmpty() ? Severity.INFO : Severity.WARNING,
-                    failed.map(step -> "has failed at '" + step.getName() + "': " + step.getDetail())
-                            .orElse("has passed"));
+    }
+
+    /** @param trial takes the rehearsal's tag */
+    private void run(RehearseRequest request, List<RemoteRehearsalHost> hosts, Consumer<String> trial) {
+        String why = request.getContext().getReason();
+        tell(
+                request,
+                Severity.INFO,
+                "begins" + (request.hasWatch() ? ", and restarts vmms" : "") + (why.isBlank() ? "" : ": " + why));
+        String tag = Trials.newTag();
+        try (EventLoop signs = new EventLoop("drover-rehearsal", clock, Thread.NORM_PRIORITY)) {
+            signs.every(SIGN_OF_LIFE, () -> hosts.forEach(host -> host.goOn(tag)));
+            trial.accept(tag);
         }
-        out.accept(report.build());
+    }
+
+    private void conclude(RehearseRequest request, RehearsalReport.Builder report) {
+        Optional<RehearsalStep> failed = report.getStepsList().stream()
+                .filter(step -> step.getVerdict() == RehearsalVerdict.REHEARSAL_VERDICT_FAILED)
+                .findFirst();
+        report.setPassed(failed.isEmpty());
+        tell(
+                request,
+                failed.isEmpty() ? Severity.INFO : Severity.WARNING,
+                failed.map(step -> "has failed at '" + step.getName() + "': " + step.getDetail())
+                        .orElse("has passed"));
     }
 
     private void tell(RehearseRequest request, Severity severity, String text) {
@@ -155,7 +180,10 @@ public final class RehearsalServer extends RehearsalServiceGrpc.RehearsalService
                         severity,
                         EventKind.NODE,
                         request.getFirst(),
-                        "its test failover with " + request.getSecond() + " " + text)
+                        (request.getPlannedFailover()
+                                        ? "its test of a planned failover with "
+                                        : "its test failover with ")
+                                + request.getSecond() + " " + text)
                 .by(request.getContext().getActor()));
     }
 

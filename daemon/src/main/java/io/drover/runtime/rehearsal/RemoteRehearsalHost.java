@@ -3,9 +3,10 @@ package io.drover.runtime.rehearsal;
 import io.drover.engine.placement.Repair.Answer;
 import io.drover.hyperv.rehearsal.HostResult;
 import io.drover.hyperv.rehearsal.PauseTimes;
-import io.drover.hyperv.rehearsal.RehearsalHost;
+import io.drover.hyperv.rehearsal.PlannedFailoverHost;
 import io.drover.hyperv.rehearsal.RehearsalHost.Portrait;
 import io.drover.hyperv.rehearsal.RehearsalHost.Readiness;
+import io.drover.hyperv.rehearsal.ReplicaEndpoint;
 import io.drover.hyperv.rehearsal.Scratch;
 import io.drover.hyperv.rehearsal.ScratchAct;
 import io.drover.platform.messages.Times;
@@ -14,6 +15,9 @@ import io.drover.proto.v1.ContinueRehearsalRequest;
 import io.drover.proto.v1.EndRehearsalRequest;
 import io.drover.proto.v1.ExamineHostRequest;
 import io.drover.proto.v1.ExamineHostResponse;
+import io.drover.proto.v1.ExamineReplicaServerRequest;
+import io.drover.proto.v1.ExamineReplicaServerResponse;
+import io.drover.proto.v1.KeepPlannedFailoverResultRequest;
 import io.drover.proto.v1.ListRehearsalsRequest;
 import io.drover.proto.v1.RehearsalResult;
 import io.drover.proto.v1.ScratchActRequest;
@@ -33,7 +37,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A host of a rehearsal, reached through its agent. Thread-safe. */
-record RemoteRehearsalHost(String name, Channel channel) implements RehearsalHost {
+record RemoteRehearsalHost(String name, Channel channel) implements PlannedFailoverHost {
     /** Two of these fit into the time that the command waits for a plan. */
     private static final Duration QUESTION = Duration.ofSeconds(10);
 
@@ -73,6 +77,32 @@ record RemoteRehearsalHost(String name, Channel channel) implements RehearsalHos
                 stub -> stub.begin(BeginRehearsalRequest.newBuilder()
                         .setTag(tag)
                         .setFolder(folder)
+                        .build()));
+    }
+
+    @Override
+    public ReplicaEndpoint examineReplicaServer() {
+        ExamineReplicaServerResponse answer =
+                call(QUESTION, stub -> stub.examineReplicaServer(ExamineReplicaServerRequest.getDefaultInstance()));
+        return new ReplicaEndpoint(answer.getComputer(), answer.getKerberosPort(), answer.getCertificatePort());
+    }
+
+    @Override
+    public void beginLocally(String tag) {
+        var unused = call(
+                ACT,
+                stub -> stub.begin(BeginRehearsalRequest.newBuilder()
+                        .setTag(tag)
+                        .setLocal(true)
+                        .build()));
+    }
+
+    @Override
+    public void keepPlannedFailoverResult(boolean hasPassed) {
+        var unused = call(
+                QUESTION,
+                stub -> stub.keepPlannedFailoverResult(KeepPlannedFailoverResultRequest.newBuilder()
+                        .setPassed(hasPassed)
                         .build()));
     }
 

@@ -5,6 +5,7 @@ import io.drover.hyperv.rehearsal.HostResult;
 import io.drover.hyperv.rehearsal.PauseTimes;
 import io.drover.hyperv.rehearsal.RehearsalFailure;
 import io.drover.hyperv.rehearsal.RehearsalHost;
+import io.drover.hyperv.rehearsal.ReplicaEndpoint;
 import io.drover.hyperv.rehearsal.ScratchAct;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.BeginRehearsalRequest;
@@ -12,6 +13,9 @@ import io.drover.proto.v1.ContinueRehearsalRequest;
 import io.drover.proto.v1.EndRehearsalRequest;
 import io.drover.proto.v1.ExamineHostRequest;
 import io.drover.proto.v1.ExamineHostResponse;
+import io.drover.proto.v1.ExamineReplicaServerRequest;
+import io.drover.proto.v1.ExamineReplicaServerResponse;
+import io.drover.proto.v1.KeepPlannedFailoverResultRequest;
 import io.drover.proto.v1.ListRehearsalsRequest;
 import io.drover.proto.v1.ListRehearsalsResponse;
 import io.drover.proto.v1.RehearsalOutcome;
@@ -62,7 +66,31 @@ public final class ScratchServer extends ScratchServiceGrpc.ScratchServiceImplBa
 
     @Override
     public void begin(BeginRehearsalRequest request, StreamObserver<ScratchAck> out) {
-        acknowledge(out, own -> own.begin(request.getTag(), request.getFolder()));
+        acknowledge(out, own -> {
+            if (request.getLocal()) {
+                own.beginLocally(request.getTag());
+            } else {
+                own.begin(request.getTag(), request.getFolder());
+            }
+        });
+    }
+
+    @Override
+    public void examineReplicaServer(
+            ExamineReplicaServerRequest request, StreamObserver<ExamineReplicaServerResponse> out) {
+        answer(out, own -> {
+            ReplicaEndpoint found = own.examineReplicaServer();
+            return ExamineReplicaServerResponse.newBuilder()
+                    .setComputer(found.computer())
+                    .setKerberosPort(found.kerberosPort())
+                    .setCertificatePort(found.certificatePort())
+                    .build();
+        });
+    }
+
+    @Override
+    public void keepPlannedFailoverResult(KeepPlannedFailoverResultRequest request, StreamObserver<ScratchAck> out) {
+        acknowledge(out, own -> own.keepPlannedFailoverResult(request.getPassed()));
     }
 
     @Override

@@ -35,6 +35,7 @@ class DestructiveReplicaCallsTest {
         assertThat(named)
                 .containsExactly(
                         "InitiateFailover in ReplicationService.class",
+                        "RemoveReplicationRelationship in LocalScratchClearing.class",
                         "ReverseReplicationRelationship in HypervPlannedFailovers.class",
                         "RevertFailover in FailoverPreparations.class");
     }
