@@ -1,7 +1,7 @@
 package io.drover.sim.bench;
 
 import io.drover.disk.GuardMemory;
-import io.drover.engine.coordinator.failover.VoterChoice;
+import io.drover.model.node.VoterSet;
 import io.drover.platform.supervision.JavaCommand;
 import io.drover.proto.client.DroverClient;
 import io.drover.runtime.guard.GuardProcess;
@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
  * {@link SharedAgents}. Linux only; not thread-safe.
  */
 final class ScaleCluster implements AutoCloseable {
-    static final int VOTERS = VoterChoice.MOST;
+    static final int VOTERS = VoterSet.MOST;
 
     private static final int PORTS_OF_NODE = 5;
     private static final Pattern COLLECTION = Pattern.compile("(\\d+)M->\\d+M\\(\\d+M\\) (\\d+)");
@@ -57,16 +57,16 @@ final class ScaleCluster implements AutoCloseable {
                 "scale", AuthorityNames.LOCAL, nodes.stream().map(this::data).toList(), credentials(), Instant.now());
         for (String node : nodes) {
             Files.writeString(config(node), """
-        cluster: scale
-        node: %s
-        dataDirectory: '%s'
-        grpc: %s
-        http: %s
-        tls: {mode: require}
-        zookeeper: {%s}
-        hypervisor: {type: simulated, directory: '%s', memory: 1024GiB, cpus: 256}
-        probes: []
-        """.formatted(
+                cluster: scale
+                node: %s
+                dataDirectory: '%s'
+                grpc: %s
+                http: %s
+                tls: {mode: require}
+                zookeeper: {%s}
+                hypervisor: {type: simulated, directory: '%s', memory: 1024GiB, cpus: 256}
+                probes: []
+                """.formatted(
                             node, data(node), address(node, 0), address(node, 1), zookeeper(node), guests()));
         }
     }

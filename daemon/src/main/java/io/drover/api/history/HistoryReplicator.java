@@ -4,8 +4,8 @@ import io.drover.api.EventCodec;
 import io.drover.api.Observers;
 import io.drover.api.events.EventFollower;
 import io.drover.api.events.EventJournal;
-import io.drover.engine.coordinator.failover.VoterChoice;
 import io.drover.model.NodeId;
+import io.drover.model.node.VoterSet;
 import io.drover.model.problem.RequestException;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetEventSegmentRequest;
@@ -129,7 +129,7 @@ public final class HistoryReplicator {
         archiveOwnEvents();
         archive.flush();
         watches.refresh();
-        boolean copies = isVoter || peers.size() < VoterChoice.MOST;
+        boolean copies = isVoter || peers.size() < VoterSet.MOST;
         if (watches.takeLoss() || !copies) {
             sources.clear();
         }

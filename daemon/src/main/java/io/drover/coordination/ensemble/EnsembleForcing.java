@@ -118,14 +118,16 @@ public final class EnsembleForcing {
     }
 
     /**
-     * Asks the other members for a later era. If one has it, this host's server uses that from its next start.
+     * Asks the other servers for a later era, also those that have left: the last one to shut down is the only
+     * member. If one has it, this host's server uses that from its next start.
      *
      * @param inContact the servers that need not be asked, because they share this one's era
      * @return whether there is a later era
      */
     boolean followLaterEra(Set<Integer> inContact) throws IOException {
         ServerList own = files.members(server);
-        Map<Integer, ServerAddress> others = everKnown(own);
+        Map<Integer, ServerAddress> others = files.peers(server);
+        others.putAll(own.servers());
         others.keySet().removeIf(id -> id == server.id() || inContact.contains(id));
         Optional<ServerList> later = probe.memberships(others).values().stream()
                 .filter(theirs -> theirs.era() > own.era())

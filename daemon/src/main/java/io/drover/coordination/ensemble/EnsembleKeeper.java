@@ -34,15 +34,18 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.data.Stat;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Carries out {@link ServerChoice} on a node whose server is a member. Blocks; not thread-safe. */
 public final class EnsembleKeeper {
+    private static final Logger LOG = LoggerFactory.getLogger(EnsembleKeeper.class);
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
     private final ServerChoice choice = new ServerChoice();
     private final int self;
     private final ServerAdmin admin;
-    private final Path secret;
+    private final ServerFiles files;
     private final EnsembleStore store;
     private final RecordStore records;
     private final Consumer<Reason> events;
@@ -55,7 +58,7 @@ public final class EnsembleKeeper {
             Consumer<Reason> events) {
         this.self = server.id();
         this.admin = new ServerAdmin(server, tls, ANSWER);
-        this.secret = new ServerFiles(serverFolder).secret();
+        this.files = new ServerFiles(serverFolder);
         this.store = coordination.ensemble();
         this.records = coordination.records();
         this.events = events;
@@ -81,6 +84,7 @@ public final class EnsembleKeeper {
                 store.delete(server.getId());
             }
         }
+        notePeers(addresses, hosts);
         Optional<ServerOffer> moved = offers.values().stream()
                 .filter(offer -> hasMoved(offer, current, hosts))
                 .findFirst();
@@ -103,6 +107,17 @@ public final class EnsembleKeeper {
         if (next.isPresent()) {
             addresses.keySet().retainAll(next.get());
             change(current, addresses, offers);
+        }
+    }
+
+    private void notePeers(SortedMap<Integer, ServerAddress> addresses, Map<Integer, ServerHost> hosts) {
+        SortedMap<Integer, ServerAddress> peers = new TreeMap<>(addresses);
+        peers.keySet().removeIf(id -> ServerHost.RETIRED.equals(hosts.get(id)));
+        try {
+            files.noteOffered(peers);
+        } catch (IOException e) {
+            // The ensemble needs its keeper most when a disk is failing. The next round tries again.
+            LOG.debug("the other ZooKeeper servers are not noted: {}", e.toString());
         }
     }
 
@@ -153,7 +168,7 @@ public final class EnsembleKeeper {
 
     private void change(ServerList current, SortedMap<Integer, ServerAddress> next, Map<Integer, ServerOffer> offers)
             throws IOException {
-        boolean isDone = admin.isDone(Files.readString(secret), own -> {
+        boolean isDone = admin.isDone(Files.readString(files.secret()), own -> {
             own.reconfigure(null, null, new ServerList(0, next).lines(), current.version(), new Stat());
             return true;
         });

@@ -18,9 +18,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zookeeper.server.DatadirCleanupManager;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
-import org.apache.zookeeper.server.quorum.Leader;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
@@ -147,16 +147,12 @@ public final class EnsembleServer {
         }
     }
 
-    /** A leader ignores the servers that elect without it, so it would never hear that they were forced. */
+    /** Elections involve only the members, and a leader ignores them, so neither would reveal that others were forced. */
     private static void watchForLaterEra(QuorumPeer member, EnsembleForcing forcing) {
         Runnable poll = () -> {
-            Leader leader = member.leader;
             try {
-                if (leader != null
-                        && forcing.followLaterEra(leader.getLearners().stream()
-                                .map(learner -> Integer.valueOf(String.valueOf(
-                                        learner.getLearnerHandlerInfo().get("sid"))))
-                                .collect(Collectors.toSet()))) {
+                // A follower leaves the question to its leader.
+                if (member.follower == null && forcing.followLaterEra(learners(member))) {
                     Runtime.getRuntime().halt(EXIT_OUTDATED);
                 }
             } catch (IOException e) {
@@ -168,7 +164,15 @@ public final class EnsembleServer {
                     thread.setDaemon(true);
                     return thread;
                 })
-                .scheduleWithFixedDelay(poll, 1, 1, TimeUnit.SECONDS);
+                .scheduleWithFixedDelay(poll, 1, 2, TimeUnit.SECONDS);
+    }
+
+    private static Set<Integer> learners(QuorumPeer member) {
+        return Stream.ofNullable(member.leader)
+                .flatMap(leader -> leader.getLearners().stream())
+                .map(learner -> Integer.valueOf(
+                        String.valueOf(learner.getLearnerHandlerInfo().get("sid"))))
+                .collect(Collectors.toSet());
     }
 
     private static void exitOnDiskError(IOException error) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,11 +50,15 @@ final class ServerFiles {
      */
     private final Path later;
 
+    /** The servers of all of the cluster's nodes, whether or not they are members. */
+    private final Path offered;
+
     ServerFiles(Path directory) {
         this.directory = directory;
         this.configuration = directory.resolve("zoo.cfg");
         this.given = directory.resolve("servers.given");
         this.later = directory.resolveSibling(directory.getFileName() + ".servers");
+        this.offered = directory.resolveSibling(directory.getFileName() + ".offered");
     }
 
     /**
@@ -111,6 +116,30 @@ final class ServerFiles {
                     .servers());
         }
         return all;
+    }
+
+    /**
+     * Returns the servers on which the cluster may have gone on without this one. Once the agent has noted them, those
+     * of evicted nodes are left out, because such a host may serve another cluster by now.
+     */
+    Map<Integer, ServerAddress> peers(EmbeddedServer server) throws IOException {
+        Map<Integer, ServerAddress> noted = offered();
+        if (!noted.isEmpty()) {
+            return noted;
+        }
+        return Files.exists(directory) ? everListed(server) : new TreeMap<>(server.servers());
+    }
+
+    /** Notes the servers of all nodes for {@link #peers}. Writes only if they have changed. */
+    void noteOffered(SortedMap<Integer, ServerAddress> servers) throws IOException {
+        if (!offered().equals(servers)) {
+            PrivateFiles.write(offered, new ServerList(0, servers).format());
+        }
+    }
+
+    private Map<Integer, ServerAddress> offered() throws IOException {
+        String text = Files.exists(offered) ? Files.readString(offered, StandardCharsets.ISO_8859_1) : "";
+        return new TreeMap<>(ServerList.parse(text).servers());
     }
 
     /** Returns the membership files, oldest first. */

@@ -140,6 +140,7 @@ final class VmReconciler {
         }
         vm.gate.reconsider(seen.record().phase() instanceof Phase.Assigned
                 && !vm.is(GuestState.RUNNING)
+                && !copies.mayBeOldCopy(vm, seen.record())
                 && seen.record().phase().nodes().contains(core.self));
         followIfLeaving(vm, seen);
         Optional<Duty> duty = duty(vm, seen);

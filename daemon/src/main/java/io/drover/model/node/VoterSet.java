@@ -23,6 +23,9 @@ public record VoterSet(long version, SortedSet<NodeId> members, SortedSet<NodeId
     /** Before the first node has joined. */
     public static final VoterSet NONE = new VoterSet(0, new TreeSet<>(), new TreeSet<>(), true);
 
+    /** Maximum number of voters. More would slow renewals without covering any more likely failures. */
+    public static final int MOST = 5;
+
     /** The nodes that a forced quorum leaves out may know later versions, but never this many. */
     private static final long ERA = 1_000_000;
 

@@ -85,6 +85,8 @@ public enum Cause implements Labelled {
     /** The VM is off for a planned failover, or for its cancellation. */
     PLANNED_FAILOVER,
 
+    /** The VM may have failed over to its replica while its host was off, and the replica's host is silent. */
+    POSSIBLE_OLD_COPY,
     /** The guest does not answer. */
     NO_HEARTBEAT,
 

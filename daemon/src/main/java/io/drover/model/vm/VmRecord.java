@@ -348,6 +348,11 @@ public record VmRecord(
         return otherCopies.stream().filter(copy -> copy.node().equals(node)).findFirst();
     }
 
+    /** Returns whether the VM is known to have had a Hyper-V replica, and has no other way to fail over. */
+    public boolean isReplicated() {
+        return !spec.isProtected() && (spec.prepareReplica() || replica.startAction() != StartAction.UNKNOWN);
+    }
+
     /** Returns whether another copy may have run in the VM's place since the VM last ran. It is not started then. */
     public boolean isBlockedByCopy() {
         return !otherCopies.isEmpty() && otherCopies.stream().anyMatch(OtherCopy::blocksStart);

@@ -2,7 +2,6 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.coordinator.failover.VoterChoice;
 import io.drover.engine.coordinator.requests.Intake;
 import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.requests.Request;
@@ -252,7 +251,7 @@ public final class ClusterModel {
         if (!isFounded || records.voters().version() > 0 || hosts.isEmpty()) {
             return;
         }
-        List<NodeId> founders = hosts.keySet().stream().limit(VoterChoice.MOST).toList();
+        List<NodeId> founders = hosts.keySet().stream().limit(VoterSet.MOST).toList();
         TreeSet<NodeId> members = new TreeSet<>(founders);
         records.put(new VoterSet(founders.size(), members, members, true));
         hosts.values().forEach(host -> host.lease().learn(records.voters()));

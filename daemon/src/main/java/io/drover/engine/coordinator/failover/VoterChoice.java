@@ -18,15 +18,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Chooses the voters: the nodes configured to vote, up to {@link #MOST}. A member proved gone is replaced by a live
+ * Chooses the voters: the nodes configured to vote, up to {@link VoterSet#MOST}. A member proved gone is replaced by a live
  * node, even one not configured to vote. If there is none, the member stays unless dropping it helps. A member whose
  * agent is expected back stays. A member that lost its disk is removed and returns as a new voter. No change is made if
  * the resulting set would lack a majority that is alive with its state intact.
  */
 public final class VoterChoice {
-    /** Maximum number of voters. More would slow renewals without covering any more likely failures. */
-    public static final int MOST = 5;
-
     /** A host that is away for less is probably rebooting, and may need the witness if the other dies meanwhile. */
     private static final Duration LONG_AWAY = Duration.ofMinutes(10);
 
@@ -175,7 +172,7 @@ public final class VoterChoice {
                 wishing++;
             }
         }
-        return Math.min(MOST, wishing);
+        return Math.min(VoterSet.MOST, wishing);
     }
 
     /**

@@ -72,7 +72,7 @@ public final class VoterSpread {
                 && view.nodes().values().stream()
                         .allMatch(node -> members.contains(node.id())
                                 ? node.record().voter() && isWell(node, view)
-                                : !node.record().voter() || members.size() == VoterChoice.MOST);
+                                : !node.record().voter() || members.size() == VoterSet.MOST);
     }
 
     private static boolean isWell(NodeView node, ClusterView view) {

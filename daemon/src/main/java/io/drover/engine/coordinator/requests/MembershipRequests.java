@@ -134,10 +134,10 @@ final class MembershipRequests {
                     : "it is about to become a voter";
             return Verdicts.refused(what, why, "drover quorum show");
         }
-        if (VoterChoice.wanted(view) >= VoterChoice.MOST) {
+        if (VoterChoice.wanted(view) >= VoterSet.MOST) {
             return Verdicts.refused(
                     what,
-                    VoterChoice.MOST + " nodes are configured to vote already, which is the limit",
+                    VoterSet.MOST + " nodes are configured to vote already, which is the limit",
                     "drover quorum remove-voter NODE, then ask again");
         }
         if (!VoterChoice.isAlive(record.id(), view)) {

@@ -17,6 +17,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.UnheardReplicas;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
 import io.drover.model.NodeId;
@@ -177,7 +178,8 @@ final class VmRequests {
         }
         boolean isAtRest = vm.phase() instanceof Phase.Stopped
                 || vm.has(OutsideAct.Kind.SAVED)
-                || FailureHistory.awaitsDiscard(vm, view);
+                || FailureHistory.awaitsDiscard(vm, view)
+                || UnheardReplicas.awaited(view, vm).isPresent();
         if (vm.desired() == DesiredState.RUNNING && !vm.failed() && !isAtRest) {
             return Reports.isResumable(view, vm) && vm.stopRequest().isEmpty()
                     ? resume(view, vm, request.context())
@@ -185,7 +187,8 @@ final class VmRequests {
         }
         Round round = new Round(view);
         cancelOthers(round, vm);
-        VmRecord wanted = (vm.failed() ? vm.forgiven() : vm).withDesired(DesiredState.RUNNING);
+        VmRecord wanted = UnheardReplicas.overruled(view, vm.failed() ? vm.forgiven() : vm)
+                .withDesired(DesiredState.RUNNING);
         if (!vm.savedState().refusedBy().isEmpty()) {
             wanted = wanted.withSavedState(vm.savedState().withoutRefusals());
         }

@@ -14,6 +14,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.StorageStay;
 import io.drover.engine.coordinator.view.Suspicion;
+import io.drover.engine.coordinator.view.UnheardReplicas;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
@@ -194,6 +195,11 @@ public final class VmStates {
         GuestWait awaited = guest.map(GuestReport::awaited).orElse(GuestWait.NONE);
         if (vm.isBlockedByCopy() && state == GuestState.OFF) {
             return Found.waiting(Cause.CONFLICTING_COPY, () -> WaitReasons.forChoice(vm));
+        }
+        Optional<NodeId> unheard = UnheardReplicas.awaited(view, vm)
+                .filter(unused -> awaited.kind() == GuestWait.Kind.DEPENDENCIES && !state.isInMemory());
+        if (unheard.isPresent()) {
+            return Found.waiting(Cause.POSSIBLE_OLD_COPY, () -> UnheardReplicas.waitingFor(unheard.get(), vm));
         }
         if (awaited.kind() == GuestWait.Kind.DEPENDENCIES
                 && !state.isInMemory()

@@ -69,6 +69,7 @@ public final class CopyStates {
                 .map(copy -> copy.state() == State.CONFLICTING ? copy.with(activity(view, vm, copy), view.now()) : copy)
                 .map(copy -> copy.state() == State.IDLE ? withOwnersBoot(view, vm, copy) : copy)
                 .map(copy -> OldCopies.reviewed(view, vm, copy))
+                .map(copy -> UnheardReplicas.reviewed(view, vm, copy))
                 .sorted(Comparator.comparing(OtherCopy::node))
                 .toList();
     }
@@ -268,13 +269,16 @@ public final class CopyStates {
 
     /** Returns whether the VM's owner may start it: no copy conflicts, and every host that may run one has reported. */
     public static boolean allowStart(ClusterView view, VmRecord vm) {
-        return awaitedHost(view, vm).isEmpty() && of(view, vm).stream().noneMatch(OtherCopy::blocksStart);
+        return awaitedHost(view, vm).isEmpty()
+                && UnheardReplicas.awaited(view, vm).isEmpty()
+                && of(view, vm).stream().noneMatch(OtherCopy::blocksStart);
     }
 
     /** Returns whether the VM's owner may continue a guest that is paused or saved: no conflicting copy may be running. */
     public static boolean allowResume(ClusterView view, VmRecord vm) {
         // The conflict has to be confirmed in the record first, or the resumed guest would seem to disprove it.
         return awaitedHost(view, vm).isEmpty()
+                && UnheardReplicas.awaited(view, vm).isEmpty()
                 && vm.otherCopies().stream().noneMatch(OtherCopy::isProvisional)
                 && of(view, vm).stream().noneMatch(OtherCopy::blocksResume);
     }

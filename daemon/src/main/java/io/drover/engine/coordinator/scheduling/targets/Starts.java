@@ -11,6 +11,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.StaleRegistrations;
+import io.drover.engine.coordinator.view.UnheardReplicas;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
 import io.drover.model.NodeId;
@@ -161,19 +162,22 @@ public final class Starts {
         if (blocked.isPresent()) {
             return blocked.get();
         }
-        Optional<NodeId> awaited = vm.otherCopies().isEmpty()
-                ? Optional.empty()
-                : CopyStates.awaitedHost(round.view(), vm)
-                        .filter(node -> vm.copyOn(node).isPresent());
-        if (awaited.isPresent()) {
-            return new Answer.Waits(
-                    Cause.WHEREABOUTS_UNKNOWN,
-                    "waiting for " + awaited.get() + " to report whether its copy is running");
-        }
-
-        return ShutdownRules.awaited(round, vm)
-                .<Answer>map(why -> new Answer.Waits(Cause.HOST_OUT_OF_SERVICE, why))
+        return forCopies(round.view(), vm)
+                .or(() -> ShutdownRules.awaited(round, vm).map(why -> new Answer.Waits(Cause.HOST_OUT_OF_SERVICE, why)))
                 .orElseGet(() -> place(round, vm));
+    }
+
+    /** Returns the wait for a host whose copy may have taken the VM's place. */
+    private static Optional<Answer> forCopies(ClusterView view, VmRecord vm) {
+        if (vm.otherCopies().isEmpty()) {
+            return Optional.empty();
+        }
+        return CopyStates.awaitedHost(view, vm)
+                .filter(node -> vm.copyOn(node).isPresent())
+                .<Answer>map(node -> new Answer.Waits(
+                        Cause.WHEREABOUTS_UNKNOWN, "waiting for " + node + " to report whether its copy is running"))
+                .or(() -> UnheardReplicas.awaited(view, vm)
+                        .map(node -> new Answer.Waits(Cause.POSSIBLE_OLD_COPY, UnheardReplicas.waitingFor(node, vm))));
     }
 
     /** Returns whether a VM has no owner, would start if it had room, and has no memory kept for it. */
