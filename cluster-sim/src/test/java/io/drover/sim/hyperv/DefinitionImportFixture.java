@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.sim.hyperv.host.Fitting;
 import io.drover.sim.hyperv.host.OtherHands;
+import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ abstract class DefinitionImportFixture extends HostsFixture {
     void run() {
         hosts.host("HV2").equipment().copyKeysOf(hosts.host("HV1"));
         hosts.host("HV1").startNow(hosts.host("HV1").create(EmulatedHosts.spec(1), "9.0", List.of(Fitting.TPM)));
+        new WindowsSetup(hosts.host("HV1")).clearStartAction(VM);
         advance(2);
     }
 

@@ -3,6 +3,7 @@ package io.drover.sim.hyperv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;
 import java.time.Duration;
@@ -166,7 +167,21 @@ class MisbehaviourTest extends HostsFixture {
     }
 
     @Test
+    void byDefaultAVmStartsWithItsHostIfItWasRunning() throws IOException {
+        hv1.requestState(SECOND, 3);
+        advance(10);
+
+        hosts.powerOff("HV1");
+        hosts.powerOn("HV1");
+        advance(10);
+
+        assertThat(hv1.enabledState(VM)).contains("2");
+        assertThat(hv1.enabledState(SECOND)).contains("3");
+    }
+
+    @Test
     void hostWithoutPowerDoesNotAnswerAndItsGuestsAreSilent() throws Exception {
+        new WindowsSetup(hosts.host("HV1")).clearStartAction(VM);
         hosts.powerOff("HV1");
         assertThatThrownBy(() -> hv1.trySend("x", "drover")).isInstanceOf(IOException.class);
         advance(30);

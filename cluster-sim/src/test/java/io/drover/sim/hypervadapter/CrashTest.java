@@ -10,6 +10,7 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.OtherHands;
+import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.time.Duration;
 import java.util.Set;
@@ -33,6 +34,7 @@ class CrashTest extends EstateFixture {
     @Test
     void hypervRestartsOnlyAVmThatIsNotProtected() {
         var vm = running();
+        new WindowsSetup(hv1).clearStartAction(vm.id());
         new OtherHands(hv1, vm).endWorker();
         await().atMost(LIMIT).until(() -> vm.state() == EnabledState.RUNNING);
 
@@ -87,7 +89,7 @@ class CrashTest extends EstateFixture {
 
     @Test
     void aHostThatKeepsTheRecoveryActionWarnsAndStartsTheVm() {
-        running();
+        new WindowsSetup(hv1).clearStartAction(running().id());
         site.hosts.misbehave("HV1", Misbehaviour.ACCEPT_AND_IGNORE_WRITES, true);
 
         isStarted();

@@ -14,6 +14,7 @@ import io.drover.sim.hyperv.host.EmulatedReplication.Action;
 import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.Vm;
+import io.drover.sim.hyperv.host.WindowsSetup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -76,6 +77,7 @@ class ReplicationSurveyTest extends EstateFixture {
     void aReplicaIsPromotedFromItsFailoverUntilReplicationIsReversed() throws IOException {
         OtherHands person = new OtherHands(hv2, copy);
         assertThatThrownBy(() -> person.request(EnabledState.RUNNING)).isInstanceOf(IllegalArgumentException.class);
+        new WindowsSetup(hv1).clearStartAction(copy.id());
         site.hosts.powerOff("HV1");
 
         replica.perform(Action.FAILOVER);

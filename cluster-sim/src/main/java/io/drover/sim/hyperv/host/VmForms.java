@@ -73,7 +73,7 @@ final class VmForms {
                 .with("AutomaticCriticalErrorActionTimeout", Duration.ofMinutes(30))
                 .with("AutomaticRecoveryAction", 3L)
                 .with("AutomaticShutdownAction", 3L)
-                .with("AutomaticStartupAction", 2L)
+                .with("AutomaticStartupAction", 3L)
                 .with("AutomaticStartupActionDelay", Duration.ZERO)
                 .with("AutomaticStartupActionSequenceNumber", 0L)
                 .with("AutomaticSnapshotsEnabled", false)

@@ -10,6 +10,7 @@ import java.util.Optional;
  * {@link #makeFresh} it has Windows' own defaults, and works only as far as somebody sets it up. Thread-safe.
  */
 public record WindowsSetup(EmulatedHost host) {
+    private static final long START_NEVER = 2;
     private static final long START_IF_IT_RAN = 3;
     private static final String START = "AutomaticStartupAction";
     private static final String RECOVERY = "AutomaticRecoveryAction";
@@ -77,6 +78,11 @@ public record WindowsSetup(EmulatedHost host) {
         synchronized (host.site().lock()) {
             host.settings.setNetworks(subnets);
         }
+    }
+
+    /** Sets the automatic start action of the VM with this GUID to Nothing. A new VM starts with its host if it was running. */
+    public void clearStartAction(String id) {
+        change(id, Optional.of(START_NEVER), Optional.empty(), Optional.empty());
     }
 
     /** Changes those settings of the VM with this GUID that are given. */
