@@ -41,7 +41,7 @@ final class ReplicationResponses {
                 .setSource(vm.phase().node().map(NodeId::value).orElse(""))
                 .setTarget(recovery.target().map(NodeId::value).orElse(""))
                 .setMemory(vm.spec().atRest().memory())
-                .setStartAction(vm.replica().startAction().label())
+                .setStartAction(recovery.oldCopy().label())
                 .addAllWarnings(recovery.warnings());
         recovery.replica().ifPresent(replica -> {
             replica.replication().age().map(Times::toProto).ifPresent(message::setCopyAge);

@@ -43,6 +43,17 @@ public final class OldCopies {
                 .toList();
     }
 
+    /**
+     * Returns what a VM's present copy would do at its host's boot after a failover. Without a start action it stays off,
+     * unless the silent nodes are enough for a cluster of their own, which would know nothing of the failover.
+     */
+    public static StartAction atBoot(ClusterView view, VmRecord vm) {
+        StartAction action = vm.replica().startAction();
+        return action == StartAction.NOTHING && UnheardReplicas.areMostVotersSilent(view)
+                ? StartAction.UNKNOWN
+                : action;
+    }
+
     /** Ends the watch over an old copy that Hyper-V will not start again, so that a person may start it to rescue data. */
     static OtherCopy reviewed(ClusterView view, VmRecord vm, OtherCopy copy) {
         boolean staysAtRest = copy.isToBeSavedIfRunning()

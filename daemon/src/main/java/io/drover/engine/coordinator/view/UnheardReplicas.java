@@ -96,7 +96,7 @@ public final class UnheardReplicas {
     }
 
     /** Returns whether the voters that are out of contact could form a cluster of their own, in which no VM would wait. */
-    public static boolean areMostVotersSilent(ClusterView view) {
+    static boolean areMostVotersSilent(ClusterView view) {
         List<NodeView> voters = voters(view);
         return isMostOf(
                 voters,

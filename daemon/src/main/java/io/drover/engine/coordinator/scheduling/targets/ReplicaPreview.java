@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.scheduling.targets;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.OldCopies;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.placement.Affinity;
 import io.drover.engine.placement.Host;
@@ -78,6 +79,7 @@ public final class ReplicaPreview {
                 replica,
                 Replicas.hostOf(round.view(), vm),
                 obstacle.stream().toList(),
+                OldCopies.atBoot(round.view(), vm),
                 List.of());
     }
 
@@ -85,7 +87,8 @@ public final class ReplicaPreview {
         Optional<Replicas.Standby> replica = Replicas.of(view, vm).stream().findFirst();
         Optional<Obstacle> ofVm = ReplicaRules.ofVm(view, vm);
         if (ofVm.isPresent()) {
-            return new ReplicaRecovery(vm, replica, Replicas.hostOf(view, vm), List.of(ofVm.get()), List.of());
+            return new ReplicaRecovery(
+                    vm, replica, Replicas.hostOf(view, vm), List.of(ofVm.get()), OldCopies.atBoot(view, vm), List.of());
         }
         Optional<Obstacle> ofTarget =
                 vm.desired() == DesiredState.RUNNING ? place(vm, replica.orElseThrow()) : Optional.empty();
@@ -94,6 +97,7 @@ public final class ReplicaPreview {
                 replica,
                 Replicas.hostOf(view, vm),
                 Stream.concat(ofPrimary.stream(), ofTarget.stream()).toList(),
+                OldCopies.atBoot(view, vm),
                 ReplicaWarnings.of(view, vm, replica.orElseThrow(), recovered));
     }
 

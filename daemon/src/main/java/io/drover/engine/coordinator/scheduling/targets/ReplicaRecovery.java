@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.scheduling.targets;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.model.NodeId;
 import io.drover.model.problem.Obstacle;
+import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.Optional;
  *
  * @param replica empty if no node reports one
  * @param target see {@link Replicas#hostOf}
+ * @param oldCopy what the old copy does when its host boots
  * @param warnings what else the administrator should know, one sentence each
  */
 public record ReplicaRecovery(
@@ -19,6 +21,7 @@ public record ReplicaRecovery(
         Optional<Replicas.Standby> replica,
         Optional<NodeId> target,
         List<Obstacle> obstacles,
+        StartAction oldCopy,
         List<String> warnings) {
     public ReplicaRecovery {
         obstacles =

@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.OldCopies;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
@@ -49,12 +50,18 @@ final class ReplicaWarnings {
         }
         if (vm.spec().traits().isKnown() && vm.spec().traits().pin().isEmpty()) {
             warnings.add(
-                    "its files are on a share, so a host without its replica may be able to start it without losing data");
+                    "its files are on a share, so a host without its replica may be able to start it without losing"
+                            + " data");
         }
         return warnings;
     }
 
     private static Optional<String> oldCopy(ClusterView view, VmRecord vm, NodeId host) {
+        if (OldCopies.atBoot(view, vm) != vm.replica().startAction()) {
+            return Optional.of(
+                    "the nodes that are off can form the old cluster again, which may start the old copy; switch "
+                            + host + " on only while it can reach this cluster");
+        }
         Optional<String> risk = switch (vm.replica().startAction()) {
             case NOTHING -> Optional.empty();
             case START -> Optional.of("Hyper-V will start the old copy when " + host + " boots");
