@@ -21,10 +21,9 @@ final class SaneRecords extends Invariant {
             if (change.before() instanceof VmRecord before && change.after() instanceof VmRecord after) {
                 check(before, after, writer);
             } else if (change.before() instanceof NodeRecord before && change.after() instanceof NodeRecord after) {
-                boolean isBack =
-                        after.incarnation() < before.incarnation() || after.incarnation() > before.incarnation() + 1;
+                long step = after.incarnation() - before.incarnation();
                 require(
-                        !isBack,
+                        step >= 0 && (step <= 1 || cluster.world().eras().hasReturned(after.id())),
                         "incarnation of " + after.id() + ": " + before.incarnation() + " to " + after.incarnation());
             } else if (change.before() instanceof Operation before && change.after() instanceof Operation after) {
                 require(

@@ -63,6 +63,8 @@ final class ReplicaTroubles {
         Dice orderly = dice.of("shutdowns");
         if (orderly.chance(0.2)) {
             return shutdowns(orderly);
+        } else if (orderly.chance(0.2)) {
+            return new LastHostTroubles(chance, dice.of("last host"), moments).generate();
         }
         long end = loss(first, second, dice.between(8 * SECOND, 20 * SECOND));
         if (dice.chance(0.12)) {

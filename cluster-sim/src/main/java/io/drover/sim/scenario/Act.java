@@ -396,8 +396,16 @@ public sealed interface Act {
     /** Confirm that a node has been checked and runs nothing. */
     record ConfirmDead(NodeId node, boolean force) implements Command {}
 
-    /** Switch the silent hosts off and force the quorum, if the cluster has lost it. */
-    record ForceQuorum() implements Command {}
+    /**
+     * Switch the silent hosts off and force the quorum, if the cluster has lost it.
+     *
+     * @param node where the command runs. Its server need not be a member, and the silent ones keep the old ensemble
+     */
+    record ForceQuorum(Optional<NodeId> node) implements Command {
+        public ForceQuorum() {
+            this(Optional.empty());
+        }
+    }
 
     /** End a quarantine. */
     record ClearQuarantine(NodeId node) implements Command {}

@@ -201,7 +201,11 @@ final class Operator {
 
     private Stream<Act> advice(Fault problem, ClusterView view) {
         return switch (problem.kind()) {
-            case DISARMED -> Stream.<Act>of(new Act.Arm()).filter(arm -> problem.cause() == Cause.REQUESTED);
+            // Only a quorum that was forced on outdated records justifies safe mode.
+            case DISARMED ->
+                Stream.<Act>of(new Act.Arm())
+                        .filter(arm -> problem.cause() == Cause.REQUESTED
+                                || cluster.world().eras().hasForked());
             case CLUSTER_STOPPED ->
                 view.clusterStop().stream()
                         .map(stop -> new Act.CancelOperation(stop.id().value()));

@@ -1,5 +1,6 @@
 package io.drover.sim.scenario;
 
+import io.drover.sim.shell.QuorumRescue;
 import io.drover.api.AdoptionCodec;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
@@ -396,6 +397,9 @@ public final class Stage {
         cluster.disturb();
         Optional<NodeId> drained = command instanceof Act.Drain drain ? Optional.of(drain.node()) : Optional.empty();
         drained.ifPresent(cluster.manualPauses()::requested);
+        if (command instanceof Act.ForceQuorum force) {
+            force.node().ifPresent(node -> QuorumRescue.forceOn(cluster, node));
+        }
         if (command instanceof Act.Cancel cancel) {
             cluster.manualCancels().cancels(cancel.vm(), at);
         }

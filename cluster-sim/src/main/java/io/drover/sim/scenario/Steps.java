@@ -309,7 +309,7 @@ final class Steps {
                 Field.optional("for", ScenarioValues.MOMENT),
                 Field.optional("reason", ValueKind.TEXT, "planned work"));
         add("arm", Act.Arm.class);
-        add("forceQuorum", Act.ForceQuorum.class);
+        add("forceQuorum", Act.ForceQuorum.class, Field.optional("node", cluster.node));
         add("commitUpgrade", Act.CommitUpgrade.class);
     }
 

@@ -25,7 +25,6 @@ final class AgentServer {
 
     private final ServerChoice choice = new ServerChoice();
     private final World world;
-    private final StoreMembers members;
     private final Machine machine;
     private final StoreClient client;
     private final Duration replaceAfter;
@@ -37,18 +36,23 @@ final class AgentServer {
 
     AgentServer(World world, Machine machine, StoreClient client, Duration replaceAfter) {
         this.world = world;
-        this.members = world.ensemble().members();
         this.machine = machine;
         this.client = client;
         this.replaceAfter = replaceAfter;
         this.loop = new VirtualLoop(machine.agent());
         this.self = machine.number();
+        StoreMembers members = members();
         this.duty = new ServerDuty(members.isListed(self), loop.instant());
         members.setOnDuty(self, duty.runs());
         var unused = loop.every(ServerDuty.EVERY, this::round);
     }
 
+    private StoreMembers members() {
+        return world.eras().of(machine).members();
+    }
+
     private void round() {
+        StoreMembers members = members();
         isChanging = false;
         roundAt = loop.instant();
         if (client.connection() == Coordination.Connection.CONNECTED) {
@@ -66,11 +70,12 @@ final class AgentServer {
     }
 
     private void keep() {
+        StoreMembers members = members();
         SortedMap<Integer, ServerHost> hosts = new TreeMap<>();
         for (Machine host : world.machines()) {
             hosts.put(
                     host.number(),
-                    world.ensemble()
+                    world.eras().of(machine)
                             .truth(RecordKey.of(host.id()))
                             .map(record -> ServerHost.of(record, replaceAfter))
                             .orElse(ServerHost.RETIRED));
@@ -81,7 +86,7 @@ final class AgentServer {
                         members.servers(),
                         members.called(),
                         hosts,
-                        world.ensemble()
+                        world.eras().of(machine)
                                 .truth(RecordKey.CONFIG)
                                 .map(settings -> settings.placement().racks())
                                 .orElse(Racks.NONE),

@@ -100,6 +100,7 @@ final class IdleSkipper {
 
     private boolean isQuiet() {
         return cluster.world().ensemble().isSettled()
+                && cluster.world().eras().isSettled()
                 && isWindowsReported()
                 && cluster.agents().stream()
                                 .filter(agent -> agent.node().seat().epoch().isPresent())

@@ -27,7 +27,7 @@ final class OrderlyStop {
                 machine,
                 node,
                 LIMIT,
-                () -> cluster.world().ensemble().members().leave(machine),
+                () -> cluster.world().eras().of(machine).members().leave(machine),
                 ended);
     }
 

@@ -110,7 +110,7 @@ public final class SimAgent {
                 .replaceAfter()
                 .map(after -> new AgentServer(cluster.world(), machine, store.client(), after));
         this.updates = new AgentUpdates(cluster, machine, node, loop, log);
-        node.serverIs(new SimLocalServer(cluster.world().ensemble(), machine));
+        node.serverIs(new SimLocalServer(cluster.world().eras(), machine));
         node.start();
     }
 

@@ -171,7 +171,8 @@ public final class SimCluster {
             machine.guard();
         }
         stopping.remove(machine.id());
-        world.ensemble().run(machine, true);
+        world.eras().of(machine).run(machine, true);
+        world.eras().ask(machine);
         agents.put(machine.id(), new SimAgent(this, machine));
     }
 
@@ -303,10 +304,10 @@ public final class SimCluster {
         return Collections.unmodifiableCollection(agents.values());
     }
 
-    /** Returns the coordinator. If several agents claim the role, the newest epoch wins. */
+    /** Returns the coordinator. If several agents claim the role, the newest epoch of the latest era wins. */
     public Optional<SimAgent> coordinator() {
         return agents.values().stream()
-                .filter(agent -> agent.node().seat().isSeated())
+                .filter(agent -> agent.node().seat().isSeated() && !world.eras().isLeftBehind(agent.machine().id()))
                 .max(Comparator.comparingLong(SimCluster::epochOf));
     }
 
@@ -402,7 +403,7 @@ public final class SimCluster {
                     stopping.add(node);
                     OrderlyStop.begin(this, machine, running.node(), how -> {
                         world.journal().note("the agent of " + node + " ends: " + how);
-                        world.ensemble().run(machine, false);
+                        world.eras().of(machine).run(machine, false);
                         machine.agent().kill();
                         agentLost(node);
                     });

@@ -1,5 +1,6 @@
 package io.drover.sim.shell;
 
+import io.drover.sim.world.Eras;
 import io.drover.node.port.LocalServer;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Machine;
@@ -8,9 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A host's server in the simulated ZooKeeper. */
-record SimLocalServer(Ensemble ensemble, Machine machine) implements LocalServer {
+record SimLocalServer(Eras eras, Machine machine) implements LocalServer {
     @Override
     public CompletionStage<Void> withdraw() {
+        Ensemble ensemble = eras.of(machine);
         if (!ensemble.members().hosts().equals(List.of(machine.id()))) {
             ensemble.members().leave(machine);
             ensemble.run(machine, false);
@@ -20,6 +22,6 @@ record SimLocalServer(Ensemble ensemble, Machine machine) implements LocalServer
 
     @Override
     public void restore() {
-        ensemble.run(machine, true);
+        eras.of(machine).run(machine, true);
     }
 }

@@ -64,8 +64,6 @@ public final class Ensemble {
     final List<StoreServer> servers = new ArrayList<>();
     final List<StoreClient> clients = new ArrayList<>();
 
-    /** Servers that were stopped with the agents of their hosts. */
-    private final Set<Integer> stopped = new HashSet<>();
 
     int leader;
     int leadership;
@@ -82,6 +80,51 @@ public final class Ensemble {
         hosts.forEach(host -> servers.add(new StoreServer(host)));
         this.members = new StoreMembers(this, journal);
         kernel.every(LOOK_EVERY, LOOK_EVERY, this::poll);
+    }
+
+    /** Returns a copy of an ensemble that has no leader. It has no hosts until they {@linkplain #admit move} there. */
+    Ensemble copy() {
+        Ensemble copy = new Ensemble(
+                kernel, dice.of("copy at " + kernel.now()), network, servers.stream().map(server -> server.host).toList(), journal);
+        copy.leader = -1;
+        copy.tree.copy(tree);
+        copy.members.copy(members);
+        copy.sessions.restore(sessions);
+        copy.writes.restore(writes);
+        for (int i = 0; i < size(); i++) {
+            copy.servers.get(i).isServing = false;
+            copy.servers.get(i).isElsewhere = true;
+            copy.servers.get(i).applied = servers.get(i).applied;
+        }
+        return copy;
+    }
+
+    /** Makes these servers the only members. What none of them has stored is lost. */
+    void goOnWith(SortedSet<Integer> left) {
+        tree.dropAfter(left.stream().mapToLong(this::appliedBy).max().orElseThrow());
+        sessions.restore(sessions);
+        writes.restore(writes);
+        members.forceTo(left);
+    }
+
+    /** Moves a host's server and clients here from another ensemble. The clients find their sessions expired. */
+    void admit(Machine host, Ensemble from) {
+        for (int number : numbers(server -> server.host == host)) {
+            servers.get(number).succeed(from.servers.get(number));
+            from.hangUp(number);
+        }
+        for (StoreClient client : List.copyOf(from.clients)) {
+            if (client.link.isOn(host)) {
+                from.dismiss(client);
+                enrol(client);
+                client.link.moveTo(this);
+            }
+        }
+    }
+
+    /** Returns whether a host can ask a server that has a leader. */
+    boolean answers(Machine asker) {
+        return IntStream.range(0, size()).anyMatch(number -> members.answers(number, asker));
     }
 
     public StoreSessions sessions() {
@@ -144,8 +187,9 @@ public final class Ensemble {
     /** Stops a host's server, if it has one, or restarts it if this method stopped it. */
     public void run(Machine host, boolean isRunning) {
         numbers(server -> server.host == host).forEach(number -> {
-            boolean isStopped = isRunning ? stopped.remove(number) : stopped.add(number);
-            if (isStopped) {
+            StoreServer server = servers.get(number);
+            if (server.isStopped == isRunning) {
+                server.isStopped = !isRunning;
                 run(number, isRunning);
             }
         });

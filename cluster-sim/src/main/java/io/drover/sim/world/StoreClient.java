@@ -42,7 +42,6 @@ public final class StoreClient implements RecordStore {
     private static final byte[] NO_BYTES = new byte[0];
 
     private final Kernel kernel;
-    private final Ensemble ensemble;
     private final Machine host;
     private final NodeId writer;
     private final Program program;
@@ -62,14 +61,13 @@ public final class StoreClient implements RecordStore {
 
     StoreClient(World world, Machine host, NodeId writer) {
         this.kernel = world.kernel();
-        this.ensemble = world.ensemble();
         this.host = host;
         this.writer = writer;
         this.program = host.agent();
         this.dice = host.dice().of("store client " + program.life());
         this.link = new StoreLink(world, host, dice, this::connected, this::giveUpOverdue);
         this.watches = new StoreWatches(link, program);
-        ensemble.enrol(this);
+        link.ensemble().enrol(this);
         link.connect();
     }
 
@@ -88,7 +86,7 @@ public final class StoreClient implements RecordStore {
     /** Drops the client silently because its process has died. */
     public void drop() {
         link.drop();
-        ensemble.dismiss(this);
+        link.ensemble().dismiss(this);
 
         lost.clear();
         deferred.clear();
@@ -108,12 +106,12 @@ public final class StoreClient implements RecordStore {
     @Override
     public <T> CompletionStage<Optional<Versioned<T>>> read(RecordKey<T> key) {
         return ask(at -> {
-                    Stamp stamp = ensemble.read(at, key);
+                    Stamp stamp = link.ensemble().read(at, key);
                     Optional<Versioned<T>> found =
                             stamp == null ? Optional.empty() : Optional.of(versioned(key, stamp));
                     return Optional.of(found)
                             .filter(record ->
-                                    record.isEmpty() || !ensemble.writes().isUnreadable(key));
+                                    record.isEmpty() || !link.ensemble().writes().isUnreadable(key));
                 })
                 .thenApply(found -> found.orElseThrow(() -> unreadable(key)));
     }
@@ -133,8 +131,8 @@ public final class StoreClient implements RecordStore {
         return ask(at -> {
             List<Versioned<T>> all = new ArrayList<>();
             SortedMap<String, String> unreadable = new TreeMap<>();
-            ensemble.list(at, kind).forEach((key, stamp) -> {
-                if (ensemble.writes().isUnreadable(key)) {
+            link.ensemble().list(at, kind).forEach((key, stamp) -> {
+                if (link.ensemble().writes().isUnreadable(key)) {
                     unreadable.put(key.name(), NEWER);
                 } else {
                     all.add(versioned(cast(key), stamp));
@@ -158,14 +156,14 @@ public final class StoreClient implements RecordStore {
     /** Returns the session that owns a record, as a server sees it; 0 if it is not ephemeral. */
     CompletionStage<Long> owner(RecordKey<?> key) {
         return ask(at -> {
-            Stamp stamp = ensemble.read(at, key);
+            Stamp stamp = link.ensemble().read(at, key);
             return stamp == null ? 0L : stamp.owner();
         });
     }
 
     /** Returns how many times a record of this kind has been created or deleted. */
     CompletionStage<Long> changes(RecordKind<?> kind) {
-        return ask(at -> isForgetful ? 0 : ensemble.tree.changes(kind));
+        return ask(at -> isForgetful ? 0 : link.ensemble().tree.changes(kind));
     }
 
     /** Injects a defect: the client reports that no record was ever created or deleted. */
@@ -210,7 +208,7 @@ public final class StoreClient implements RecordStore {
                 return;
             }
             T value = reading.at(of);
-            long zxid = ensemble.appliedBy(of);
+            long zxid = link.ensemble().appliedBy(of);
             link.reply(id, () -> {
                 link.saw(zxid);
                 answer.complete(value);
@@ -281,14 +279,14 @@ public final class StoreClient implements RecordStore {
                             new CoordinationException("not sent: no connection to ZooKeeper")));
             return answer;
         }
-        long writeId = ensemble.writes().nextWriteId();
+        long writeId = link.ensemble().writes().nextWriteId();
         long mySession = link.session;
         long id = link.beginCall(
                 () -> lost.add(new Lost(writes, writeId, mySession, found -> settle(found, answer), kernel.now())));
         int of = link.server;
         int mine = link.connection;
         Consumer<WritePipeline.Result> reply = result -> {
-            long zxid = ensemble.appliedBy(of);
+            long zxid = link.ensemble().appliedBy(of);
             link.reply(id, () -> {
                 link.saw(zxid);
                 answer.complete(result);
@@ -297,7 +295,7 @@ public final class StoreClient implements RecordStore {
         link.send(() -> {
             WritePipeline.Proposal proposal =
                     new WritePipeline.Proposal(writes, kernel.now(), writeId, mySession, writer, epoch, of, reply);
-            ensemble.writes().propose(of, mine, proposal);
+            link.ensemble().writes().propose(of, mine, proposal);
         });
         return answer;
     }
@@ -321,14 +319,14 @@ public final class StoreClient implements RecordStore {
             long id = link.beginCall(() -> lost.add(write));
             int of = link.server;
             int mine = link.connection;
-            link.send(() -> ensemble.writes()
+            link.send(() -> link.ensemble().writes()
                     .propose(
                             of,
                             mine,
                             new WritePipeline.Proposal(
                                     List.of(),
                                     kernel.now(),
-                                    ensemble.writes().nextWriteId(),
+                                    link.ensemble().writes().nextWriteId(),
                                     link.session,
                                     writer,
                                     Optional.empty(),
@@ -345,7 +343,7 @@ public final class StoreClient implements RecordStore {
                 lostWrite.writes,
                 lostWrite.writeId,
                 lostWrite.session == link.session,
-                write -> ensemble.tree.latest(write.key()));
+                write -> link.ensemble().tree.latest(write.key()));
     }
 
     @Override

@@ -27,7 +27,6 @@ final class StoreElection implements Election {
     private final StoreClient client;
     private final Program program;
     private final NodeId self;
-    private final Ensemble ensemble;
     private final Dice dice;
     private final Kernel kernel;
     private @Nullable Listener listener;
@@ -45,7 +44,6 @@ final class StoreElection implements Election {
         this.kernel = world.kernel();
         this.dice = host.dice().of("election " + program.life());
         this.self = host.id();
-        this.ensemble = world.ensemble();
     }
 
     @Override
@@ -196,7 +194,7 @@ final class StoreElection implements Election {
     }
 
     private void enter(int mine) {
-        mark = ensemble.writes().nextWriteId();
+        mark = client.link.ensemble().writes().nextWriteId();
         Write entry = Write.create(Place.NEXT, new Place(self, mark), client.session());
         var unused = client.isStored(List.of(entry)).thenAccept(stored -> {
             if (mine == turn && stored) {

@@ -42,7 +42,7 @@ final class StoreLink {
     long session;
 
     private final Kernel kernel;
-    private final Ensemble ensemble;
+    private Ensemble ensemble;
     private final Machine host;
     private final Program program;
     private final Dice dice;
@@ -51,7 +51,7 @@ final class StoreLink {
 
     StoreLink(World world, Machine host, Dice dice, Runnable onConnected, Runnable whileDisconnected) {
         this.kernel = world.kernel();
-        this.ensemble = world.ensemble();
+        this.ensemble = world.eras().of(host);
         this.network = world.network();
         this.host = host;
         this.program = host.agent();
@@ -65,6 +65,27 @@ final class StoreLink {
 
     boolean isConnected() {
         return state == Coordination.Connection.CONNECTED;
+    }
+
+    Ensemble ensemble() {
+        return ensemble;
+    }
+
+    boolean isOn(Machine machine) {
+        return host == machine;
+    }
+
+    /** Continues with an ensemble of another era, which knows neither this session nor its transactions. */
+    void moveTo(Ensemble next) {
+        ensemble = next;
+        session = 0;
+        seenZxid = 0;
+        program.run(() -> {
+            if (isConnected()) {
+                suspend();
+            }
+            become(Coordination.Connection.LOST);
+        });
     }
 
     /** Registers a call that awaits its {@link #reply} and returns its ID. */

@@ -97,12 +97,22 @@ public final class StoreMembers {
             return List.of();
         }
         SortedSet<Integer> dropped = new TreeSet<>(servers());
-        become(new EnsembleMembers(dropped.stream()
+        forceTo(dropped.stream()
                 .filter(number -> ensemble.isReached(asked.get(), number))
-                .collect(Collectors.toCollection(TreeSet::new))));
+                .collect(Collectors.toCollection(TreeSet::new)));
         dropped.removeAll(servers());
-        journal.note("zookeeper: forced to go on with " + servers());
         return dropped.stream().map(ensemble::host).toList();
+    }
+
+    void forceTo(SortedSet<Integer> left) {
+        become(new EnsembleMembers(left));
+        journal.note("zookeeper: forced to go on with " + servers());
+    }
+
+    void copy(StoreMembers other) {
+        members = other.members;
+        version = other.version;
+        isManaged = other.isManaged;
     }
 
     /** Lets the servers that follow a leader learn the members. Those that no agent manages add themselves. */

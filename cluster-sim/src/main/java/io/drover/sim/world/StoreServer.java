@@ -10,10 +10,16 @@ final class StoreServer {
     final Machine host;
     boolean isRunning = true;
     boolean isServing = true;
+    /** It was stopped with the agent of its host. */
+    boolean isStopped;
+
     /** Its agent leaves it off, because the ensemble does not need it. */
     boolean isSpare;
 
     boolean hasEverRun = true;
+
+    /** Its host belongs to an ensemble of another era. */
+    boolean isElsewhere;
     /** Whether the last membership that reached its host lists it. */
     boolean isListed = true;
 
@@ -42,8 +48,19 @@ final class StoreServer {
         }
     }
 
+    /** Takes over the process of the same host's server in another ensemble. */
+    void succeed(StoreServer other) {
+        isRunning = other.isRunning;
+        isStopped = other.isStopped;
+        isSpare = other.isSpare;
+        hasEverRun = other.hasEverRun;
+        isListed = other.isListed;
+        isElsewhere = false;
+        other.isElsewhere = true;
+    }
+
     boolean isAlive() {
-        return isRunning && !isSpare && host.isUp();
+        return isRunning && !isSpare && !isElsewhere && host.isUp();
     }
 
     record Unanswered(long zxid, Proposal proposal, Result result) {}

@@ -113,6 +113,13 @@ public final class StoreSessions {
         return open != null && open.connection == connection;
     }
 
+    /** Begins anew with the sessions that own records. Their timeouts run once there is a leader. */
+    void restore(StoreSessions numbering) {
+        nextSession = numbering.nextSession;
+        sessions.clear();
+        ensemble.tree.owners().forEach(id -> sessions.put(id, new Session(StoreClient.SESSION, kernel.now())));
+    }
+
     /** Resets every session's timeout, as a new leader does. */
     void renewAll() {
         sessions.values().forEach(session -> session.touchedAt = kernel.now());

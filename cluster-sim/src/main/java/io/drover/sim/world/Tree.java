@@ -1,5 +1,9 @@
 package io.drover.sim.world;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.SortedSet;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
@@ -158,6 +162,31 @@ final class Tree {
             }
         }
         return found;
+    }
+
+    /** Returns the sessions that own ephemeral records. */
+    SortedSet<Long> owners() {
+        return folders.values().stream()
+                .flatMap(folder -> folder.values().stream())
+                .flatMap(node -> Stream.ofNullable(node.at(zxid)))
+                .map(Stamp::owner)
+                .filter(owner -> owner != 0)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Fills an empty tree with the records and the history of another. */
+    void copy(Tree other) {
+        zxid = other.zxid;
+        changes.putAll(other.changes);
+        other.folders.values().forEach(folder -> folder.values().forEach(node -> node(node.key).history.addAll(node.history)));
+    }
+
+    /** Undoes all transactions after the given one. Their numbers are not used again. */
+    void dropAfter(long lastKept) {
+        for (TreeMap<String, Node> folder : folders.values()) {
+            folder.values().forEach(node -> node.history.removeIf(stamp -> stamp.zxid() > lastKept));
+            folder.values().removeIf(node -> node.history.isEmpty());
+        }
     }
 
     /** Discards the history before a transaction, which is no longer read. */

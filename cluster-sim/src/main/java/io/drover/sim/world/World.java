@@ -29,6 +29,7 @@ public final class World {
     private final Map<NodeId, Machine> machines = new LinkedHashMap<>();
     private final List<Machine> inOrder = new ArrayList<>();
     private final Ensemble ensemble;
+    private final Eras eras;
     private final Truth truth;
     private final Outsider outsider;
     private final SimReplication replication;
@@ -75,6 +76,7 @@ public final class World {
             inOrder.add(machine);
         });
         this.ensemble = new Ensemble(kernel, dice.of("zookeeper"), network, inOrder.subList(0, servers), journal);
+        this.eras = new Eras(this);
     }
 
     /** Virtual time. */
@@ -152,7 +154,11 @@ public final class World {
         return faults;
     }
 
-    /** The coordination service. */
+    public Eras eras() {
+        return eras;
+    }
+
+    /** The coordination service. After a forced quorum, it is that of the latest {@linkplain #eras era}. */
     public Ensemble ensemble() {
         return ensemble;
     }

@@ -122,6 +122,13 @@ public final class WritePipeline {
         unfinished.subList(0, done).forEach(proposal -> applyNow(proposal));
     }
 
+    /** Drops the unfinished transactions, and takes over another ensemble's counters. */
+    void restore(WritePipeline numbering) {
+        proposals.clear();
+        nextWrite = numbering.nextWrite;
+        places = numbering.places;
+    }
+
     long nextWriteId() {
         return nextWrite++;
     }

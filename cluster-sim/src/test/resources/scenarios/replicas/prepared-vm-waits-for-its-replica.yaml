@@ -1,0 +1,16 @@
+name: a prepared VM waits on the last host to shut down, also when the witness has returned
+nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
+registrations: true
+atomicSwitchOver: true
+featureLevel: 8
+vms:
+  - {name: db, owner: node1, replica: node2, care: moved, prepareReplica: true}
+timeline:
+  - {at: 30s, shutdown: {node: witness}}
+  - {at: 60s, shutdown: {node: node2}}
+  - {at: 90s, shutdown: {node: node1}}
+  - {at: 3m, power: {node: node1, on: true}}
+  - {at: 4m, power: {node: witness, on: true}}
+until: 10m
+expect:
+  vms: {db: {node: node1, state: waiting}}
