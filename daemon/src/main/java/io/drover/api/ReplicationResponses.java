@@ -7,6 +7,7 @@ import io.drover.model.NodeId;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.VmRecord;
 import io.drover.platform.messages.Times;
+import io.drover.proto.v1.HostScript;
 import io.drover.proto.v1.ReplicationStatus;
 import java.time.temporal.ChronoUnit;
 
@@ -30,7 +31,13 @@ final class ReplicationResponses {
                 .forEach(finding -> status.addFindingsBuilder()
                         .setKind(finding.kind().label())
                         .setText(finding.text())
-                        .setRemedy(finding.remedy()));
+                        .setRemedy(finding.remedy())
+                        .addAllSteps(finding.steps().stream()
+                                .map(step -> HostScript.newBuilder()
+                                        .setHost(step.host())
+                                        .addAllLines(step.lines())
+                                        .build())
+                                .toList()));
         return status.build();
     }
 

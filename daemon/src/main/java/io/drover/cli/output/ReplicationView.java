@@ -3,6 +3,7 @@ package io.drover.cli.output;
 import io.drover.model.Labelled;
 import io.drover.model.text.NameOrder;
 import io.drover.model.vm.ReplicationHealth;
+import io.drover.proto.v1.HostScript;
 import io.drover.proto.v1.ReplicationFinding;
 import io.drover.proto.v1.ReplicationStatus;
 import io.drover.proto.v1.VmStatus;
@@ -68,6 +69,13 @@ public final class ReplicationView {
         for (ReplicationFinding finding : status.getFindingsList()) {
             details.line("  finding", finding.getText());
             details.line("  to do", finding.getRemedy());
+            for (HostScript step : finding.getStepsList()) {
+                details.lines().addAll(List.of("", "  # On " + step.getHost() + ":"));
+                step.getLinesList().forEach(line -> details.lines().add("  " + line));
+            }
+            if (finding.getStepsCount() > 0) {
+                details.lines().add("");
+            }
         }
     }
 

@@ -13,7 +13,15 @@ import java.util.List;
  */
 public record ReplicationAssessment(Replication facts, List<Finding> findings) {
     /** One thing that is wrong, and what to do about it. */
-    public record Finding(ReplicationFindingKind kind, String text, String remedy) {}
+    public record Finding(ReplicationFindingKind kind, String text, String remedy, List<Script> steps) {
+        /** Creates a finding whose remedy needs no script. */
+        public Finding(ReplicationFindingKind kind, String text, String remedy) {
+            this(kind, text, remedy, List.of());
+        }
+    }
+
+    /** Lines of PowerShell for an administrator to run on one host. */
+    public record Script(String host, List<String> lines) {}
 
     public ReplicationAssessment {
         findings = findings.stream()
