@@ -169,7 +169,11 @@ final class Incidents {
 
     private static String summary(List<Event> failures, List<Outage> outages) {
         long open = outages.stream().filter(outage -> !outage.hasLength()).count();
+        long recovered = outages.stream()
+                .filter(outage -> outage.hasLength() && outage.hasReplicaFailover())
+                .count();
         return summary(failures, outages.stream().map(Outage::getVm).distinct().count())
+                + (recovered == 0 ? "" : ", " + recovered + " recovered from replicas")
                 + (open == 0 ? "" : ", " + open + " not back yet");
     }
 
@@ -199,6 +203,8 @@ final class Incidents {
                         Duration length = Duration.between(Times.fromProto(outage.getSince()), at(event));
                         outage.setTarget(hostOf(event)).setLength(Times.toProto(length));
                         open.remove(event.getSubject());
+                    } else if (outage != null && is(EventKind.VM_FAILS_OVER_TO_REPLICA, event)) {
+                        outage.setReplicaFailover(event);
                     } else if (outage == null && !at(event).isAfter(span.last()) && isOneOf(STOPS, event)) {
                         Outage.Builder begun = begun(event, span, events);
                         all.add(begun);

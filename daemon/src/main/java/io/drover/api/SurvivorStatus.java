@@ -7,15 +7,19 @@ import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.event.Reason;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
+import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.WindowsFaults;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.ReplicationRole;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsState;
 import io.drover.platform.messages.FaultMessages;
@@ -36,7 +40,8 @@ import java.util.stream.Stream;
 /**
  * Tells what a Windows failover cluster knows while Drover has no coordinator, as after the loss of one of two hosts.
  * Windows has a witness of its own, and goes on. The coordinator's code judges this node's own report together with the
- * nodes' last known records; no record is written, and nothing is decided. Thread-safe.
+ * nodes' last known records; no record is written, and nothing is decided. Of two hosts outside a Windows cluster, the
+ * survivor tells only which replicas it has. Thread-safe.
  */
 public final class SurvivorStatus {
     private static final Set<FaultKind> OF_A_NODE = EnumSet.of(FaultKind.NODE_DOWN, FaultKind.NODE_AWAY);
@@ -77,6 +82,11 @@ public final class SurvivorStatus {
      */
     public synchronized void addTo(GetStatusResponse.Builder status, NodeReport own, Instant now) {
         if (own.windows().isEmpty()) {
+            FaultMessages.setProblems(
+                    status,
+                    FaultMessages.problems(status)
+                            .map(fault -> withReplicas(fault, own))
+                            .toList());
             return;
         }
         ClusterView view = view(own, now);
@@ -112,6 +122,20 @@ public final class SurvivorStatus {
                 .clearWindowsClusters()
                 .addAllWindowsClusters(seen.getWindowsClustersList())
                 .setAt(seen.getAt());
+    }
+
+    /** With a third server, the others may have quorum, and forcing it here would split the cluster. */
+    private static Fault withReplicas(Fault fault, NodeReport own) {
+        List<VmId> replicas = own.abilities().host().copyReports().entrySet().stream()
+                .filter(copy -> copy.getValue().role() == ReplicationRole.STANDBY)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        boolean missesOtherHost = fault.cause() == Cause.HOST_OUT_OF_CONTACT
+                || (fault.cause() == Cause.NO_ZOOKEEPER && fault.remedy() == FaultRemedy.BRING_HOSTS_BACK);
+        return missesOtherHost && own.ensembleSize() == 2 && !replicas.isEmpty()
+                ? FaultCatalog.withReplicasHere(fault, own.node(), replicas)
+                : fault;
     }
 
     /** Confirming a host dead takes a coordinator, and Windows does not wait for it. */

@@ -29,6 +29,9 @@ final class FaultTracker {
     /** The same for roles. Windows waits four minutes for a silent node, and the news stops waiting for it after five. */
     private static final Duration WINDOWS_FAILOVER_WAIT = Duration.ofMinutes(6);
 
+    /** How long further news of a host waits for an administrator's decision, and for the failover that was ordered. */
+    private static final Duration DECISION_WAIT = Duration.ofMinutes(10);
+
     /** An election is no news by itself: the next coordinator reports the failed host. */
     private static final Duration ELECTION_WAIT = Duration.ofSeconds(45);
 
@@ -90,11 +93,8 @@ final class FaultTracker {
             boolean awaitsWindows = group.all().anyMatch(fault -> fault.cause() == Cause.WINDOWS_FAILOVER);
             if (kind == FaultKind.NODE_DOWN || kind == FaultKind.FAILOVER || awaitsWindows) {
                 // All that follows from a failed host goes into one message.
-                Duration least = mayFailOver && group.all().anyMatch(FaultTracker::isFailingOver)
-                        ? FAILOVER_WAIT
-                        : Duration.ZERO;
-                if (lasting(untold, awaitsWindows ? windowsWait(group) : least, time)
-                        .isEmpty()) {
+                Duration least = awaitsWindows ? windowsWait(group) : hostWait(group, told, mayFailOver);
+                if (lasting(untold, least, time).isEmpty()) {
                     awaitsFailover |= !untold.isEmpty();
                 } else {
                     enqueue(untold, told);
@@ -107,7 +107,31 @@ final class FaultTracker {
             }
         }
         // A failed host hides the earlier problems of its VMs, which is not worth a message of its own.
-        return new News(List.copyOf(waiting.values()), awaitsFailover ? List.of() : lasting(gone, Duration.ZERO, time));
+        List<Fault> over = awaitsFailover ? List.of() : lasting(gone, Duration.ZERO, time);
+        return new News(
+                List.copyOf(waiting.values()),
+                Stream.concat(over.stream(), gone.stream().filter(this::endsWithFailover))
+                        .distinct()
+                        .toList());
+    }
+
+    private Duration hostWait(FaultGroup group, Map<String, Fault> told, boolean mayFailOver) {
+        // Confirming that the host is off turns unmonitored VMs into ones that are down, which is no news.
+        boolean wasAsked = !isNews(group.lead(), told)
+                && group.undecidedVms() > 0
+                && told.values().stream().anyMatch(fault -> fault.cause() == Cause.DECISION_NEEDED);
+        if (wasAsked || group.lead().cause() == Cause.REPLICA_FAILOVER) {
+            return DECISION_WAIT;
+        }
+        return mayFailOver && group.all().anyMatch(FaultTracker::isFailingOver) ? FAILOVER_WAIT : Duration.ZERO;
+    }
+
+    /** The message that tells a failover also ends the earlier problems of that host's VMs. */
+    private boolean endsWithFailover(Fault gone) {
+        return (gone.kind() == FaultKind.VM_DOWN || gone.kind() == FaultKind.VM_UNMONITORED)
+                && waiting.values().stream()
+                        .anyMatch(news -> news.kind() == FaultKind.FAILOVER
+                                && gone.nodes().containsAll(news.nodes()));
     }
 
     /** A fault is told again when it turns critical, and a failover when it has finished. */

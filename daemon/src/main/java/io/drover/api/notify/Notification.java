@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultGroup;
+import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultTitles;
 import io.drover.model.text.Summaries;
 import java.time.Instant;
@@ -39,8 +40,11 @@ public record Notification(String cluster, NodeId sender, Instant at, List<Fault
     /** One line with the title of the worst problem. */
     public String title() {
         List<List<String>> sections = sections();
+        // After a number of VMs that are still down, problems that are over would read as further VMs.
+        boolean tellsFailover = begun.stream().anyMatch(fault -> fault.kind() == FaultKind.FAILOVER);
+        int more = (tellsFailover ? FaultGroup.of(begun).size() : sections.size()) - 1;
         return "[" + cluster + "] " + Summaries.cut(sections.get(0).get(0), TITLE_MAX)
-                + (sections.size() > 1 ? " (and " + (sections.size() - 1) + " more)" : "");
+                + (more > 0 ? " (and " + more + " more)" : "");
     }
 
     /** The whole message as plain text. */

@@ -23,6 +23,9 @@ public final class IncidentView {
             details.line("first sign", told(incident.getFirstSign(), zone));
         }
         incident.getProofsList().forEach(proof -> details.line("proof", told(proof, zone)));
+        incident.getOutagesList().stream()
+                .filter(Outage::hasReplicaFailover)
+                .forEach(outage -> details.line("recovery", told(outage.getReplicaFailover(), zone)));
         incident.getToDoList().forEach(problem -> details.line("to do", problem));
         details.line("no answer from", String.join(", ", answer.getSilentNodesList()));
         Table outages = new Table()

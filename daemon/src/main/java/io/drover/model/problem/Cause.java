@@ -80,7 +80,7 @@ public enum Cause implements Labelled {
     CONFLICTING_COPY,
     /** The VM's host has failed. An administrator must bring that host back, or fail the VM over to its replica. */
     DECISION_NEEDED,
-    /** Hyper-V has yet to fail over to the VM's replica. */
+    /** A failover to replicas is under way. */
     REPLICA_FAILOVER,
     /** The VM is off for a planned failover, or for its cancellation. */
     PLANNED_FAILOVER,
@@ -119,6 +119,6 @@ public enum Cause implements Labelled {
 
     /** Whether the outcome of a failover is still to come. */
     public boolean isInProgress() {
-        return this == IN_PROGRESS || this == WINDOWS_FAILOVER;
+        return this == IN_PROGRESS || this == REPLICA_FAILOVER || this == WINDOWS_FAILOVER;
     }
 }

@@ -6,6 +6,8 @@ public enum FailedHost {
     DOWN("is down", FaultRemedy.START_HOST),
     /** It has returned. */
     BACK("was down", FaultRemedy.NONE),
+    /** It is up, and some of its VMs have been replaced by their replicas. */
+    REPLACED_BY_REPLICAS("needed a Replica failover", FaultRemedy.NONE),
     /** Its agent answers, but it takes no part in its Windows cluster. */
     OUT_OF_WINDOWS("is out of its Windows cluster", FaultRemedy.CHECK_WINDOWS_NODE),
     /** It has rejoined its Windows cluster, and its agent has answered all along. */

@@ -39,6 +39,11 @@ public final class FaultCatalog {
                     + " pause its own highly available VMs and start none. Add a witness on any third machine:"
                     + " drover node token NAME";
 
+    /** The same advice for two hosts whose VMs depend on replicas. */
+    public static final String NO_WITNESS_FOR_REPLICAS =
+            "if one of two hosts fails, you must force quorum before you can fail over to replicas. To avoid that,"
+                    + " add a witness on any third machine: drover node token NAME";
+
     /** The command that makes all roles of Windows clusters monitor only. */
     public static final String MONITOR_ROLES = "drover vm add --all --care watched";
 
@@ -104,6 +109,16 @@ public final class FaultCatalog {
                 .because(Cause.HOST_OUT_OF_CONTACT)
                 .affecting(List.of(self), List.of())
                 .withRemedy(FaultRemedy.NONE);
+    }
+
+    /** Adds to a loss of quorum between two hosts that this one has the replicas of the other's VMs. */
+    public static Fault withReplicasHere(Fault lost, NodeId self, List<VmId> vms) {
+        String text = lost.text() + "; " + self + " has replicas of " + Summaries.names(vms)
+                + ", which Drover does not start by itself";
+        return Fault.of(lost.kind(), lost.subject(), text)
+                .because(lost.cause())
+                .affecting(lost.nodes(), vms)
+                .withRemedy(FaultRemedy.FORCE_QUORUM_FOR_REPLICAS);
     }
 
     /** Stands for the problems that a page of a status leaves out. */
@@ -300,6 +315,11 @@ public final class FaultCatalog {
                 .because(Cause.NO_CAPACITY);
     }
 
+    public static Fault vmUnrecoverable(VmId vm, String why) {
+        return Fault.of(FaultKind.VM_UNSAFE, vm, "VM " + vm + " could not fail over to its replica: " + why)
+                .because(Cause.NO_CAPACITY);
+    }
+
     /** Takes what keeps the registration from being removed. */
     public static Fault conflictingCopy(VmRecord vm) {
         return ofCopies(
@@ -349,9 +369,8 @@ public final class FaultCatalog {
     /** Also tells what has become of the host's roles in a Windows cluster. */
     public static Fault failover(NodeId host, FailedHost now, Instant at, FailoverOutcome vms, FailoverOutcome roles) {
         String text = host + " " + now.text() + ": " + FailoverOutcome.text(vms, roles);
-        Cause ofVms = vms.starting().isEmpty() ? Cause.NONE : Cause.IN_PROGRESS;
         return Fault.of(FaultKind.FAILOVER, host + "@" + at.truncatedTo(ChronoUnit.SECONDS), text)
-                .because(roles.starting().isEmpty() ? ofVms : Cause.WINDOWS_FAILOVER)
+                .because(roles.starting().isEmpty() ? vms.progress() : Cause.WINDOWS_FAILOVER)
                 .affecting(
                         List.of(host),
                         Stream.concat(vms.notRunning(), roles.notRunning()).toList())
@@ -437,7 +456,10 @@ public final class FaultCatalog {
             case START_HOST -> "start the host and its agent; it rejoins by itself";
             case REJOIN_HOST ->
                 "start the host and its agent; it has missed the replacement of the CA, so " + rejoin(fault.host());
-            case FAIL_OVER_REPLICAS -> "start the host and its agent; if it is lost, " + failOverReplicas(fault.host());
+            case FAIL_OVER_REPLICAS ->
+                "its replicated VMs do not fail over by themselves. Either start the host and its agent, which loses"
+                        + " no data, or keep it off and "
+                        + failOverReplicas(fault.host());
             case FORCE_QUORUM_FOR_REPLICAS ->
                 "check the other host. If it has failed, its VMs do not restart by themselves: either start it, which"
                         + " loses no data, or keep it off, run 'drover quorum force' here, and"

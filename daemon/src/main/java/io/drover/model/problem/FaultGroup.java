@@ -88,7 +88,8 @@ public record FaultGroup(Fault lead, List<Fault> others) {
                 .filter(Objects::nonNull)
                 .findFirst();
         return switch (problem.kind()) {
-            case NO_COORDINATOR, QUORUM_AT_RISK, FENCING_ON_HOLD, VM_UNMONITORED, VM_KEPT -> ofItsNodes;
+            case NO_COORDINATOR, QUORUM_AT_RISK, FENCING_ON_HOLD, VM_UNMONITORED, VM_KEPT, REPLICATION_FAILING ->
+                ofItsNodes;
             case VM_DOWN, VM_HUNG, VM_PAUSED -> ofItsNodes.or(() -> Optional.ofNullable(ofVms.get(problem.subject())));
             case NODE_DOWN, DRAIN_FAILED, MAINTENANCE_FAILED, UPDATE_MISSED, FENCING_DEVICE, WINDOWS_CLUSTER ->
                 Optional.ofNullable(ofHosts.get(problem.subject()));
@@ -130,6 +131,12 @@ public record FaultGroup(Fault lead, List<Fault> others) {
 
     public boolean isCritical() {
         return all().anyMatch(Fault::isCritical);
+    }
+
+    /** Returns how many of its VMs stay down until an administrator decides about their replicas. */
+    public long undecidedVms() {
+        return all().filter(fault -> OF_A_VM.contains(fault.kind()) && fault.cause() == Cause.DECISION_NEEDED)
+                .count();
     }
 
     /** Returns the VMs that have a problem in it, or that its cause affects. */

@@ -17,10 +17,7 @@ public final class FaultTitles {
         String vms = count == 1 ? subject : count + " VMs";
         String are = vms + (count == 1 ? " is " : " are ");
         return switch (lead.kind()) {
-            case NO_COORDINATOR ->
-                lead.cause() == Cause.HOST_OUT_OF_CONTACT
-                        ? Summaries.names(lead.nodes()) + " is isolated, or the cluster has lost quorum"
-                        : "The cluster has no coordinator";
+            case NO_COORDINATOR -> withoutCoordinator(lead);
             case NO_QUORUM -> "The cluster has lost quorum";
             case QUORUM_AT_RISK -> "One more failure would stop the cluster";
             case QUORUM_FORCED -> "The quorum is forced";
@@ -41,7 +38,8 @@ public final class FaultTitles {
             case NO_COLD_START -> "No VM would start after a power failure";
             case NODE_TOO_OLD -> subject + " needs an upgrade";
             case NODE_AWAY -> subject + " is offline for maintenance";
-            case NODE_DOWN -> subject + (lead.cause() == Cause.HOST_DOWN ? " is down" : " is unresponsive");
+            case NODE_DOWN ->
+                subject + (lead.cause() == Cause.HOST_DOWN ? " is down" : " is unresponsive") + decision(group);
             case NODE_QUARANTINED -> subject + " is quarantined after repeated failures";
             case DRAIN_FAILED ->
                 subject + (lead.cause() == Cause.HARDWARE_FAULT ? " has a hardware fault, and" : "")
@@ -49,9 +47,9 @@ public final class FaultTitles {
             case NODE_UNHEALTHY -> subject + ailment(lead.cause());
             case NO_SPARE_ROOM -> "There is too little spare capacity";
             case RULE_BROKEN -> "The rule " + subject + " is violated";
-            case VM_DOWN -> are + "down";
+            case VM_DOWN -> are + "down" + decision(group);
             case VM_KEPT -> are + "stopped for a drain";
-            case VM_UNMONITORED -> are + "unmonitored";
+            case VM_UNMONITORED -> are + "unmonitored" + decision(group);
             case VM_UNPROTECTED -> vms + " cannot be highly available";
             case VM_HUNG ->
                 are
@@ -81,6 +79,24 @@ public final class FaultTitles {
             case VM_RESTARTED -> subject + " failed and was restarted";
             case FAILOVER, MAINTENANCE_ENDED, OTHER -> clauses(lead).get(0);
         };
+    }
+
+    private static String withoutCoordinator(Fault fault) {
+        if (fault.remedy() == FaultRemedy.FORCE_QUORUM_FOR_REPLICAS) {
+            return "The other host does not answer, and quorum is lost: a decision is needed";
+        }
+        return fault.cause() == Cause.HOST_OUT_OF_CONTACT
+                ? Summaries.names(fault.nodes()) + " is isolated, or the cluster has lost quorum"
+                : "The cluster has no coordinator";
+    }
+
+    private static String decision(FaultGroup group) {
+        long vms = group.undecidedVms();
+        if (vms == 0) {
+            return "";
+        }
+        return ": a decision is needed"
+                + (group.lead().kind() == FaultKind.NODE_DOWN ? " for " + Summaries.count(vms, "VM") : "");
     }
 
     /** Returns the word for a severity in the status and in notifications. */

@@ -3,19 +3,12 @@ package io.drover.api.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.WindowsModel;
-import io.drover.model.NodeId;
-import io.drover.model.problem.Fault;
 import io.drover.model.vm.Vitals;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsNodeState;
-import io.drover.platform.messages.FaultMessages;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,20 +16,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A failover of roles by Windows is one message. */
 class RoleNewsTest {
     private final WindowsModel windows = new WindowsModel(3);
-    private final FaultTracker tracker = new FaultTracker(Duration.ofSeconds(10), fault -> true);
-    private final Map<String, Fault> told = new HashMap<>();
-    private final List<String> messages = new ArrayList<>();
+    private final ToldMessages told = new ToldMessages();
+    private final List<String> messages = told.texts;
 
     private void pass(int seconds) {
         for (int i = 0; i < seconds; i += 2) {
             Instant now = windows.cluster.ticks(2).now();
-            FaultTracker.News news = tracker.poll(now, Duration.ZERO, FaultMessages.all(windows.status()), told);
-            if (!news.begun().isEmpty() || !news.ended().isEmpty()) {
-                messages.add(new Notification("c", new NodeId("hv1"), now, news.begun(), news.ended()).text());
-            }
-            tracker.told(news);
-            news.begun().forEach(fault -> told.put(fault.key(), fault));
-            news.over().forEach(fault -> told.remove(fault.key()));
+            told.see(windows.status(), now);
         }
     }
 
@@ -99,8 +85,8 @@ class RoleNewsTest {
         assertThat(messages)
                 .singleElement()
                 .asString()
-                .startsWith(
-                        "CRITICAL: hv2 is out of its Windows cluster: Windows restarted 1 role\n  now running on hv1: r2\n")
+                .startsWith("CRITICAL: hv2 is out of its Windows cluster: Windows restarted 1 role\n"
+                        + "  now running on hv1: r2\n")
                 .contains("Start-ClusterNode");
     }
 }

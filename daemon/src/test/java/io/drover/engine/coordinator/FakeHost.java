@@ -44,6 +44,7 @@ public final class FakeHost {
     final TreeMap<VmId, GuestState> guests = new TreeMap<>();
     final Map<VmId, Long> memoryOf = new HashMap<>();
     private final Map<VmId, String> complaints = new TreeMap<>();
+    private final Map<VmId, String> identifiers = new TreeMap<>();
     private List<String> networks = List.of("lan");
     private List<ProbeStatus> probes = List.of();
     private final Map<VmId, Vitals> vitals = new HashMap<>();
@@ -280,6 +281,12 @@ public final class FakeHost {
         return this;
     }
 
+    /** Reports the hypervisor's identifier of a guest. */
+    FakeHost identifies(String vm, String identifier) {
+        identifiers.put(new VmId(vm), identifier);
+        return this;
+    }
+
     /** A guest that the lease does not hold, or does from now on. */
     public FakeHost listed(String vm, boolean isListed) {
         if (isListed) {
@@ -406,7 +413,7 @@ public final class FakeHost {
                         isExecuting(guest.getKey())
                                 ? vitals.getOrDefault(guest.getKey(), Vitals.UNKNOWN)
                                 : Vitals.UNKNOWN,
-                        ""))
+                        identifiers.getOrDefault(guest.getKey(), "")))
                 .toList();
         return new NodeReport(
                 id,

@@ -105,7 +105,8 @@ public final class FencingDuties {
         }
         boolean mayRunGuests = !NodeStates.isGone(record)
                 || !record.unmanaged().vms().isEmpty()
-                || view.vms().on(node.id()).stream().anyMatch(vm -> vm.spec().isFreedByPowerOff())
+                || view.vms().on(node.id()).stream()
+                        .anyMatch(vm -> vm.spec().isUnleased() && !vm.spec().isRole())
                 || (!record.isConfirmedOff() && Replicas.canRecoverAny(view, node.id()));
         return record.powerCycle().isPresent()
                 || (record.incarnation() > 0

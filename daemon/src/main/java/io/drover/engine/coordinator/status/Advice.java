@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.Replicas;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.MaintenanceWindow;
@@ -41,7 +42,13 @@ public final class Advice {
         boolean areTwoHosts = view.nodes().size() == 2
                 && view.nodes().values().stream()
                         .noneMatch(node -> node.record().witness());
-        return areTwoHosts ? Optional.of(FaultCatalog.NO_WITNESS) : Optional.empty();
+        if (!areTwoHosts) {
+            return Optional.empty();
+        }
+        boolean isReplicaPair =
+                view.vms().values().stream().noneMatch(vm -> vm.spec().isProtected())
+                        && view.nodes().keySet().stream().anyMatch(node -> Replicas.canRecoverAny(view, node));
+        return Optional.of(isReplicaPair ? FaultCatalog.NO_WITNESS_FOR_REPLICAS : FaultCatalog.NO_WITNESS);
     }
 
     private static Optional<String> onRoles(ClusterView view) {

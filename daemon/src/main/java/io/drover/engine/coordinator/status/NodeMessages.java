@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.VmId;
 import io.drover.model.node.DrainStatus;
@@ -41,8 +42,9 @@ public final class NodeMessages {
                                 ? "its agent does not answer, but its VMs may still be running: "
                                         + new SilentHost(view, node).doubt()
                                 : mayStillRunRoles(node, view)
-                                        ? "its agent does not answer, but its Windows cluster still counts on it, so its roles may be running"
-                                        : down(node.record(), view));
+                                        ? "its agent does not answer, but its Windows cluster still counts on it, so"
+                                                + " its roles may be running"
+                                        : down(node, view));
             case QUARANTINED ->
                 parts.add("failed " + Summaries.times(node.record().departures().size())
                         + " recently; accepts no VMs until "
@@ -92,7 +94,8 @@ public final class NodeMessages {
                         .isPresent();
     }
 
-    private static String down(NodeRecord node, ClusterView view) {
+    private static String down(NodeView host, ClusterView view) {
+        NodeRecord node = host.record();
         if (node.incarnation() == 0) {
             return "it has never joined";
         }
@@ -103,7 +106,7 @@ public final class NodeMessages {
         boolean hasUnprotected = !roles.containsAll(node.unmanaged().vms())
                 || view.vms().on(node.id()).stream()
                         .anyMatch(vm -> vm.spec().isUnleased() && !vm.spec().isRole());
-        if (hasUnprotected && !node.isConfirmedOff()) {
+        if (hasUnprotected && !PowerReadings.isOffNow(host, view)) {
             return "it failed, and the state of its VMs without high availability is unknown";
         } else if (!node.windows().roles().isEmpty()) {
             return "it failed, and its Windows cluster does not say what has become of its roles";

@@ -53,7 +53,7 @@ final class NodeProblems {
         return Stream.concat(own, roles).toList();
     }
 
-    private static boolean wentDownWith(NodeId node, VmRecord vm) {
+    static boolean wentDownWith(NodeId node, VmRecord vm) {
         return vm.desired() == DesiredState.RUNNING
                 && vm.phase() instanceof Phase.Stopped
                 && vm.lastFailover().filter(lost -> lost.node().equals(node)).isPresent();

@@ -11,6 +11,7 @@ import io.drover.engine.coordinator.view.ReplicationAssessment;
 import io.drover.engine.coordinator.view.ReplicationAssessment.Finding;
 import io.drover.engine.coordinator.view.ReplicationChecks;
 import io.drover.engine.coordinator.view.ReplicationChecks.Side;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Fault;
@@ -18,6 +19,7 @@ import io.drover.model.problem.FaultCatalog;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationFindingKind;
 import io.drover.model.vm.ReplicationHealth;
@@ -111,12 +113,21 @@ public final class Replications {
         List<Fault> problems = new ArrayList<>();
         worstFindings().forEach((vm, worst) -> {
             if (worst.kind().health() == ReplicationHealth.FAILING) {
-                problems.add(FaultCatalog.replicationFailing(vm, worst.text(), worst.remedy()));
+                problems.add(FaultCatalog.replicationFailing(vm, worst.text(), worst.remedy())
+                        .affecting(silentHostsOfCopies(vm), List.of()));
             } else if (worst.kind() == ReplicationFindingKind.UNREADABLE) {
                 problems.add(FaultCatalog.replicationUnknown(vm, worst.text(), worst.remedy()));
             }
         });
         return problems;
+    }
+
+    /** While the host of the other copy is down, nothing can be replicated or reversed. */
+    private List<NodeId> silentHostsOfCopies(VmId vm) {
+        return view.vm(vm).orElseThrow().otherCopies().stream()
+                .map(OtherCopy::node)
+                .filter(node -> !Reports.isHeard(view, node))
+                .toList();
     }
 
     /** Warnings do not lower the cluster's health, because an excluded disk or a disconnected replica may be intended. */

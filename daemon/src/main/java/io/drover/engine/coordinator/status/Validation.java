@@ -29,6 +29,7 @@ import io.drover.model.report.HostAbilities;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Priority;
+import io.drover.model.vm.Protection;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.util.HashMap;
@@ -62,6 +63,8 @@ public record Validation(
         BY_WINDOWS,
         /** The VM's own settings say that it does not fail over. */
         OPTED_OUT,
+        /** Only VMs that are recoverable from replicas would stay in a drain. Their hosts are patched with downtime. */
+        RECOVERABLE_VMS_STAY,
         /** The size of the cluster, its rules or its state forbid it. An operator knows of those. */
         CLUSTER_FORBIDS,
         /** The other hosts lack room, storage, a switch or something else, or cannot tell. Nothing else tells an operator so. */
@@ -123,13 +126,18 @@ public record Validation(
         WindowsClusters windows = new WindowsClusters(view);
         Map<VmId, Outlook> failovers = new HashMap<>();
         Map<NodeId, Outlook> drains = new HashMap<>();
+        Map<VmId, ReplicaRecovery> recoveries = new Replications(view).recoveries();
         for (NodeView node : view.nodes().values()) {
             if (!node.record().witness()) {
                 failovers.putAll(failovers(round, node.id(), losses, estimator, windows));
-                drains.put(node.id(), drain(view, node, moves));
+                drains.put(node.id(), drain(view, node, moves, new Protections(recoveries)));
             }
         }
-        return new Validation(failovers, drains, new Replications(view).recoveries());
+        return new Validation(failovers, drains, recoveries);
+    }
+
+    public Protections protections() {
+        return new Protections(recoveries);
     }
 
     /** Returns one VM's entry of {@link #failovers()}, and plans only the loss of its own host. */
@@ -304,7 +312,7 @@ public record Validation(
                 .toList();
     }
 
-    private static Outlook drain(ClusterView view, NodeView node, WhatIf moves) {
+    private static Outlook drain(ClusterView view, NodeView node, WhatIf moves, Protections protections) {
         List<VmRecord> vms = wanted(view, node.id());
         if (!vms.isEmpty() && !NodeStates.isHeard(node, view.now())) {
             return Outlook.forbidden(Obstacles.outOfContact(node.id()));
@@ -313,9 +321,17 @@ public record Validation(
         List<Obstacle> staying = moves.placesAllOf(node.id())
                 ? immovable(view, node.id())
                 : MovePreview.ofDrain(view, node.record()).blocked();
-        return staying.isEmpty()
-                ? Outlook.possible(Optional.empty())
-                : Outlook.not(Finding.HOSTS_LACK, Obstacles.vmsStay(node.id(), staying));
+        if (staying.isEmpty()) {
+            return Outlook.possible(Optional.empty());
+        }
+        boolean areRecoverable = staying.stream()
+                .allMatch(obstacle -> obstacle.vm()
+                        .flatMap(view::vm)
+                        .filter(vm -> protections.of(vm) == Protection.REPLICA)
+                        .isPresent());
+        return Outlook.not(
+                areRecoverable ? Finding.RECOVERABLE_VMS_STAY : Finding.HOSTS_LACK,
+                Obstacles.vmsStay(node.id(), staying));
     }
 
     private static List<Obstacle> immovable(ClusterView view, NodeId node) {

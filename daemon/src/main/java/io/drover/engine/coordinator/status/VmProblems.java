@@ -1,6 +1,8 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.health.GuestResets;
+import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
+import io.drover.engine.coordinator.scheduling.targets.ReplicaRules;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.CopyStates;
@@ -23,6 +25,7 @@ import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.Phase;
+import io.drover.model.vm.Priority;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmFailure;
@@ -30,8 +33,8 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -204,11 +207,27 @@ final class VmProblems {
                                         && !node.abilities().retired().containsValue("")))
                 && view.findings().health().lostSince().isEmpty()
                 && hasNoRunningOperation(view);
-        return validation.failovers().entrySet().stream()
-                .filter(vm -> isAtRest && vm.getValue().finding() == Validation.Finding.HOSTS_LACK)
-                .sorted(Map.Entry.comparingByKey())
-                .map(vm -> FaultCatalog.vmUnsafe(vm.getKey(), vm.getValue().why()))
+        if (!isAtRest) {
+            return List.of();
+        }
+        Stream<Fault> ofFailovers = validation.failovers().entrySet().stream()
+                .filter(vm -> vm.getValue().finding() == Validation.Finding.HOSTS_LACK)
+                .map(vm -> FaultCatalog.vmUnsafe(vm.getKey(), vm.getValue().why()));
+        Stream<Fault> ofReplicas = validation.recoveries().values().stream()
+                .filter(recovery -> isRefusedByHost(recovery, view))
+                .map(recovery -> FaultCatalog.vmUnrecoverable(
+                        recovery.vm().id(), recovery.obstacles().get(0).why()));
+        return Stream.concat(ofFailovers, ofReplicas)
+                .sorted(Comparator.comparing(Fault::subject))
                 .toList();
+    }
+
+    /** Whatever is wrong with the replica itself is a finding of its replication. */
+    private static boolean isRefusedByHost(ReplicaRecovery recovery, ClusterView view) {
+        return !recovery.isPossible()
+                && recovery.replica().isPresent()
+                && recovery.vm().spec().priority() != Priority.NO_AUTO_START
+                && ReplicaRules.ofVm(view, recovery.vm()).isEmpty();
     }
 
     /** Returns the stale registrations that a node reports. A VM's only registration is never among them. */

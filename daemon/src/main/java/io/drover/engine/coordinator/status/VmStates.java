@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.failover.SilentHost;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.operations.OverdueMoves;
 import io.drover.engine.coordinator.scheduling.operations.SlowShutdowns;
+import io.drover.engine.coordinator.scheduling.targets.StartPolicy;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.scheduling.targets.WaitReasons;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -11,6 +12,7 @@ import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.GiveUps;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.StorageStay;
 import io.drover.engine.coordinator.view.Suspicion;
@@ -105,8 +107,26 @@ public final class VmStates {
         if (vm.spec().isRole() && (found.state == VmState.UNMONITORED || vm.phase() instanceof Phase.Stopped)) {
             return new Condition(found.state, Cause.NONE, RoleStates.message(vm.id(), windows()), false);
         }
+        if ((found.waits || found.state == VmState.UNMONITORED) && Protections.needsDecision(view, vm)) {
+            return beforeReplicaFailover(vm, found);
+        }
         Why why = found.why.get();
         return new Condition(found.state, why.cause, why.message, found.waits);
+    }
+
+    private Condition beforeReplicaFailover(VmRecord vm, Found found) {
+        if (StartPolicy.isInReplicaFailover(round(), vm.id())) {
+            return new Condition(
+                    found.state, Cause.REPLICA_FAILOVER, "waiting to fail over to its replica", found.waits);
+        }
+        String host = vm.phase().node().orElseThrow() + (found.waits ? " is off" : " is down, and may still run it");
+        return new Condition(
+                found.state,
+                Cause.DECISION_NEEDED,
+                "a decision is needed, because " + host
+                        + "; bring that host back, or fail over to the replica: drover replica failover "
+                        + vm.id().argument(),
+                found.waits);
     }
 
     /** Returns a VM's state without computing the message. */
@@ -313,11 +333,22 @@ public final class VmStates {
 
     private Found onHostThatIsDown(VmRecord vm, NodeView owner) {
         if (vm.spec().isUnleased()) {
-            return new Found(VmState.UNMONITORED, Cause.HOST_DOWN, () -> withoutLease(owner.id()));
+            return !vm.spec().isRole() && PowerReadings.isOffNow(owner, view)
+                    ? onHostThatIsOff(vm, owner.id())
+                    : new Found(VmState.UNMONITORED, Cause.HOST_DOWN, () -> withoutLease(owner.id()));
         }
         return mayStillRun(vm, owner)
                 .orElseGet(() ->
                         Found.waiting(Cause.HOST_DOWN, () -> owner.id() + " is down; " + release(vm, owner, view)));
+    }
+
+    /** The VM stays on record with its host, because Hyper-V may start it when that host boots. */
+    private static Found onHostThatIsOff(VmRecord vm, NodeId owner) {
+        return vm.desired() == DesiredState.OFF
+                ? new Found(VmState.OFF, () -> "")
+                : Found.waiting(
+                        Cause.HOST_OUT_OF_SERVICE,
+                        () -> owner + " is off, and the VM stays down until that host is started");
     }
 
     private Optional<Found> mayStillRun(VmRecord vm, NodeView node) {

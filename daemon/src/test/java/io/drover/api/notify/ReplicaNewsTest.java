@@ -1,0 +1,182 @@
+package io.drover.api.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.ReplicaPairModel;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.model.NodeId;
+import io.drover.model.node.PowerCycle;
+import io.drover.model.problem.Cause;
+import io.drover.model.vm.VmRecord;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A failed host with replicated VMs is one message that asks for a decision, and the recovery is one more. */
+class ReplicaNewsTest {
+    private final ReplicaPairModel pair = new ReplicaPairModel(3);
+    private final ClusterModel cluster = pair.cluster;
+    private final ToldMessages told = new ToldMessages();
+
+    /** Returns the messages of this time. */
+    private List<String> pass(int seconds) {
+        int before = told.texts.size();
+        for (int i = 0; i < seconds; i += 2) {
+            Instant now = cluster.ticks(2).now();
+            told.see(pair.status(), now);
+        }
+        return List.copyOf(told.texts.subList(before, told.texts.size()));
+    }
+
+    private List<String> loseHost() {
+        cluster.host("hv1").powerOff();
+        return pass(60);
+    }
+
+    private void loseHostAndConfirm() {
+        loseHost();
+        cluster.ask(Requests.confirmDead("hv1", true));
+        pass(4);
+    }
+
+    private List<String> recover(String... vms) {
+        pair.failOver(vms);
+        assertThat(pass(20)).isEmpty();
+        pair.promote(vms);
+        assertThat(pass(20)).isEmpty();
+        pair.survey(vms);
+        return pass(60);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeadHostAsksOnceForADecision(boolean hasDevice) {
+        if (hasDevice) {
+            cluster.device("hv1");
+        }
+
+        assertThat(loseHost())
+                .singleElement()
+                .asString()
+                .startsWith("CRITICAL: hv1 is down: a decision is needed for 2 VMs\n")
+                .contains("do not fail over by themselves", "drover replica failover --node hv1")
+                .contains(hasDevice ? "VM db is off" : "may still run it")
+                .doesNotContain("waiting", "restarted");
+        cluster.ask(Requests.confirmDead("hv1", true));
+        assertThat(pass(300)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 60, 900})
+    void oneMessageTellsTheRecoveryHoweverLongTheDecisionTook(int seconds) {
+        cluster.running(ReplicaPairModel.local("scratch", 1), "hv1").ticks(2);
+        loseHostAndConfirm();
+        pass(seconds);
+        Instant safeUntil = cluster.now().plusSeconds(1).minus(ReplicaPairModel.DATA_AGE);
+
+        assertThat(recover("app", "db"))
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "CRITICAL: hv1 is down: 2 VMs recovered from replicas, 1 still down\n  still down: scratch\n")
+                .contains("now running on hv2: app, db", "db may have lost the writes after " + safeUntil);
+        assertThat(pass(700)).isEmpty();
+    }
+
+    @Test
+    void aHostThatItsDeviceReportsOffNeedsNoConfirmationAndNoFurtherMessage() {
+        cluster.device("hv1");
+        loseHost();
+
+        assertThat(recover("app", "db"))
+                .singleElement()
+                .asString()
+                .startsWith("CRITICAL: hv1 is down: 2 VMs recovered from replicas\n");
+    }
+
+    @Test
+    void aPartialRecoveryNamesWhatStillNeedsADecision() {
+        loseHostAndConfirm();
+
+        assertThat(recover("db"))
+                .singleElement()
+                .asString()
+                .startsWith("CRITICAL: hv1 is down: 1 VM recovered from its replica, 1 in need of a decision\n")
+                .doesNotContain("app may have lost");
+        assertThat(recover("app")).singleElement().asString().contains("2 VMs recovered from replicas");
+    }
+
+    @Test
+    void aSlowRecoveryInADisarmedClusterIsStillOneMessage() {
+        loseHostAndConfirm();
+        cluster.ask(new Request.Disarm(Requests.ADMIN, Optional.empty()));
+        pass(30);
+        pair.failOver("app", "db");
+
+        assertThat(pass(300)).noneMatch(text -> text.contains("hv1 is down:"));
+        pair.promote("app", "db");
+        pair.survey("app", "db");
+        assertThat(pass(60)).singleElement().asString().contains("2 VMs recovered from replicas");
+    }
+
+    @Test
+    void highlyAvailableVmsAreCountedApart() {
+        cluster.running("web", "hv1", 1).ticks(2);
+
+        assertThat(loseHost())
+                .singleElement()
+                .asString()
+                .startsWith("CRITICAL: hv1 is down: 1 VM restarted, 2 in need of a decision\n");
+    }
+
+    @Test
+    void aNewCoordinatorTellsTheSameLoss() {
+        loseHostAndConfirm();
+        recover("app", "db");
+        List<String> news = pair.status().getNewsList();
+
+        cluster.newCoordinator().ticks(10);
+        assertThat(pair.status().getNewsList())
+                .isEqualTo(news)
+                .singleElement()
+                .asString()
+                .contains("the writes after");
+    }
+
+    /** A planned failover leaves the same record behind. */
+    @Test
+    void aPendingFailoverWithoutAnUnplannedOperationIsNoNews() {
+        VmRecord db = cluster.vm("db");
+        cluster.put(db.withReplica(db.replica().withIsFailoverPending(true)).stopped(new NodeId("hv2")))
+                .ticks(2);
+
+        assertThat(pair.status().getNewsList()).isEmpty();
+    }
+
+    @Test
+    void aHostThatDroverIsAboutToPowerOnNeedsNoDecision() {
+        cluster.host("hv1").powerOff();
+        cluster.ticks(60);
+        cluster.put(
+                cluster.node("hv1").withPowerCycle(Optional.of(new PowerCycle(cluster.now(), PowerCycle.Stage.OFF))));
+
+        assertThat(pair.status().getVmsList()).noneMatch(vm -> vm.getCause().equals(Cause.DECISION_NEEDED.label()));
+    }
+
+    @Test
+    void aVmWithoutAReplicaIsDownForAsLongAsItsDeviceReportsTheHostOff() {
+        cluster.running(ReplicaPairModel.local("cad", 1), "hv3").device("hv3").ticks(2);
+        cluster.host("hv3").powerOff();
+
+        assertThat(pass(600))
+                .singleElement()
+                .asString()
+                .contains("VM cad is off")
+                .doesNotContain("may still run", "confirm-dead", "unknown", "decision");
+    }
+}
