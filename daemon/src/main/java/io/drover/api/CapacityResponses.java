@@ -1,16 +1,23 @@
 package io.drover.api;
 
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
+import io.drover.engine.coordinator.status.Protections;
 import io.drover.engine.coordinator.status.QuorumView;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.problem.FailureImpact;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.Protection;
+import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.HostLoss;
+import io.drover.proto.v1.ManualRecovery;
 import io.drover.proto.v1.PlaceLoss;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Builds the response that says how many hosts may fail. Pure. */
 public final class CapacityResponses {
@@ -38,7 +45,34 @@ public final class CapacityResponses {
                         .setPlace(place)
                         .setLoss(toProto(loss))
                         .setKeepsQuorum(QuorumView.survives(view, loss.nodes()))));
+        addManualRecoveries(answer, view);
         return answer.build();
+    }
+
+    private static void addManualRecoveries(GetCapacityResponse.Builder answer, ClusterView view) {
+        List<VmRecord> wanted = view.vms().values().stream()
+                .filter(vm -> vm.desired() == DesiredState.RUNNING && !vm.spec().isRole())
+                .toList();
+        Protections protections = Protections.of(view);
+        Map<NodeId, ManualRecovery.Builder> byHost = new TreeMap<>();
+        for (VmRecord vm : wanted) {
+            Protection protection = protections.of(vm);
+            if (protection != Protection.HIGHLY_AVAILABLE && vm.phase().node().isPresent()) {
+                ManualRecovery.Builder host = byHost.computeIfAbsent(
+                        vm.phase().node().get(),
+                        node -> ManualRecovery.newBuilder()
+                                .setNode(node.value())
+                                .setKeepsQuorum(QuorumView.survives(view, List.of(node))));
+                if (protection == Protection.REPLICA) {
+                    host.addRecoverable(vm.id().value());
+                } else {
+                    host.addUnrecoverable(vm.id().value());
+                }
+            }
+        }
+        byHost.values().forEach(answer::addManualRecoveries);
+        answer.setNoAutomaticFailover(
+                !wanted.isEmpty() && wanted.stream().noneMatch(vm -> vm.spec().isProtected()));
     }
 
     private static HostLoss toProto(FailureImpact loss) {

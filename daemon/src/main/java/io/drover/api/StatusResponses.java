@@ -125,7 +125,7 @@ public final class StatusResponses {
             Optional.ofNullable(validation.recoveries().get(vm.id()))
                     .map(ReplicationResponses::of)
                     .ifPresent(status::setReplicaRecovery);
-            answer.addVms(status);
+            answer.addVms(status.setProtection(validation.protections().of(vm).label()));
         });
         WindowsResponses.addTo(answer, view);
         operations(view).stream().map(new OperationResponses(view)::of).forEach(answer::addOperations);
@@ -149,6 +149,8 @@ public final class StatusResponses {
         outlook.estimate().map(EstimateCodec::toProto).ifPresent(message::setEstimate);
         if (outlook.finding() == Validation.Finding.BY_WINDOWS) {
             message.setByWindows(true);
+        } else if (outlook.finding() == Validation.Finding.RECOVERABLE_VMS_STAY) {
+            message.setOnlyRecoverableVmsStay(true);
         }
         return message.setPossible(outlook.isPossible())
                 .setTarget(outlook.target().map(NodeId::value).orElse(""))

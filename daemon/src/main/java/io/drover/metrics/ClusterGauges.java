@@ -2,6 +2,8 @@ package io.drover.metrics;
 
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.ProbeStatus;
+import io.drover.model.vm.Protection;
+import io.drover.platform.messages.VmProtection;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.GetStatusResponse;
@@ -145,6 +147,17 @@ final class ClusterGauges {
                             .collect(Collectors.partitioningBy(
                                     vm -> vm.getFailover().getPossible(), Collectors.counting()));
                     counts.forEach((isPossible, count) -> callback.call(count, isPossible.toString()));
+                });
+        gauge(
+                "drover_vms_protection",
+                "VMs that should run, by their kind of protection.",
+                List.of("protection"),
+                callback -> {
+                    for (Protection protection : Protection.values()) {
+                        callback.call(
+                                (double) VmProtection.count(picture.get().getVmsList(), protection),
+                                protection.label());
+                    }
                 });
     }
 

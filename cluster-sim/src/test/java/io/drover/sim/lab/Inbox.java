@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** A webhook on loopback that keeps the text of each notification of one cluster. Thread-safe. */
@@ -62,6 +63,21 @@ final class Inbox implements AutoCloseable {
             }
         }
         return text.toString();
+    }
+
+    /** Returns the messages once none has arrived for a while, and discards them. */
+    List<String> drain() {
+        AtomicInteger seen = new AtomicInteger(-1);
+        await().during(QUIET)
+                .atMost(Lab.LIMIT.plus(QUIET))
+                .until(() -> seen.getAndSet(messages.size()) == messages.size());
+        List<String> all = List.copyOf(messages);
+        clear();
+        return all;
+    }
+
+    void clear() {
+        messages.clear();
     }
 
     /** Waits for a message, and returns it once no other has followed for a while. */

@@ -26,6 +26,13 @@ public record RecoveryView(Instant now, ZoneId zone, boolean colours) {
         return replica.getObstaclesCount() == 0;
     }
 
+    /** Says how many of so many VMs are recoverable, and what that takes. */
+    public static String summary(long recoverable, long all) {
+        return recoverable + " of " + Quantities.count(all, "VM")
+                + " could be recovered from replicas if one host failed now; an administrator must order that, and the"
+                + " latest writes are lost";
+    }
+
     /** Returns whether the replicas' hosts have the memory to start all of these VMs. */
     public static boolean fitTogether(List<ReplicaRecovery> replicas) {
         return replicas.stream()

@@ -7,8 +7,10 @@ import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultTitles;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.Protection;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.VmHosts;
+import io.drover.platform.messages.VmProtection;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.FailoverPolicy;
 import io.drover.proto.v1.GetStatusResponse;
@@ -150,7 +152,8 @@ public final class StatusView {
                 vm.getWindowsRole() && vm.getMessage().isEmpty()
                         ? "monitor only, Windows fails it over"
                         : "monitor only";
-            case CARE_MOVED -> "migration only";
+            case CARE_MOVED ->
+                VmProtection.of(vm) == Protection.REPLICA ? "recoverable from a replica" : "migration only";
             default -> "";
         };
         // The message comes last, because it may end with a command.
@@ -172,6 +175,9 @@ public final class StatusView {
         lines.add(line(
                 "vms",
                 counts(status.getVmsList().stream().map(VmStatus::getState).toList())));
+        if (status.getVmsList().stream().anyMatch(VmStatus::hasReplicaRecovery)) {
+            lines.add(line("protection", protection()));
+        }
         status.getWindowsClustersList().forEach(windows -> lines.add(line("windows", WindowsView.summary(windows))));
         for (NodeStatus node : status.getNodesList()) {
             if (node.getOtherVmsCount() > 0) {
@@ -214,6 +220,21 @@ public final class StatusView {
         }
         status.getAdviceList().forEach(advice -> lines.add(line("advice", advice)));
         return lines;
+    }
+
+    private String protection() {
+        String text = Stream.of(
+                        Map.entry(Protection.HIGHLY_AVAILABLE, " highly available"),
+                        Map.entry(Protection.REPLICA, " recoverable from replicas"),
+                        Map.entry(Protection.NONE, " without failover"))
+                .filter(kind -> count(kind.getKey()) > 0)
+                .map(kind -> count(kind.getKey()) + kind.getValue())
+                .collect(Collectors.joining(", "));
+        return text.isEmpty() ? "no VM should run" : text;
+    }
+
+    private long count(Protection protection) {
+        return VmProtection.count(status.getVmsList(), protection);
     }
 
     /** Tells each cause in full, and what follows from it in short. */
@@ -262,8 +283,10 @@ public final class StatusView {
 
     private String voters(QuorumStatus quorum) {
         String answering = quorum.getAlive() + " of " + quorum.getVotersCount() + " answer";
-        boolean isTight =
-                quorum.getSpare() == 0 && !(quorum.getUnneeded() && quorum.getAlive() == quorum.getVotersCount());
+        // A Replica failover needs a person anyway, who can force quorum.
+        boolean needsNoSpare =
+                quorum.getUnneeded() || (count(Protection.HIGHLY_AVAILABLE) == 0 && count(Protection.REPLICA) > 0);
+        boolean isTight = quorum.getSpare() == 0 && !(needsNoSpare && quorum.getAlive() == quorum.getVotersCount());
         Colour colour = quorum.getSpare() < 0 ? Colour.RED : isTight ? Colour.YELLOW : Colour.GREEN;
         return colour.paint(answering, colours) + ", " + quorum.getMajority() + " needed"
                 + (quorum.getUnneeded() ? "; no VM depends on them" : "")

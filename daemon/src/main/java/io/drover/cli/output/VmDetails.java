@@ -2,9 +2,11 @@ package io.drover.cli.output;
 
 import static io.drover.model.vm.VmSpec.SETTINGS;
 
+import io.drover.model.vm.Protection;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.platform.messages.SettingFields;
 import io.drover.platform.messages.VmHosts;
+import io.drover.platform.messages.VmProtection;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.MachineSpec;
 import io.drover.proto.v1.MigrationResult;
@@ -44,7 +46,10 @@ public final class VmDetails {
             Outlook outlook = vm.getFailover();
             details.line(
                     "failover",
-                    outlook.getPossible() ? StateLabels.failover(outlook) : "not possible: " + outlook.getWhy());
+                    outlook.getPossible()
+                            ? StateLabels.failover(outlook)
+                            : (VmProtection.of(vm) == Protection.REPLICA ? "not automatic: " : "not possible: ")
+                                    + outlook.getWhy());
             details.line("failover time", outlook.hasEstimate() ? EstimateView.summary(outlook.getEstimate()) : "");
         }
         if (vm.hasReplication()) {

@@ -4,12 +4,14 @@ import io.drover.api.json.ProtoJson;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.output.Quantities;
+import io.drover.cli.output.RecoveryView;
 import io.drover.cli.output.Table;
 import io.drover.cli.shell.ExitCode;
 import io.drover.model.text.Summaries;
 import io.drover.proto.v1.GetCapacityRequest;
 import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.HostLoss;
+import io.drover.proto.v1.ManualRecovery;
 import io.drover.proto.v1.PlaceLoss;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +21,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "capacity",
         description = {
-            "Shows how many simultaneous host failures the cluster can tolerate."
-                    + " Also shows the worst combinations of failures, and the effect of losing a rack or a site.",
+            "Shows how many simultaneous host failures the cluster can tolerate. Also shows the worst combinations of"
+                    + " failures, the effect of losing a rack or a site, and which VMs are recoverable from replicas.",
             "Exit code 1: the spare capacity covers fewer host failures than" + " placement.spareHosts requires."
         })
 public final class CapacityCommand extends BaseCommand.Client {
@@ -43,7 +45,55 @@ public final class CapacityCommand extends BaseCommand.Client {
             lines.add("no VM depends on Drover's quorum or spare capacity");
             return lines;
         }
-        lines.add(Quantities.count(answer.getTolerated(), "host") + " may fail at once: the spare capacity covers "
+        if (answer.getNoAutomaticFailover()) {
+            lines.add("no VM fails over automatically");
+            lines.addAll(manualRecoveries(answer.getManualRecoveriesList(), colours));
+            if (answer.getToleratedByRoom() < answer.getSpareHosts()) {
+                lines.addAll(List.of(
+                        "",
+                        "the spare capacity covers fewer host failures than placement.spareHosts, which is "
+                                + answer.getSpareHosts()));
+            }
+            return lines;
+        }
+        lines.addAll(automaticFailovers(answer, colours));
+        if (answer.getManualRecoveriesCount() > 0) {
+            lines.addAll(List.of("", "the other VMs do not fail over automatically"));
+            lines.addAll(manualRecoveries(answer.getManualRecoveriesList(), colours));
+        }
+        return lines;
+    }
+
+    private static List<String> manualRecoveries(List<ManualRecovery> hosts, boolean colours) {
+        int recoverable =
+                hosts.stream().mapToInt(ManualRecovery::getRecoverableCount).sum();
+        int all = recoverable
+                + hosts.stream().mapToInt(ManualRecovery::getUnrecoverableCount).sum();
+        Table table = new Table()
+                .column("LOSS OF")
+                .column("RECOVERABLE FROM REPLICAS")
+                .column("STAYS DOWN");
+        for (ManualRecovery host : hosts) {
+            boolean needsForce = !host.getKeepsQuorum() && host.getRecoverableCount() > 0;
+            table.row(
+                    host.getNode(),
+                    Summaries.names(host.getRecoverableList()) + (needsForce ? " (after: drover quorum force)" : ""),
+                    Summaries.names(host.getUnrecoverableList()));
+        }
+        List<String> lines = new ArrayList<>();
+        if (recoverable > 0) {
+            lines.add(RecoveryView.summary(recoverable, all));
+        }
+        lines.add("");
+        lines.addAll(table.lines(colours));
+        return lines;
+    }
+
+    private static List<String> automaticFailovers(GetCapacityResponse answer, boolean colours) {
+        List<String> lines = new ArrayList<>();
+        lines.add(Quantities.count(answer.getTolerated(), "host") + " may fail at once"
+                + (answer.getManualRecoveriesCount() > 0 ? " for the highly available VMs" : "")
+                + ": the spare capacity covers "
                 + answer.getToleratedByRoom() + ", and the quorum tolerates " + answer.getToleratedByQuorum()
                 + "; placement.spareHosts is " + answer.getSpareHosts());
         Table worst = table("WORST LOSS");

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.api.json.ProtoJson;
-import io.drover.api.json.ProtoWords;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.Lookup;
@@ -26,8 +25,10 @@ import io.drover.model.problem.ObstacleKind;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Printable;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.Protection;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.VmHosts;
+import io.drover.platform.messages.VmProtection;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.FailoverAdvice;
@@ -43,7 +44,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,9 +60,10 @@ import picocli.CommandLine.Parameters;
                     + " Suggestions do not affect the exit code.",
             "For Hyper-V hosts, also shows the last test failover, the state of Hyper-V Replica, and which VMs could"
                     + " be recovered from their replicas. Warns if no voter can see a running host's signs of life.",
-            "Exit code 1: a highly available VM cannot fail over, a host cannot be drained, a fencing device fails its"
-                + " test, replication is failing or unknown, a Windows failover cluster has a problem, or no VM would"
-                + " start after a power failure."
+            "Exit code 1: a highly available VM cannot fail over, a VM cannot be recovered from its replica, a host"
+                + " cannot be drained of VMs that are not recoverable, a fencing device fails its test, replication is"
+                + " failing or unknown, a Windows failover cluster has a problem, or no VM would start after a power"
+                + " failure."
         })
 public final class ValidateCommand extends BaseCommand.Client {
     private static final Set<FaultKind> DECISIVE = Set.of(FaultKind.FENCING_DEVICE, FaultKind.NO_COLD_START);
@@ -116,7 +117,9 @@ public final class ValidateCommand extends BaseCommand.Client {
                         .filter(VmStatus::hasReplication)
                         .map(VmStatus::getReplication)
                         .allMatch(ReplicationView::isCurrent)
-                && hosts.stream().allMatch(host -> host.getDrain().getPossible());
+                && hosts.stream()
+                        .allMatch(host ->
+                                host.getDrain().getPossible() || host.getDrain().getOnlyRecoverableVmsStay());
         return isWell && problems.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
@@ -143,7 +146,22 @@ public final class ValidateCommand extends BaseCommand.Client {
 
     private boolean isUnsafe(VmStatus vm) {
 
-        return vm.hasFailover() && !vm.getFailover().getPossible() && (isMeantToFailOver(vm) || !names.isEmpty());
+        return vm.hasFailover()
+                && !vm.getFailover().getPossible()
+                && !isRecoverable(vm)
+                && (isMeantToFailOver(vm) || isMeantToBeRecoverable(vm) || !names.isEmpty());
+    }
+
+    private static boolean isRecoverable(VmStatus vm) {
+        return VmProtection.of(vm) == Protection.REPLICA;
+    }
+
+    /** Drover does not recover a VM that it only monitors, or whose replica is outside the cluster. */
+    private static boolean isMeantToBeRecoverable(VmStatus vm) {
+        return vm.hasProtection()
+                && vm.getCare() == Care.CARE_MOVED
+                && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START
+                && !vm.getReplicaRecovery().getTarget().isEmpty();
     }
 
     private static boolean isMeantToFailOver(VmStatus vm) {
@@ -166,7 +184,10 @@ public final class ValidateCommand extends BaseCommand.Client {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         ArrayNode ofVms = tree.putArray("vms");
         for (VmStatus vm : vms) {
-            ObjectNode entry = ofVms.addObject().put("name", vm.getName()).put("node", vm.getNode());
+            ObjectNode entry = ofVms.addObject()
+                    .put("name", vm.getName())
+                    .put("node", vm.getNode())
+                    .put("protection", VmProtection.of(vm).label());
             entry.set("failover", vm.hasFailover() ? ProtoJson.tree(vm.getFailover()) : tree.nullNode());
             if (vm.hasReplication()) {
                 entry.set("replication", ProtoJson.tree(vm.getReplication()));
@@ -199,34 +220,15 @@ public final class ValidateCommand extends BaseCommand.Client {
             List<FailoverAdvice> advice,
             GetStatusResponse status) {
         Instant now = Quantities.instant(status.getAt());
-        Table ofVms = new Table()
-                .column("VM")
-                .column("NODE")
-                .column("COULD FAIL OVER")
-                .column("WHY NOT");
-        for (VmStatus vm : vms) {
-            Outlook outlook = vm.getFailover();
-            ofVms.row(
-                    vm.getName(),
-                    VmHosts.of(vm),
-                    vm.hasFailover() ? answer(outlook, StateLabels.failover(outlook)) : "",
-                    vm.hasFailover()
-                            ? outlook.getWhy()
-                            : "the VM is " + ProtoWords.of(vm.getState()).toLowerCase(Locale.ROOT));
-        }
-        Table ofHosts = new Table().column("NODE").column("COULD BE DRAINED").column("WHY NOT");
-        hosts.forEach(host -> ofHosts.row(
-                host.getName(), answer(host.getDrain(), "yes"), host.getDrain().getWhy()));
-        long safe = vms.stream().filter(vm -> vm.getFailover().getPossible()).count();
         List<String> lines = new ArrayList<>();
         if (!vms.isEmpty() || status.getWindowsClustersCount() == 0) {
-            lines.add(safe + " of " + Quantities.count(vms.size(), "VM") + " would fail over if their host failed now");
+            lines.addAll(summary(vms, status));
         }
         if (names.isEmpty()) {
             status.getWindowsClustersList()
                     .forEach(windows -> lines.add("Windows cluster " + WindowsView.summary(windows)));
         }
-        for (Table table : List.of(ofVms, ofHosts)) {
+        for (Table table : List.of(vmTable(vms), hostTable(hosts))) {
             if (!table.isEmpty()) {
                 lines.add("");
                 lines.addAll(table.lines(program().printer().colours()));
@@ -250,6 +252,58 @@ public final class ValidateCommand extends BaseCommand.Client {
                 .forEach(host -> lines.addAll(blockedProbes(host)));
         problems.forEach(problem -> lines.addAll(List.of("", problem)));
         return lines;
+    }
+
+    private static List<String> summary(List<VmStatus> vms, GetStatusResponse status) {
+        long safe = vms.stream().filter(vm -> vm.getFailover().getPossible()).count();
+        long recoverable = vms.stream().filter(ValidateCommand::isRecoverable).count();
+        List<String> lines = new ArrayList<>();
+        if (recoverable == 0 || safe > 0 || VmProtection.count(vms, Protection.HIGHLY_AVAILABLE) > 0) {
+            lines.add(safe + " of " + Quantities.count(vms.size(), "VM") + " would fail over if their host failed now");
+        }
+        if (recoverable > 0) {
+            lines.add(RecoveryView.summary(recoverable, vms.size()));
+            if (status.getQuorum().getSpare() <= 0) {
+                lines.add("the cluster can lose quorum with that host; the first step is then: drover quorum force");
+            }
+        }
+        return lines;
+    }
+
+    private static Table vmTable(List<VmStatus> vms) {
+        Table table = new Table()
+                .column("VM")
+                .column("NODE")
+                .column("COULD FAIL OVER")
+                .column("WHY NOT");
+        for (VmStatus vm : vms) {
+            Outlook outlook = vm.getFailover();
+            if (!vm.hasFailover()) {
+                table.row(vm.getName(), VmHosts.of(vm), "", "the VM is " + StateLabels.lower(vm.getState()));
+            } else if (isRecoverable(vm)) {
+                String how =
+                        "manually, to its replica on " + vm.getReplicaRecovery().getTarget();
+                table.row(vm.getName(), VmHosts.of(vm), new Table.Cell(how, Colour.GREEN), "");
+            } else {
+                table.row(
+                        vm.getName(), VmHosts.of(vm), answer(outlook, StateLabels.failover(outlook)), outlook.getWhy());
+            }
+        }
+        return table;
+    }
+
+    private static Table hostTable(List<NodeStatus> hosts) {
+        Table table = new Table().column("NODE").column("COULD BE DRAINED").column("WHY NOT");
+        for (NodeStatus host : hosts) {
+            Outlook drain = host.getDrain();
+            table.row(
+                    host.getName(),
+                    drain.getOnlyRecoverableVmsStay()
+                            ? new Table.Cell("with --immovable", Colour.PLAIN)
+                            : answer(drain, "yes"),
+                    drain.getWhy());
+        }
+        return table;
     }
 
     private static List<String> blockedProbes(NodeStatus host) {

@@ -1,0 +1,32 @@
+package io.drover.platform.messages;
+
+import io.drover.model.Labelled;
+import io.drover.model.vm.Protection;
+import io.drover.proto.v1.Care;
+import io.drover.proto.v1.DesiredState;
+import io.drover.proto.v1.VmStatus;
+import java.util.List;
+
+/** Reads the kinds of protection in the status of a coordinator of any release. Pure. */
+public final class VmProtection {
+    private VmProtection() {}
+
+    /** A coordinator up to release 0.6.0 gives only the protection level. */
+    public static Protection of(VmStatus vm) {
+        return Labelled.find(Protection.class, vm.getProtection()).orElseGet(() -> {
+            if (vm.getWindowsRole()) {
+                return Protection.WINDOWS;
+            }
+            return vm.getCare() == Care.CARE_WATCHED || vm.getCare() == Care.CARE_MOVED
+                    ? Protection.NONE
+                    : Protection.HIGHLY_AVAILABLE;
+        });
+    }
+
+    /** Counts the VMs that should run and have this protection. */
+    public static long count(List<VmStatus> vms, Protection protection) {
+        return vms.stream()
+                .filter(vm -> vm.getDesired() != DesiredState.DESIRED_STATE_OFF && of(vm) == protection)
+                .count();
+    }
+}
