@@ -1,11 +1,19 @@
 package io.drover.api.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.model.text.Summaries;
+import io.drover.model.vm.Protection;
 import io.drover.model.vm.VmFailure;
 import io.drover.platform.messages.Times;
+import io.drover.platform.messages.VmProtection;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.OperationKind;
+import io.drover.proto.v1.OperationRecord;
+import io.drover.proto.v1.OperationStep;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import java.time.Duration;
@@ -15,9 +23,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Sums up the failovers of the last day for the page, from what each VM remembers of its lost hosts. Pure. */
+/**
+ * Sums up the failovers of the last day for the page, from what each highly available VM remembers of its lost hosts,
+ * and from the Replica failovers among the operations. Pure.
+ */
 final class Failovers {
     private static final Duration SHOWN_FOR = Duration.ofDays(1);
 
@@ -34,7 +47,7 @@ final class Failovers {
     static ArrayNode of(GetStatusResponse status) {
         Instant since = Times.fromProto(status.getAt()).minus(SHOWN_FOR);
         List<Loss> losses = status.getVmsList().stream()
-                .filter(vm -> vm.getFailuresCount() > 0)
+                .filter(vm -> vm.getFailuresCount() > 0 && VmProtection.of(vm) == Protection.HIGHLY_AVAILABLE)
                 .flatMap(Failovers::losses)
                 .filter(loss -> loss.at().isAfter(since))
                 .sorted(Comparator.comparing(Loss::at).reversed())
@@ -63,12 +76,59 @@ final class Failovers {
         return list;
     }
 
+    /**
+     * Returns the {@code node}, {@code at}, {@code vms} and {@code down} of the last unplanned failover to replicas that has ended, or null.
+     * Writes after {@code safeUntil} may be lost; it is absent if any VM's loss is unknown.
+     */
+    static JsonNode toReplicas(GetStatusResponse status) {
+        Instant since = Times.fromProto(status.getAt()).minus(SHOWN_FOR);
+        return status.getOperationsList().stream()
+                .filter(operation -> operation.getKind() == OperationKind.OPERATION_KIND_REPLICA_FAILOVER
+                        && Times.fromProto(operation.getFinishedAt()).isAfter(since)
+                        && operation.getStepsList().stream().anyMatch(OperationStep::hasStartedAt))
+                .max(Comparator.comparing(operation -> Times.fromProto(operation.getCreatedAt())))
+                .map(operation -> recovery(operation, status))
+                .orElse(JsonNodeFactory.instance.nullNode());
+    }
+
+    private static JsonNode recovery(OperationRecord operation, GetStatusResponse status) {
+        List<OperationStep> steps = operation.getStepsList().stream()
+                .filter(OperationStep::hasStartedAt)
+                .toList();
+        Set<String> names = steps.stream().map(OperationStep::getVm).collect(Collectors.toSet());
+        ObjectNode recovery = JsonNodeFactory.instance
+                .objectNode()
+                .put(
+                        "node",
+                        Summaries.names(steps.stream()
+                                .map(OperationStep::getSource)
+                                .distinct()
+                                .toList()))
+                .put("at", Times.fromProto(operation.getCreatedAt()).toString())
+                .put("vms", steps.size())
+                .put(
+                        "down",
+                        status.getVmsList().stream()
+                                .filter(vm -> names.contains(vm.getName()) && !isBack(vm))
+                                .count());
+        if (steps.stream().allMatch(OperationStep::hasSafeUntil)) {
+            steps.stream()
+                    .map(step -> Times.fromProto(step.getSafeUntil()))
+                    .min(Comparator.naturalOrder())
+                    .ifPresent(time -> recovery.put("safeUntil", time.toString()));
+        }
+        return recovery;
+    }
+
     private static Stream<Loss> losses(VmStatus vm) {
-        boolean isBack = vm.getState() == VmState.VM_STATE_RUNNING
-                || vm.getState() == VmState.VM_STATE_MIGRATING
-                || vm.getDesired() == DesiredState.DESIRED_STATE_OFF;
         return vm.getFailuresList().stream()
                 .filter(failure -> failure.getReason().equals(VmFailure.NODE_LOST))
-                .map(failure -> new Loss(failure.getNode(), Times.fromProto(failure.getAt()), isBack));
+                .map(failure -> new Loss(failure.getNode(), Times.fromProto(failure.getAt()), isBack(vm)));
+    }
+
+    private static boolean isBack(VmStatus vm) {
+        return vm.getState() == VmState.VM_STATE_RUNNING
+                || vm.getState() == VmState.VM_STATE_MIGRATING
+                || vm.getDesired() == DesiredState.DESIRED_STATE_OFF;
     }
 }

@@ -12,8 +12,9 @@ import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultTitles;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.Protection;
 import io.drover.platform.messages.FaultMessages;
-import io.drover.proto.v1.Care;
+import io.drover.platform.messages.VmProtection;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
@@ -21,9 +22,7 @@ import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.WindowsClusterPart;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Sums a status up for the top of the page: how many VMs are protected, and each cause of trouble once. Pure. */
@@ -34,7 +33,7 @@ final class Headline {
     private Headline() {}
 
     /**
-     * Returns the numbers {@code guarded} and {@code unguarded} of the VMs that should run, the number that should be
+     * Returns the numbers {@code guarded}, {@code recoverable} and {@code unguarded} of the VMs that should run, the number that should be
      * {@code off}, and the first {@code causes} of {@code problems} in all. The {@code roles} of Windows clusters are counted
      * apart, whether or not they are monitored.
      */
@@ -50,19 +49,15 @@ final class Headline {
                                 .map(WindowsClusterPart::getName))
                 .distinct()
                 .count();
-        Map<Boolean, Long> wanted = own.stream()
-                .filter(vm -> vm.getDesired() != DesiredState.DESIRED_STATE_OFF)
-                .collect(Collectors.partitioningBy(
-                        vm -> vm.getCare() != Care.CARE_WATCHED && vm.getCare() != Care.CARE_MOVED,
-                        Collectors.counting()));
         int outside = status.getNodesList().stream()
                 .mapToInt(NodeStatus::getOtherVmsCount)
                 .sum();
         List<FaultGroup> groups = FaultGroup.of(FaultMessages.problems(status).toList());
         ObjectNode tree = JsonNodeFactory.instance
                 .objectNode()
-                .put("guarded", wanted.getOrDefault(true, 0L))
-                .put("unguarded", wanted.getOrDefault(false, 0L) + outside)
+                .put("guarded", VmProtection.count(own, Protection.HIGHLY_AVAILABLE))
+                .put("recoverable", VmProtection.count(own, Protection.REPLICA))
+                .put("unguarded", VmProtection.count(own, Protection.NONE) + outside)
                 .put(
                         "off",
                         own.stream()
@@ -90,9 +85,10 @@ final class Headline {
                 .put("vmCount", vms.size());
         vms.stream().sorted(NameOrder::compare).limit(Summaries.NAMES_LISTED).forEach(cause.putArray("vms")::add);
         lead.nodes().stream().map(NodeId::value).forEach(cause.putArray("nodes")::add);
-        // What keeps VMs down is not folded away. A VM that only waits for another does not show the reason.
+        // What keeps VMs down is not folded away. A VM that only waits for another does not show the reason,
+        // and the title tells of a decision.
         Optional<Fault> waiting = group.all()
-                .filter(problem -> problem.kind() == FaultKind.VM_DOWN)
+                .filter(problem -> problem.kind() == FaultKind.VM_DOWN && problem.cause() != Cause.DECISION_NEEDED)
                 .min(Comparator.comparing(problem -> problem.cause() == Cause.DEPENDENCY));
         waiting.ifPresent(problem -> cause.put("why", problem.text()));
         List<Fault> folded = group.all()

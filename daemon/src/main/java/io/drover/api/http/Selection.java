@@ -7,6 +7,7 @@ import io.drover.api.json.ProtoJson;
 import io.drover.api.json.ProtoWords;
 import io.drover.model.text.NameOrder;
 import io.drover.platform.messages.VmHosts;
+import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
@@ -54,6 +55,7 @@ record Selection(String view, String filter, String sort, int page) {
         shown.clearProblems().clearProblemDetails().clearToDo().clearFailoverAdvice();
         shown.getSettingsBuilder().clearRules().clearUpdateHistory();
         tree.set("failovers", Failovers.of(whole));
+        tree.set("replicaFailover", Failovers.toReplicas(whole));
         tree.put("openNodes", whole.getOpenNodesCount()).setAll(Headline.of(whole));
         count(whole.getNodesList(), NodeStatus::getState, tree.putObject("nodes"));
         count(whole.getVmsList(), VmStatus::getState, tree.putObject("vms"));
@@ -120,7 +122,7 @@ record Selection(String view, String filter, String sort, int page) {
         byNode.put("", new ArrayList<>());
         Set<VmStatus> vms = new LinkedHashSet<>();
         for (VmStatus vm : whole.getVmsList()) {
-            Optional.ofNullable(byNode.get(vm.getNode())).ifPresent(here -> here.add(vm));
+            Optional.ofNullable(byNode.get(cardOf(vm))).ifPresent(here -> here.add(vm));
             if (vm.hasMove() && byNode.containsKey(vm.getMove().getTarget())) {
                 vms.add(brief(vm));
             }
@@ -133,6 +135,11 @@ record Selection(String view, String filter, String sort, int page) {
         vms.stream()
                 .sorted(Comparator.comparing(VmStatus::getName, NameOrder::compare))
                 .forEach(shown::addVms);
+    }
+
+    /** A VM that should run and can run on one host only stays on that host's card while it is down. */
+    private static String cardOf(VmStatus vm) {
+        return vm.getDesired() == DesiredState.DESIRED_STATE_RUNNING ? VmHosts.of(vm) : vm.getNode();
     }
 
     private <T> List<T> paged(List<T> all, int size, ObjectNode tree) {

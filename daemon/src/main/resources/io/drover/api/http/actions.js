@@ -74,6 +74,7 @@ export function drain(node, text) {
       text,
       name: text && `${text}: ${node}`,
       about: "Migrates all VMs to other hosts. The host stays in maintenance mode until you resume it.",
+      isPreviewFirst: true,
       withoutMoves: withoutMoves(node),
     },
   );

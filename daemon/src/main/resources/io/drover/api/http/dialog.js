@@ -1,6 +1,6 @@
 // Asks before a change. The button works only once a dry run of exactly this request has been shown.
 import { html, nothing, render } from "./lit-html.js";
-import { advice, plain, refusal, sentence, size, table, words } from "./format.js";
+import { advice, inTermsOf, plain, refusal, sentence, size, table, words } from "./format.js";
 import { field, offers } from "./fields.js";
 import { call } from "./live.js";
 
@@ -9,11 +9,11 @@ const REASON = { name: "reason", label: "Reason (recorded in the event history)"
 
 const dialog = document.querySelector("dialog");
 
-function foreseen({ plan, report, notes = [], effects = [] }, withoutMoves = "No VM would be migrated.") {
+function foreseen({ plan, report, notes = [], effects = [] }, { fields, withoutMoves = "No VM would be migrated." }) {
   const obstacles = [
     ...(plan?.blocked ?? []).map((each) => [each.vm, each.reason, each.remedy]),
     ...(report?.objections ?? []).map((each) => [each.vm, `${words(each.severity)}: ${each.text}`, each.remedy]),
-  ].map(([vm, why, remedy]) => [vm, plain(why), plain(advice(remedy))]);
+  ].map(([vm, why, remedy]) => [vm, plain(why), inTermsOf(fields, advice(remedy))]);
   const moves = plan?.moves ?? [];
   return [
     obstacles.length
@@ -63,12 +63,13 @@ function preview(changes, present) {
  * `prepare` completes a request before its dry run, and resolves to {request} or {problem}.
  * With `isManual`, the dry run waits for a button. `proposal` may turn its answer into {values, note}: those values are
  * put into the form, and need another dry run.
+ * With `isPreviewFirst`, the fields are only options, and follow the preview.
  * `withoutMoves` is what the preview says of a plan that has no migrations.
  * `present` draws the answer to a dry run. If one request covers several VMs, `outcomes` returns whether each is possible.
  */
 export function ask(action) {
   const { verb, object, method, requests, fields, about, prepare, isManual, proposal } = action;
-  const { hint = "Fill in the form.", present = (answer) => foreseen(answer, action.withoutMoves), outcomes = () => [true] } = action;
+  const { hint = "Fill in the form.", present = (answer) => foreseen(answer, action), outcomes = () => [true] } = action;
   const holder = document.createElement("div");
   let changes = [];
   let offered = {};
@@ -134,19 +135,31 @@ export function ask(action) {
     if (holder.isConnected && submitted.every((change) => change.isDone)) dialog.close();
   }
 
+  /** Until a manual check has passed, the form has no button that Enter would press. */
+  function checkOnEnter(event) {
+    if (!isManual || event.key !== "Enter" || !event.target.matches("input") || isBusy || changes.some(isReady)) return;
+    event.preventDefault();
+    check(0);
+  }
+
   function draw() {
     const all = changes.flatMap((change) => (isReady(change) ? outcomes(change.answer) : false));
     const count = all.filter(Boolean).length;
-    render(
+    const hasMany = fields.length > 5 || action.isPreviewFirst;
+    const parts = [
+      html`<div class="fields ${hasMany ? "many" : ""}">${[...fields, REASON].map((each) => field(each, offered))}</div>`,
       html`
-      <form @input=${edited} @submit=${submit}>
-        <h2 id="dialog-title">${sentence(verb)} ${object}</h2>
-        ${about ? html`<p class="muted">${about}</p>` : nothing}
-        <div class="fields ${fields.length > 5 ? "many" : ""}">${[...fields, REASON].map((each) => field(each, offered))}</div>
         <section class="preview" aria-live="polite" aria-labelledby="preview" tabindex="0">
           <h3 id="preview">Preview</h3>
           ${changes.length ? preview(changes, present) : html`<p class="muted">${hint}</p>`}
-        </section>
+        </section>`,
+    ];
+    render(
+      html`
+      <form class=${action.isPreviewFirst ? "preview-first" : ""} @input=${edited} @submit=${submit} @keydown=${checkOnEnter}>
+        <h2 id="dialog-title">${sentence(verb)} ${object}</h2>
+        ${about ? html`<p class="muted">${about}</p>` : nothing}
+        ${action.isPreviewFirst ? parts.reverse() : parts}
         <div class="buttons">
           <button type="button" @click=${() => dialog.close()}>Close</button>
           ${isManual ? html`<button type="button" ?disabled=${isBusy} @click=${() => check(0)}>Check</button>` : nothing}
@@ -163,6 +176,7 @@ export function ask(action) {
   edited();
   offers(fields).then((names) => {
     offered = names;
-    if (names.VMs) edited();
+    if (isManual) draw();
+    else if (names.VMs) edited();
   });
 }

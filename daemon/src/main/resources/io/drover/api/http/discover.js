@@ -7,9 +7,9 @@ import {
   counted,
   filter,
   pager,
+  plain,
   size,
   table,
-  tellingOnce,
   total,
   vmLink,
   whenLoaded,
@@ -50,13 +50,13 @@ const parts = (vm) => [
   ...vm.devices,
 ];
 
-const row = (vm, tell) => [
+const row = (vm) => [
   html`<span class="named">${canBeAdded(vm) ? chosen.box(vm) : nothing}${vm.clustered ? vmLink(vm.name) : vm.name}</span>${otherNames(vm)}`,
   vm.node,
   badge(vm.state),
   html`<details><summary>${size(vm.memory)}, ${counted(vm.cpus, "processor")}</summary>${lines(parts(vm))}</details>`,
   MANAGERS[vm.manager],
-  html`<div>${PROTECTION_LEVELS[vm.bestCare] ?? "cannot be added"} <small class="lines">${vm.manager === "WindowsCluster" ? "Windows fails it over" : tell(vm.name, vm.obstacle)}</small></div>`,
+  html`<div>${PROTECTION_LEVELS[vm.bestCare] ?? "cannot be added"} <small class="lines">${vm.manager === "WindowsCluster" ? "Windows fails it over" : plain(vm.obstacle)}</small></div>`,
   canBeAdded(vm) ? actions.addVms([vm]) : nothing,
 ];
 
@@ -70,7 +70,6 @@ function list({ vms, silentNodes }, { status }, place) {
   matching.sort((one, other) => one.clustered - other.clustered || byName(one.name, other.name));
   const pages = Math.ceil(matching.length / ROWS);
   const page = Math.max(0, Math.min(Number(place.page) || 0, pages - 1));
-  const tell = tellingOnce();
   return html`
     <div class="title"><h2>${counted(matching.length, "VM")} on the hosts</h2> <div class="buttons">${filter("Filter VMs", place)} ${actions.monitorRoles(windowsRoles(status))}</div></div>
     ${silentNodes.map(({ key, value }) => html`<p class="refusal">The VMs of ${key} cannot be listed: ${value}.</p>`)}
@@ -79,7 +78,7 @@ function list({ vms, silentNodes }, { status }, place) {
       ${table(
         "VMs on the hosts",
         ["VM", "Host", "State", "Size", "Managed by", "Highest protection level", "Action"],
-        matching.slice(page * ROWS, (page + 1) * ROWS).map((vm) => row(vm, tell)),
+        matching.slice(page * ROWS, (page + 1) * ROWS).map(row),
       )}
     </div>
     ${pager({ page, pages }, place)}`;

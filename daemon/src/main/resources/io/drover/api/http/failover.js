@@ -1,4 +1,4 @@
-// The failovers of the last day: the latest above everything else, and each among the operations.
+// The failovers of the last day: the latest at the top of the Hosts view, and each among the operations.
 import { html, nothing } from "./lit-html.js";
 import { address, badge, counted, sentence, time } from "./format.js";
 import { redraw } from "./live.js";
@@ -33,7 +33,9 @@ function lastInWindows({ news, newsDetails, windowsClusters }) {
 }
 
 /** The news of a host covers Drover's own VMs too. */
-function latest({ failovers: [own], status }) {
+function latest({ failovers: [automatic], replicaFailover, status }) {
+  const isLater = replicaFailover && (!automatic || Date.parse(replicaFailover.at) > Date.parse(automatic.at));
+  const own = isLater ? { ...replicaFailover, isToReplicas: true } : automatic;
   const news = lastInWindows(status);
   return news && (!own || own.node === news.node || Date.parse(own.at) < Date.parse(news.at)) ? news : own;
 }
@@ -46,14 +48,28 @@ function newsText({ at, text, cause }) {
     <span class="advice">${names.map(sentence).join(". ")}.${wait}</span></p>`;
 }
 
+function recoveryText({ node, at, vms, down, safeUntil }) {
+  const recovered = `${down ? `${vms - down} of ` : ""}${counted(vms, "VM")} of ${node} ${vms === 1 ? "was recovered from its replica" : "were recovered from replicas"}`;
+  return html`<p><strong>Replica failover:</strong> ${recovered} on ${time(at)}.
+    ${safeUntil ? html`Writes after ${time(safeUntil)} may be lost.` : "It is unknown how much data is lost."}</p>`;
+}
+
+function text(last) {
+  if (last.isToReplicas) return recoveryText(last);
+  return last.text
+    ? newsText(last)
+    : html`<p><strong>Failover:</strong> ${last.node} failed on ${time(last.at)}, and ${outcome(last)}.</p>`;
+}
+
 export function banner(snapshot) {
   const last = latest(snapshot);
   const isTold = snapshot.causes.some((cause) => openFailover(snapshot, cause) === last);
   if (!last || isTold || localStorage.getItem(SEEN) === last.at) return nothing;
+  // A Replica failover may be ordered long after its incident began, so its link opens the latest incident.
   return html`
     <section class="verdict failover ${last.down ? "bad" : "warn"}" aria-label="Failover">
-      ${last.text ? newsText(last) : html`<p><strong>Failover:</strong> ${last.node} failed on ${time(last.at)}, and ${outcome(last)}.</p>`}
-      <div class="buttons">${story(last)} <button @click=${() => dismiss(last)}>Dismiss</button></div>
+      ${text(last)}
+      <div class="buttons">${story(last.isToReplicas ? {} : last)} <button @click=${() => dismiss(last)}>Dismiss</button></div>
     </section>`;
 }
 

@@ -17,7 +17,7 @@ export const listed = (names) => [...new Set(names)].map((name) => (name.include
 
 /** Resolves to the names that the lists among these fields offer, by kind, and to each VM's start order. */
 export async function offers(fields) {
-  if (!fields.some((each) => each.listOf)) return {};
+  if (!fields.some((each) => each.listOf || each.oneOf)) return {};
   const { answer = { nodes: [], vms: [] } } = await call("GetStatus", { pageSize: OFFERED_MAX });
   const names = (items) => items.map((item) => item.name).sort(byName);
   return {
@@ -33,7 +33,7 @@ function addToList({ target }) {
   target.value = "";
 }
 
-function control({ name, label, type = "text", choices, listOf, value = "", hint, placeholder }, offered) {
+function control({ name, label, type = "text", choices, listOf, oneOf, value = "", hint, placeholder }, offered) {
   const id = "field-" + name;
   const described = hint ? id + "-hint" : nothing;
   if (choices) {
@@ -43,7 +43,10 @@ function control({ name, label, type = "text", choices, listOf, value = "", hint
   if (type === "textarea")
     return html`<textarea id=${id} name=${name} rows="1" placeholder=${placeholder ?? nothing} .value=${value}></textarea>`;
   const input = html`<input id=${id} name=${name} type=${type} value=${type === "checkbox" ? nothing : value} ?checked=${value === true} placeholder=${placeholder ?? nothing}
-    maxlength=${listOf ? nothing : TEXT_MAX} autocomplete=${type === "password" ? "new-password" : "off"} aria-describedby=${described}>`;
+    maxlength=${listOf ? nothing : TEXT_MAX} autocomplete=${type === "password" ? "new-password" : "off"} aria-describedby=${described}
+    list=${oneOf ? id + "-names" : nothing}>`;
+  if (oneOf)
+    return html`${input}<datalist id="${id}-names">${(offered[oneOf] ?? []).map((each) => html`<option value=${each}></option>`)}</datalist>`;
   if (!listOf) return input;
   return html`<div class="list">${input}
     <select aria-label="Add to ${label}" @input=${addToList}>
@@ -52,7 +55,7 @@ function control({ name, label, type = "text", choices, listOf, value = "", hint
   </div>`;
 }
 
-/** Draws a field. `choices` are pairs of a value and its text; `listOf` is "nodes" or "VMs". */
+/** Draws a field. `choices` are pairs of a value and its text; `listOf` and `oneOf` offer the names of "nodes" or "VMs". */
 export const field = (each, offered) => html`
   <div class="field ${each.type ?? ""}">
     <label for="field-${each.name}">${each.label}</label> ${control(each, offered)}

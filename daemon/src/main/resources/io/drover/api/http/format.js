@@ -3,7 +3,7 @@ import { html, nothing } from "./lit-html.js";
 
 const MOODS = {
   good: ["Healthy", "Up", "Running", "Completed", "Done"],
-  bad: ["NoCoordinator", "Down", "Failed", "Critical", "Fatal", "Error"],
+  bad: ["NoCoordinator", "Down", "Failed", "Critical", "Fatal", "Error", "DecisionNeeded"],
   busy: ["Migrating", "Starting", "Stopping", "Joining", "InProgress"],
   idle: ["Off", "Saved", "Waiting", "Cancelled", "Info"],
 };
@@ -18,9 +18,11 @@ export const words = (word = "") => word.replace(/([a-z])([A-Z])/g, "$1 $2").toL
 
 export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Converts the UTC times in a message from the cluster to the browser's time zone. */
+/** Converts the UTC times in a message from the cluster to the browser's time zone, and its paths to pages of the manual. */
 export const plain = (text = "") =>
-  text.replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+Z/g, (at) => (Number.isNaN(Date.parse(at)) ? at : localTime(new Date(at))));
+  text
+    .replace(/\bdocs\/([\w-]+\.md)/g, "the manual ($1)")
+    .replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+Z/g, (at) => (Number.isNaN(Date.parse(at)) ? at : localTime(new Date(at))));
 
 export const total = (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
 
@@ -50,33 +52,19 @@ export function some(names, count = names.length, most = 3) {
   return named.join(", ") + (count > named.length ? ` and ${(count - named.length).toLocaleString("en")} more` : "");
 }
 
-/**
- * Returns a function that draws a VM's note, and folds it away if it has been told: for another VM, or at the end of
- * one of the sentences at the top of the page. VMs that wait for the same thing may differ in the details that follow a
- * semicolon, and such a note is folded too.
- */
-export function tellingOnce(atTheTop = []) {
-  const told = atTheTop.map((text) => ({ text, vm: undefined }));
-  return (vm, note) => {
-    if (!note) return nothing;
-    // The same cause can block both a VM's migration and its failover, in differently punctuated messages.
-    const cause = note.split(": ").at(-1);
-    const hasSameCause = (each) => each.vm === vm && each.text.replaceAll(":", "").includes(cause);
-    const same = told.find((each) => each.text === note || each.text.endsWith(" " + note) || hasSameCause(each));
-    const beginning = note.slice(0, note.indexOf("; ") + 1);
-    const earlier = same ?? told.find((each) => beginning && each.text.includes(beginning));
-    if (!earlier) {
-      told.push({ text: note, vm });
-      return plain(note);
-    }
-    const other = (same ? "same as " : "similar to ") + earlier.vm;
-    const where = earlier.vm === undefined ? "see the problem above" : earlier.vm === vm ? "see above" : other;
-    return html`<details class="again"><summary>${where}</summary>${plain(note)}</details>`;
-  };
+const WAITS = { decision_needed: "DecisionNeeded", host_out_of_service: "WaitingForHost" };
+
+/** A VM that is off although it should run is waiting for something. Only some waits end by themselves. */
+export function stateOf({ state, desired, cause }) {
+  const isWaiting = state === "Off" && desired === "Running";
+  return isWaiting || cause === "decision_needed" ? (WAITS[cause] ?? "StartPending") : state;
 }
 
-/** A VM that is off although it should run is waiting for something. */
-export const stateOf = (vm) => (vm.state === "Off" && vm.desired === "Running" ? "StartPending" : vm.state);
+/** Returns a VM's message. For a host that is down, the page has buttons in place of the message's commands. */
+export function noteOf({ state, cause, message }) {
+  if (cause === "decision_needed") return "start its host, or fail over to its replica";
+  return state === "Unmonitored" && cause === "host_down" ? "its host is down, but it may still run there" : message;
+}
 
 /** Whether a node in this state takes no part in its Windows cluster. A paused node does. */
 export const isOut = (state) => ["down", "joining", "unknown"].includes(state);
@@ -160,6 +148,15 @@ export function withCommand(text) {
 
 /** A remedy that is only a command shows something, which the page does too. */
 export const advice = (remedy) => (remedy.startsWith("drover ") ? "" : remedy);
+
+/** Names a command's options as a dialog's fields do, and says so if an option is only on the command line. */
+export function inTermsOf(fields, remedy) {
+  if (remedy.includes("drover ")) return withCommand(remedy);
+  const labelOf = (option) => fields.find(({ name }) => words(name).replaceAll(" ", "-") === option)?.label;
+  return plain(remedy).replace(/--([a-z-]+)/g, (all, option) =>
+    labelOf(option) ? `the option “${labelOf(option)}”` : `the command-line option ${all}`,
+  );
+}
 
 export const refusal = (problem) => html`
   <div class="refusal">

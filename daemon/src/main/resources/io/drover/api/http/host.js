@@ -11,7 +11,6 @@ import {
   section,
   size,
   table,
-  tellingOnce,
   time,
   vmLink,
   whenLoaded,
@@ -21,23 +20,35 @@ import { load } from "./live.js";
 import { evictionButtons } from "./eviction.js";
 import { graphs } from "./graph.js";
 import { hostButtons, roleState, roles, rolesOn, stateBadge, states, withoutRoles } from "./hosts.js";
-import { reasons } from "./overview.js";
 import { vmTable } from "./vms.js";
 import { eventTable } from "./timeline.js";
 import { recovery } from "./replicas.js";
 import * as actions from "./actions.js";
 
 const EVENTS_LISTED = 15;
+const OBSTACLES_OF_A_KIND = 3;
 
-function staying({ drain }, tell) {
-  const rows = (drain?.obstacle?.parts ?? []).map(({ vm, why }) => [vmLink(vm), tell(vm, why)]);
-  return rows.length ? section("staying", "VMs that block a drain", nothing, table("Blocked migrations", ["VM", "Reason"], rows)) : nothing;
+/** The status has only the first obstacles of each kind, and the dry run of a drain has all. */
+function staying({ drain }) {
+  const parts = drain?.obstacle?.parts ?? [];
+  if (parts.length === 0) return nothing;
+  const mayBeCut = parts.some(({ kind }) => parts.filter((other) => other.kind === kind).length >= OBSTACLES_OF_A_KIND);
+  return section("staying", "VMs that block a drain", nothing, [
+    table(
+      "Blocked migrations",
+      ["VM", "Reason"],
+      parts.map(({ vm, why }) => [vmLink(vm), plain(why)]),
+    ),
+    mayBeCut
+      ? html`<p class="muted">Up to ${OBSTACLES_OF_A_KIND} VMs are listed for each reason. The preview of a drain lists all.</p>`
+      : nothing,
+  ]);
 }
 
-function ownVms(snapshot, place, tell) {
+function ownVms(snapshot, place) {
   const status = { ...snapshot.status, vms: withoutRoles(snapshot.status) };
   return status.vms.length || snapshot.pages > 1
-    ? section("guests", "VMs", nothing, [vmTable({ ...snapshot, status }, place, tell, "node"), pager(snapshot, place)])
+    ? section("guests", "VMs", nothing, [vmTable({ ...snapshot, status }, place, "node"), pager(snapshot, place)])
     : nothing;
 }
 
@@ -106,7 +117,6 @@ export function host(snapshot, place) {
   const [node] = snapshot.status.nodes;
   if (!node) return html`<p class="card">The cluster has no host named ${place.name}.</p>`;
   const events = load("ListEvents", { node: node.name, limit: 500 }, { reloadMillis: 5000 });
-  const tell = tellingOnce(reasons(snapshot));
   return html`
     <div class="title">
       <h2>${node.name}</h2> ${states(snapshot, node).map(stateBadge)}
@@ -115,8 +125,8 @@ export function host(snapshot, place) {
     <div class="columns">
       <div class="side">
         ${recovery({ node: node.name }, snapshot.status.vms, node)}
-        ${staying(node, tell)} ${node.witness ? nothing : graphs({ node: node.name }, node.cpus, node.memoryTotal, events.answer?.events)}
-        ${ownVms(snapshot, place, tell)} ${roleTable(snapshot, node)}
+        ${staying(node)} ${node.witness ? nothing : graphs({ node: node.name }, node.cpus, node.memoryTotal, events.answer?.events)}
+        ${ownVms(snapshot, place)} ${roleTable(snapshot, node)}
         ${checks(node)} ${storage(node)}
         ${section(
           "history",

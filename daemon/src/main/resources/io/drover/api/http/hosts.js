@@ -76,7 +76,10 @@ function chip(vm, isArriving) {
   const note = vm.move
     ? `${isArriving ? "from " + vm.move.source : "to " + vm.move.target}, ${vm.move.percent} %`
     : vm.state === "Running"
-      ? (vm.windowsRole && "Windows role") || (vm.care !== "Protected" && PROTECTION_LEVELS[vm.care]) || size(vm.memory)
+      ? (vm.windowsRole && "Windows role") ||
+        (vm.protection === "replica" && "recoverable") ||
+        (vm.care !== "Protected" && PROTECTION_LEVELS[vm.care]) ||
+        size(vm.memory)
       : words(state);
   return html`
     <li class="vm ${mood(state)} ${isArriving ? "arriving" : ""}" data-state=${vm.state}>
@@ -85,9 +88,12 @@ function chip(vm, isArriving) {
     </li>`;
 }
 
+/** A VM that should run and can run on one host only stays on that host's card while it is down. */
+const cardOf = (vm) => vm.node || (vm.desired === "Running" && vm.registeredNode) || "";
+
 /** Counts the VMs of a card that are not drawn as roles. Of a long list, the snapshot has only the first. */
 function vmCount({ status, hosted }, node) {
-  const isHere = (vm) => vm.node === node;
+  const isHere = (vm) => cardOf(vm) === node;
   const shown = withoutRoles(status).filter(isHere).length;
   const isCut = hosted[node] > status.vms.filter(isHere).length;
   const isCounted = ({ monitored, host, state }) => monitored && host && (state === "offline" || state === "failed" ? "" : host) === node;
@@ -96,7 +102,7 @@ function vmCount({ status, hosted }, node) {
 
 function guests(snapshot, node, ifEmpty) {
   const vms = withoutRoles(snapshot.status);
-  const own = vms.filter((vm) => vm.node === node);
+  const own = vms.filter((vm) => cardOf(vm) === node);
   const arriving = vms.filter((vm) => vm.move?.target === node && vm.node !== node);
   const more = vmCount(snapshot, node) - own.length;
   return own.length + arriving.length + more === 0

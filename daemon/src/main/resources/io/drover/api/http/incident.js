@@ -25,6 +25,7 @@ const story = ({ summary, firstSign, proofs, outages, events }, silentNodes, oth
       <h3 id="summary">${sentence(summary)}</h3>
       <dl>
         ${firstSign ? fact("First symptom", firstSign) : nothing} ${proofs.map((proof) => fact("Fencing", proof))}
+        ${outages.slice(0, OUTAGES_MAX).map(({ replicaFailover }) => (replicaFailover ? fact("Recovery", replicaFailover) : nothing))}
         ${silentNodes.length ? html`<dt>No response from</dt><dd>${silentNodes.join(", ")}. Events that were not yet copied to other hosts are missing.</dd>` : nothing}
       </dl>
       ${outages.length ? outageTable(outages) : nothing}

@@ -6,7 +6,7 @@ import { administer } from "./actions.js";
 /**
  * @typedef {Record<string, string>} Values
  * @typedef {{ type: string, name: string, values: { key: string, value: string }[], secretNames: string[] }} Integration
- * @typedef {{ name: string, label: string, type?: string, hint?: string, placeholder?: string, choices?: string[][] }} Field
+ * @typedef {{ name: string, label: string, type?: string, hint?: string, placeholder?: string, choices?: string[][], oneOf?: string }} Field
  * @typedef {{ noun: string, nameField: Field, fields: Field[], summary: (values: Values) => string }} Kind
  */
 
@@ -22,7 +22,7 @@ const ROLES = { administrators: "Administrator groups", operators: "Operator gro
 const KINDS = {
   bmc: {
     noun: "BMC",
-    nameField: { name: "name", label: "Host" },
+    nameField: { name: "name", label: "Host", oneOf: "nodes" },
     fields: [
       { name: "url", label: "Address", placeholder: "https://hv1-bmc.corp.example" },
       USER,
@@ -96,6 +96,12 @@ function changesIn(fields, form) {
 }
 
 /**
+ * Writes a fingerprint as BMCs and browsers show it.
+ * @param {string} digits
+ */
+const inPairs = (digits) => digits.toUpperCase().replace(/[0-9A-F]{2}(?=[0-9A-F])/g, "$&:");
+
+/**
  * Each check logs in, so checking while somebody types would lock the account.
  * @param {string} text
  * @param {string} name
@@ -109,7 +115,7 @@ const checkedOnRequest = (text, name) => ({
   proposal: ({ fingerprint }) =>
     fingerprint && {
       values: { fingerprint },
-      note: "No password was sent. If the BMC's own console shows the same fingerprint, click Check again to trust it.",
+      note: `No password was sent. If the BMC's own console shows ${inPairs(fingerprint)}, click Check again to trust it.`,
     },
 });
 

@@ -30,15 +30,24 @@ function summary(snapshot, operation) {
     </div>`;
 }
 
+const ifLossy = ({ kind }, cell) => (kind === "ReplicaFailover" ? [cell] : []);
+
+const loss = ({ startedAt, safeUntil }) => startedAt && (safeUntil ? html`writes after ${time(safeUntil)}` : "unknown");
+
 const steps = (operation) =>
   table(
     `Steps of ${operation.id}`,
-    ["VM", "State", ...(isOfReplicas(operation) ? ["Replica on"] : ["Migration", "Blackout", "Duration"]), "Note"],
+    [
+      "VM",
+      "State",
+      ...(isOfReplicas(operation) ? ["Replica on", ...ifLossy(operation, "Possible data loss")] : ["Migration", "Blackout", "Duration"]),
+      "Note",
+    ],
     operation.steps.map((step) => [
       vmLink(step.vm),
       state(step.state),
       ...(isOfReplicas(operation)
-        ? [step.target]
+        ? [step.target, ...ifLossy(operation, loss(step))]
         : [[step.source, step.target].filter(Boolean).join(" → "), duration(step.blackout), duration(step.duration)]),
       plain(step.message + (advice(step.remedy) && `. To do: ${step.remedy}`)),
     ]),

@@ -52,7 +52,8 @@ const IN_SIGHT = {
   restart_agent: "Restart its agent, or switch the host off and confirm that it is off.",
   start_host: "Start the host. It rejoins the cluster automatically.",
   rejoin_host: "Start the host. It has missed the replacement of the CA, and needs a token and drover certs rejoin.",
-  fail_over_replicas: "Start the host. If it is lost, fail its VMs over to their replicas.",
+  fail_over_replicas:
+    "Nothing restarts its replicated VMs automatically. Start the host, which loses no data, or fail its VMs over to their replicas.",
   keep_old_copies_off: "Disconnect the host before you start it: Hyper-V may start the old copies of VMs that have failed over.",
   check_host: "Check the host's power, network and agent.",
   check_disks: "Check that its storage is reachable and has free space. Turning it off loses its unsaved data.",
@@ -76,33 +77,37 @@ function reason({ kind, subject, why, details }, { operations }) {
   return left ? `${left.vm} was not migrated: ${left.message}` : why;
 }
 
-/** Returns the reasons that the top of the page gives, so that a view need not repeat them. */
-export const reasons = ({ causes, status }) => causes.map((cause) => reason(cause, status)).filter(Boolean);
-
 /** Warns if a cause's host has taken the last spare vote with it. */
 const lastVote = ({ subject }, { quorum }) =>
   quorum?.spare === 0 && !quorum.unneeded && quorum.voters.some(({ node, alive }) => node === subject && !alive)
     ? " If one more voter fails, the cluster loses quorum."
     : "";
 
+const isBrief = () => live.view !== "hosts";
+
 /** Nobody has to act on a normal part of a rolling update. */
 const plannedLine = ({ title }) => html`<li><span>${badge("planned", "busy")} ${title}</span></li>`;
 
-function line(cause, snapshot) {
+/** The worst problem is the headline. Outside the Hosts view, all but its title and buttons is folded away. */
+function line(cause, snapshot, isHeadline) {
   const { title, isCritical, kind, remedy, subject, toDo, vms, vmCount, details, count } = cause;
   const why = reason(cause, snapshot.status);
   const failover = openFailover(snapshot, cause);
   const buttons = BY_REMEDY[remedy] ?? BY_KIND[kind];
   // A cause leaves a VM out while a host tries to start it, but the failover counts it until it runs.
   const affected = vmCount && vms[0] !== subject ? `Affects ${some(vms, Math.max(vmCount, failover?.down ?? 0))}. ` : "";
+  const explanation = [
+    why ? html`<span class="advice">${withCommand(why)}.</span>` : nothing,
+    html`<span class="advice">${affected}${nextStep(cause, buttons)}${lastVote(cause, snapshot.status)}</span>`,
+  ];
   return html`
     <li>
       <details>
         <summary>
-          <span>${badge(isCritical ? "critical" : "warning", isCritical ? "bad" : "warn")} <b>${title}</b></span>
-          ${why ? html`<span class="advice">${plain(why)}.</span>` : nothing}
-          <span class="advice">${affected}${nextStep(cause, buttons)}${lastVote(cause, snapshot.status)}</span>
+          <span>${badge(isCritical ? "critical" : "warning", isCritical ? "bad" : "warn")} <b id=${isHeadline ? "verdict" : nothing} aria-live=${isHeadline ? "polite" : nothing}>${title}</b></span>
+          ${isBrief() ? nothing : explanation}
         </summary>
+        ${isBrief() ? explanation : nothing}
         ${details.map((text) => html`<p>${withCommand(sentence(plain(text)))}</p>`)}
         ${count > details.length ? html`<p>And ${count - details.length} more.</p>` : nothing}
         ${toDo && buttons ? html`<p>${withCommand("To do: " + toDo)}</p>` : nothing}
@@ -111,18 +116,27 @@ function line(cause, snapshot) {
     </li>`;
 }
 
-function protection({ guarded, unguarded, off, roles }) {
-  const own = `${counted(guarded, "VM")} highly available${unguarded ? `, ${unguarded.toLocaleString("en")} without failover` : ""}${off ? `, ${off.toLocaleString("en")} off` : ""}.`;
+function protection({ guarded, recoverable, unguarded, off, roles }) {
+  const kinds = [
+    (guarded || !recoverable) && [guarded, "highly available"],
+    recoverable && [recoverable, recoverable === 1 ? "recoverable from its replica" : "recoverable from replicas"],
+    unguarded && [unguarded, "without failover"],
+    off && [off, "off"],
+  ].filter(Boolean);
+  const own = kinds.map(([count, kind], at) => `${at ? count.toLocaleString("en") : counted(count, "VM")} ${kind}`).join(", ") + ".";
   if (!roles) return own;
-  const others = guarded ? own : unguarded ? `${counted(unguarded, "other VM")} without failover.` : "";
+  const others = guarded || recoverable ? own : unguarded ? `${counted(unguarded, "other VM")} without failover.` : "";
   return `${counted(roles, "role")} protected by Windows. ${others}`.trim();
 }
 
+/** Returns the mood and a sentence, and the cause that is the headline in place of that sentence, if there is one. */
 function verdict(snapshot) {
-  const { status, problems, guarded, unguarded, roles, causes } = snapshot;
+  const { status, problems, guarded, recoverable, unguarded, roles, causes } = snapshot;
   const unplanned = causes.filter(({ isPlanned }) => !isPlanned);
   const count = problems - causes.length + unplanned.length;
+  const [worst] = unplanned;
   if (problems && !count) return ["busy", `A host is being updated. ${protection(snapshot)}`];
+  if (worst?.remedy === "force_quorum_for_replicas") return ["bad", "", worst];
   if (status.health === "NoCoordinator") {
     return [
       "bad",
@@ -131,8 +145,8 @@ function verdict(snapshot) {
         : "The cluster has no coordinator, so it cannot fail over or migrate VMs.",
     ];
   }
-  if (count) return [unplanned[0]?.isCritical ? "bad" : "warn", `${counted(count, "problem")}. ${protection(snapshot)}`];
-  if (unguarded && !guarded && !roles)
+  if (count) return [worst?.isCritical ? "bad" : "warn", `${counted(count, "problem")}. ${protection(snapshot)}`, worst];
+  if (unguarded && !guarded && !recoverable && !roles)
     return ["warn", `No problems, but ${counted(unguarded, "VM")} ${unguarded === 1 ? "is" : "are"} not highly available.`];
   return ["good", `No problems. ${protection(snapshot)}`];
 }
@@ -154,29 +168,38 @@ function figures({ status, nodes, vms, outside, openNodes }) {
     </p>`;
 }
 
-/** Advice is collapsed where it would push problems or another task off a small screen. */
+/** Advice is collapsed where it would push problems off a small screen. */
 const adviceList = ({ status, problems }) => html`
-  <details id="advice" ?open=${!problems && ["hosts", "operations"].includes(live.view)}>
+  <details id="advice" ?open=${!problems}>
     <summary>Advice (${status.advice.length})</summary>
     ${status.advice.map((text) => html`<p class="advice">${withCommand(sentence(text))}</p>`)}
   </details>`;
 
+function problemList(snapshot, headline) {
+  const { problems, causes } = snapshot;
+  const all = headline ? [headline, ...causes.filter((cause) => cause !== headline)] : causes;
+  const shown = isBrief() ? all.slice(0, 1) : all;
+  return html`
+    <ul id="problems">
+      ${shown.map((cause) => (cause.isPlanned ? plannedLine(cause) : line(cause, snapshot, cause === headline)))}
+      ${problems > shown.length && !isBrief() ? html`<li>And ${problems - shown.length} more.</li>` : nothing}
+    </ul>`;
+}
+
 export function overview(snapshot) {
   const { status, problems, causes } = snapshot;
-  const [mood, text] = verdict(snapshot);
+  const [mood, text, headline] = verdict(snapshot);
   const update = causes.some(({ kind }) => kind.startsWith("maintenance")) ? "" : progress(status);
+  const others = isBrief() && problems > 1 ? html`<p><a href="#hosts">${counted(problems - 1, "more problem")}</a></p>` : nothing;
   return html`
-    <section class="verdict ${mood}" aria-label="Cluster status">
-      <p id="verdict" aria-live="polite">${text}</p>
-      ${status.coordinator ? figures(snapshot) : nothing}
+    <section class="verdict ${mood} ${isBrief() ? "brief" : ""}" aria-label="Cluster status">
+      ${headline ? problemList(snapshot, headline) : html`<p id="verdict" aria-live="polite">${text}</p>`}
+      <div class="totals">
+        ${others} ${headline && text && !isBrief() ? html`<p class="muted">${text}</p>` : nothing}
+        ${status.coordinator ? figures(snapshot) : nothing}
+      </div>
       ${update ? html`<p id="rolling-update">The <a href="#operations">rolling update</a> ${update}</p>` : nothing}
-      ${
-        problems
-          ? html`<ul id="problems">
-        ${causes.map((cause) => (cause.isPlanned ? plannedLine(cause) : line(cause, snapshot)))} ${problems > causes.length ? html`<li>And ${problems - causes.length} more.</li>` : nothing}
-      </ul>`
-          : nothing
-      }
-      ${status.advice.length ? adviceList(snapshot) : nothing}
+      ${problems && !headline ? problemList(snapshot) : nothing}
+      ${status.advice.length && ["hosts", "operations"].includes(live.view) ? adviceList(snapshot) : nothing}
     </section>`;
 }

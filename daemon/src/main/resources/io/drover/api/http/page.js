@@ -60,7 +60,7 @@ function draw() {
       ${snapshot ? visitor(snapshot) : nothing}
     </header>
     <main class=${live.isLost ? "stale" : ""}>
-      ${snapshot ? [banner(snapshot), overview(snapshot), live.view === here.view ? VIEWS[here.view](snapshot, here) : nothing] : nothing}
+      ${snapshot ? [here.view === "hosts" ? banner(snapshot) : nothing, overview(snapshot), live.view === here.view ? VIEWS[here.view](snapshot, here) : nothing] : nothing}
     </main>
     <footer>
       <a href="status.json">status.json</a> <a href="metrics">Metrics</a> <a href="api/v1/openapi.json">API</a>

@@ -49,11 +49,17 @@ function settingRow(setting) {
   ];
 }
 
+/** Most clusters keep the defaults, so only the settings of rolling updates are unfolded. */
 const groups = ({ settings }) =>
   Object.entries(GROUPS).map(([group, title]) => {
-    const rows = settings.filter((setting) => groupOf(setting) === group).map(settingRow);
-    const list = table("Settings: " + title, ["Setting", "Value", "Description", "Action"], rows);
-    return rows.length ? section("settings-" + group, title, nothing, html`<div class="settings">${list}</div>`) : nothing;
+    const own = settings.filter((setting) => groupOf(setting) === group);
+    if (own.length === 0) return nothing;
+    const changed = own.filter(({ value, defaultValue }) => value !== defaultValue).length;
+    return html`
+      <details class="card settings" ?open=${group === "maintenance"}>
+        <summary><b>${title}</b> <span class="muted">${counted(own.length, "setting")}${changed ? `, ${changed} changed` : ""}</span></summary>
+        ${table("Settings: " + title, ["Setting", "Value", "Description", "Action"], own.map(settingRow))}
+      </details>`;
   });
 
 export function settings(snapshot) {
@@ -66,6 +72,6 @@ export function settings(snapshot) {
       </div>
       <p class="muted">While automatic failover is suspended, the cluster does not fence hosts, and does not start or migrate VMs by itself.</p>
     </section>
-    ${backup(snapshot.status)}
-    ${whenLoaded(load("GetConfig"), (config) => [integrations(config.integrations, location.protocol === "https:"), groups(config)])}`;
+    ${whenLoaded(load("GetConfig"), (config) => [integrations(config.integrations, location.protocol === "https:"), groups(config)])}
+    ${backup(snapshot.status)}`;
 }

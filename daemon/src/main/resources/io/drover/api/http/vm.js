@@ -14,6 +14,7 @@ import {
   table,
   time,
   whenLoaded,
+  withCommand,
   words,
 } from "./format.js";
 import { load } from "./live.js";
@@ -39,16 +40,17 @@ function failoverTime({ total, known, unknownWaits }) {
   return total ? `about ${estimated}` : `unknown: ${estimated} plus the wait for ${unknownWaits.join(" and ").replaceAll("_", " ")}`;
 }
 
-function about(vm, { failover, replicaRecovery } = {}) {
+function about(vm, { failover, protection } = {}) {
   const move = vm.lastMigration;
   return facts({
     Host: (vm.node || vm.registeredNode) && hostLink(vm.node || vm.registeredNode),
     Since: vm.since && time(vm.since),
     Detail: vm.detail && plain(vm.detail),
     "Protection level": [PROTECTION_LEVELS[vm.care ?? "Protected"], vm.obstacle].filter(Boolean).join(": "),
+    Protection: protection === "replica" && "recoverable from a replica",
     "Fails over": vm.windowsRole
       ? failover?.why || "by Windows"
-      : failover && (failover.possible ? html`to ${hostLink(failover.target)}` : manualFailover(replicaRecovery)),
+      : failover && (failover.possible ? html`to ${hostLink(failover.target)}` : manualFailover({ protection })),
     "Failover time": failover?.estimate && failoverTime(failover.estimate),
     Memory: size(vm.memory),
     Processors: vm.cpus,
@@ -86,7 +88,7 @@ const buttons = ({ vm, candidates, settings }) => [
 
 const why = ({ vm, sentences, candidates }) =>
   section("why", "Placement", nothing, [
-    sentences.map((text) => html`<p>${text.startsWith(vm.name) ? plain(text) : sentence(plain(text))}.</p>`),
+    sentences.map((text) => html`<p>${withCommand(text.startsWith(vm.name) ? text : sentence(text))}.</p>`),
     vm.move ? html`<progress max="100" value=${vm.move.percent} aria-label="Migration to ${vm.move.target}"></progress>` : nothing,
     vm.windowsRole
       ? html`<p class="muted">To start, stop or move this role, use Failover Cluster Manager.</p>`

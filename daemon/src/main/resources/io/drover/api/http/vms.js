@@ -7,19 +7,18 @@ import {
   duration,
   filter,
   hostLink,
+  noteOf,
   pager,
   size,
   stateOf,
   table,
-  tellingOnce,
   vmLink,
   windowsRoles,
+  withCommand,
   words,
 } from "./format.js";
 import { load } from "./live.js";
 import { choice } from "./choosing.js";
-import { reasons } from "./overview.js";
-import { isPossible } from "./replica-preview.js";
 import * as actions from "./actions.js";
 
 const chosen = choice((vm) => vm.name);
@@ -43,14 +42,18 @@ function head(column, place) {
   };
 }
 
-const note = (vm, tell) => (vm.move ? `to ${vm.move.target}, ${vm.move.percent} %` : tell(vm.name, vm.message || vm.failover?.why));
+function note(vm) {
+  if (vm.move) return `to ${vm.move.target}, ${vm.move.percent} %`;
+  const text = noteOf(vm) || (vm.protection !== "replica" && vm.failover?.why);
+  return text ? withCommand(text) : nothing;
+}
 
 /** Says whether a VM that does not fail over automatically could be failed over to its replica. */
-export const manualFailover = (recovery) => (recovery && isPossible(recovery) ? "manually" : badge("no", "warn"));
+export const manualFailover = ({ protection }) => (protection === "replica" ? "manually, to its replica" : badge("no", "warn"));
 
 /** A role's note says if Windows has no node for it. */
 const failover = (vm) =>
-  vm.windowsRole ? "by Windows" : vm.failover && (vm.failover.possible ? "to " + vm.failover.target : manualFailover(vm.replicaRecovery));
+  vm.windowsRole ? "by Windows" : vm.failover && (vm.failover.possible ? "to " + vm.failover.target : manualFailover(vm));
 
 export const replicationHealth = ({ health }) => badge(health, { ok: "good", failing: "bad" }[health] ?? "warn");
 
@@ -70,8 +73,8 @@ const buttons = (hosts) => (vms) => {
   ];
 };
 
-/** Draws a snapshot's VMs, with their notes as `tell` draws them, and without the column that is named. */
-export function vmTable({ status, targets }, place, tell, without) {
+/** Draws a snapshot's VMs, without the column that is named. */
+export function vmTable({ status, targets }, place, without) {
   const columns = Object.keys(COLUMNS).filter((column) => column !== without);
   const ifReplicated = (cell) => (status.vms.some((vm) => vm.replication) ? [cell] : []);
   return [
@@ -79,12 +82,7 @@ export function vmTable({ status, targets }, place, tell, without) {
     table(
       "List of VMs",
       [...columns.map((column) => head(column, place)), "Fails over", ...ifReplicated("Replication"), "Note"],
-      status.vms.map((vm) => [
-        ...columns.map((column) => COLUMNS[column][1](vm)),
-        failover(vm),
-        ...ifReplicated(replica(vm)),
-        note(vm, tell),
-      ]),
+      status.vms.map((vm) => [...columns.map((column) => COLUMNS[column][1](vm)), failover(vm), ...ifReplicated(replica(vm)), note(vm)]),
     ),
   ];
 }
@@ -105,5 +103,5 @@ export const vms = (snapshot, place) => html`
     <div class="buttons">${filter("Filter VMs", place)} ${actions.may("administrator") ? html`<a href="#discover">Add VMs</a>` : nothing}</div>
   </div>
   ${unmonitoredRoles(snapshot)}
-  <div class="card">${vmTable(snapshot, place, tellingOnce(reasons(snapshot)))}</div>
+  <div class="card">${vmTable(snapshot, place)}</div>
   ${pager(snapshot, place)}`;

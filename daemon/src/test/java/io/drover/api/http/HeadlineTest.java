@@ -2,9 +2,13 @@ package io.drover.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.engine.coordinator.ReplicaPairModel;
+import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.WindowsModel;
 import io.drover.model.windows.RoleState;
+import io.drover.proto.v1.GetStatusResponse;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -21,5 +25,34 @@ class HeadlineTest {
         assertThat(Stream.of("roles", "guarded", "unguarded", "outside", "problems")
                         .map(key -> headline.get(key).asInt()))
                 .containsExactly(4, 1, 0, 0, 0);
+    }
+
+    @Test
+    void aDeadHostWithReplicatedVmsLeadsWithTheDecisionAndIsNoRunningFailover() {
+        ReplicaPairModel pair = new ReplicaPairModel(3);
+        ObjectNode sound = Headline.of(pair.status());
+        assertThat(Stream.of("guarded", "recoverable", "unguarded", "problems")
+                        .map(key -> sound.get(key).asInt()))
+                .containsExactly(0, 2, 0, 0);
+
+        pair.cluster.host("hv1").powerOff();
+        pair.cluster.ticks(60).ask(Requests.confirmDead("hv1", true));
+        ObjectNode page = new Selection("hosts", "", "name", 0).of(statusAfterAWhile(pair));
+        assertThat(page.at("/causes/0/title").asText()).isEqualTo("hv1 is down: a decision is needed for 2 VMs");
+        assertThat(page.at("/hosted/hv1").asInt()).isEqualTo(2);
+        assertThat(page.get("failovers")).isEmpty();
+
+        pair.failOver("app", "db");
+        pair.cluster.ticks(2);
+        pair.promote("app", "db");
+        JsonNode recovery = Failovers.toReplicas(statusAfterAWhile(pair));
+        assertThat(Stream.of("node", "vms", "down").map(key -> recovery.get(key).asText()))
+                .containsExactly("hv1", "2", "0");
+        assertThat(recovery.has("safeUntil")).isTrue();
+    }
+
+    private static GetStatusResponse statusAfterAWhile(ReplicaPairModel pair) {
+        pair.cluster.ticks(10);
+        return pair.status();
     }
 }
