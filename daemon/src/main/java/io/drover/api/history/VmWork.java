@@ -2,6 +2,7 @@ package io.drover.api.history;
 
 import io.drover.engine.coordinator.failover.SilentHost;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
+import io.drover.engine.coordinator.status.PlannedOutages;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
@@ -129,8 +130,9 @@ final class VmWork {
             return Optional.of(OutageCause.STOPPED);
         } else if (view.clusterStop().isPresent()) {
             return Optional.of(OutageCause.CLUSTER_STOPPED);
-        } else if (vm.phase() instanceof Phase.Stopped
-                && ShutdownRules.keptFor(view, vm).isPresent()) {
+        } else if (PlannedOutages.isInPlannedFailover(vm, view)
+                || (vm.phase() instanceof Phase.Stopped
+                        && ShutdownRules.keptFor(view, vm).isPresent())) {
             return Optional.of(OutageCause.HOST_WORK);
         }
         return vm.stopRequest().map(request -> {

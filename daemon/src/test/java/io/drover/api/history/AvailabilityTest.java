@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Timestamp;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.FakeHost;
+import io.drover.engine.coordinator.ReplicaPairModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
@@ -63,7 +64,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the coordinators' watches make of a cluster's days. */
 class AvailabilityTest {
-    private final ClusterModel cluster =
+    private ClusterModel cluster =
             ClusterModel.of(3).running("web", "hv2", 4).running("db", "hv3", 4).ticks(4);
     private final Map<Timestamp, Watch> watches = new HashMap<>();
     private Watcher watcher = new Watcher();
@@ -433,5 +434,23 @@ class AvailabilityTest {
         }
 
         assertThat(log.runs().getRunsList()).map(GuestRun::getEnd).containsExactly("crashed", "");
+    }
+
+    @Test
+    void aSlowPlannedFailoverIsOnePlannedOutage() {
+        ReplicaPairModel pair = new ReplicaPairModel(3);
+        cluster = pair.cluster;
+        pass(Duration.ofSeconds(10));
+        pair.failOverAsPlanned("db");
+        for (int call = 0; call < 9; call++) {
+            pass(Duration.ofSeconds(50));
+            pair.obey();
+        }
+
+        assertThat(cluster.host("hv2").isExecuting(new VmId("db"))).isTrue();
+        assertThat(of("db").getOutagesList()).singleElement().satisfies(outage -> {
+            assertThat(outage.getPlanned()).isTrue();
+            assertThat(Times.fromProto(outage.getLength())).isGreaterThan(LapseTracker.START_TIME);
+        });
     }
 }

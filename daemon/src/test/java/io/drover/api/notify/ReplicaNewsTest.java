@@ -6,10 +6,12 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.ReplicaPairModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.model.VmId;
 import io.drover.model.node.PowerCycle;
+import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Cause;
-import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.Phase;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -148,14 +150,45 @@ class ReplicaNewsTest {
                 .contains("the writes after");
     }
 
-    /** A planned failover leaves the same record behind. */
-    @Test
-    void aPendingFailoverWithoutAnUnplannedOperationIsNoNews() {
-        VmRecord db = cluster.vm("db");
-        cluster.put(db.withReplica(db.replica().withIsFailoverPending(true)).stopped(new NodeId("hv2")))
-                .ticks(2);
+    private OperationId shutDownForPlannedFailover() {
+        OperationId move = pair.failOverAsPlanned("db");
+        pass(2);
+        pair.obey();
+        pass(10);
+        assertThat(cluster.vm("db").phase()).isInstanceOf(Phase.Stopped.class);
+        return move;
+    }
 
-        assertThat(pair.status().getNewsList()).isEmpty();
+    @Test
+    void aPlannedFailoverIsNeitherAProblemNorARecovery() {
+        OperationId move = shutDownForPlannedFailover();
+        for (int call = 0; call < 8; call++) {
+            pass(40);
+            assertThat(pair.status().getProblemsList()).isEmpty();
+            assertThat(pair.status().getNewsList()).isEmpty();
+            pair.obey();
+        }
+
+        assertThat(cluster.view().operations().get(move).state()).isEqualTo(OperationState.COMPLETED);
+        assertThat(cluster.host("hv2").isExecuting(new VmId("db"))).isTrue();
+        assertThat(told.texts).isEmpty();
+    }
+
+    @Test
+    void aPlannedFailoverThatLosesItsSourceAsksForADecision() {
+        shutDownForPlannedFailover();
+
+        assertThat(loseHost())
+                .singleElement()
+                .asString()
+                .startsWith("CRITICAL: hv1 is down: a decision is needed for 2 VMs\n");
+    }
+
+    @Test
+    void aPlannedFailoverThatGetsNowhereIsTold() {
+        shutDownForPlannedFailover();
+
+        assertThat(pass(30 * 60)).anyMatch(text -> text.startsWith("CRITICAL: db is down"));
     }
 
     @Test

@@ -2,14 +2,19 @@ package io.drover.engine.coordinator;
 
 import io.drover.api.StatusResponses;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.report.CopyReport;
 import io.drover.model.report.HostAbilities;
+import io.drover.model.report.ReplicaOrder;
+import io.drover.model.report.ReplicaResult;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.ReplicatedCopy;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
@@ -22,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -42,19 +48,20 @@ public final class ReplicaPairModel {
 
     private final Map<VmId, CopyReport> copies = new HashMap<>();
     private final Map<String, Replication> replicas = new HashMap<>();
+    private final Map<String, Replication> primaries = new HashMap<>();
+    private final Map<VmId, CopyReport> oldCopies = new HashMap<>();
+    private final Map<String, List<ReplicaResult>> results = new HashMap<>();
 
     /** Each VM needs 4 GiB, and hv2 has 16. */
     public ReplicaPairModel(int hosts) {
         cluster = ClusterModel.of(hosts).host("hv2", 16);
         cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
-        Map<String, Replication> primaries = new HashMap<>();
         for (String vm : List.of("app", "db")) {
             cluster.running(local(vm, 4), "hv1");
             primaries.put(key(vm), COPY.withRole(ReplicationRole.PRIMARY));
             replicas.put(key(vm), COPY);
             copies.put(new VmId(vm), new CopyReport(GuestState.OFF, "R:\\" + vm + ".vmcx", ReplicationRole.STANDBY));
         }
-        cluster.host("hv1").offers(HostAbilities.UNKNOWN.withComputer("hv1").withReplications(primaries));
         report();
         cluster.ticks(25);
     }
@@ -73,12 +80,61 @@ public final class ReplicaPairModel {
     }
 
     private void report() {
-        cluster.host("hv2")
+        report("hv1", oldCopies, primaries);
+        report("hv2", copies, replicas);
+    }
+
+    private void report(String host, Map<VmId, CopyReport> others, Map<String, Replication> survey) {
+        cluster.host(host)
                 .offers(HostAbilities.UNKNOWN
-                        .withComputer("hv2")
-                        .withCopies(Set.copyOf(copies.keySet()))
-                        .withCopyReports(Map.copyOf(copies))
-                        .withReplications(Map.copyOf(replicas)));
+                        .withComputer(host)
+                        .withCopies(Set.copyOf(others.keySet()))
+                        .withCopyReports(Map.copyOf(others))
+                        .withReplications(Map.copyOf(survey))
+                        .withReplicaResults(results.getOrDefault(host, List.of())));
+    }
+
+    /** Orders a planned failover to hv2. It advances only by {@link #obey}. */
+    public OperationId failOverAsPlanned(String vm) {
+        return cluster.begin(Requests.migrateTo(vm, "hv2", MoveKind.RESTART));
+    }
+
+    /** Both hosts carry out their current orders for planned failovers. */
+    public void obey() {
+        ClusterView view = cluster.view();
+        for (String host : List.of("hv1", "hv2")) {
+            List<ReplicaOrder> orders = ReplicaOrders.due(
+                    () -> view,
+                    view.vms(),
+                    view.operations().values(),
+                    cluster.host(host).report());
+            results.put(
+                    host,
+                    orders.stream()
+                            .map(order -> carryOut(order, host.equals("hv1")))
+                            .toList());
+        }
+        report();
+    }
+
+    private ReplicaResult carryOut(ReplicaOrder order, boolean isSource) {
+        String vm = order.vm().value();
+        if (order.kind() == ReplicaOrder.Kind.FAIL_OVER) {
+            promote(vm);
+            survey(vm);
+            cluster.host("hv1").forget(vm);
+            return ReplicaResult.success(order);
+        } else if (order.kind() == ReplicaOrder.Kind.SYNCHRONIZE) {
+            primaries.put(
+                    key(vm), COPY.withRole(ReplicationRole.PRIMARY).withState(ReplicationState.PREPARED_FOR_FAILOVER));
+        } else if (order.kind() == ReplicaOrder.Kind.REVERSE) {
+            replicas.put(key(vm), COPY.withRole(ReplicationRole.PRIMARY));
+            primaries.put(key(vm), COPY);
+            oldCopies.put(order.vm(), new CopyReport(GuestState.OFF, "D:\\" + vm + ".vmcx", ReplicationRole.STANDBY));
+        }
+        Replication copy = Objects.requireNonNull((isSource ? primaries : replicas).get(key(vm)));
+        return ReplicaResult.success(
+                order, new ReplicatedCopy(copy.role(), copy.state(), true, true), ReplicaResult.COMPLETE);
     }
 
     /** Orders an unplanned failover. */

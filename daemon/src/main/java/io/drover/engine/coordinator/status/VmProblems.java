@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.CopyStates;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.PlannedFailovers;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.StaleRegistrations;
 import io.drover.model.NodeId;
@@ -36,6 +37,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -44,6 +46,8 @@ import java.util.stream.Stream;
 final class VmProblems {
     /** A VM that is not running this long after its start began is stuck. */
     private static final Duration LONG_START = Duration.ofSeconds(30);
+
+    private static final Set<VmState> BETWEEN_RUNS = Set.of(VmState.STOPPING, VmState.OFF, VmState.STARTING);
 
     private VmProblems() {}
 
@@ -55,6 +59,9 @@ final class VmProblems {
         }
         if (vm.spec().isRole()) {
             return ofRole(vm, condition, since, view).map(fault -> fault.affecting(hosts(vm, condition), fault.vms()));
+        }
+        if (BETWEEN_RUNS.contains(condition.state()) && PlannedOutages.isInPlannedFailover(vm, view)) {
+            return Optional.empty();
         }
         return ofRecord(vm, condition, view)
                 .or(() -> ofGuest(vm, condition, since, view))
@@ -227,6 +234,7 @@ final class VmProblems {
         return !recovery.isPossible()
                 && recovery.replica().isPresent()
                 && recovery.vm().spec().priority() != Priority.NO_AUTO_START
+                && !PlannedFailovers.mayOutdateSurveys(view, recovery.vm())
                 && ReplicaRules.ofVm(view, recovery.vm()).isEmpty();
     }
 
