@@ -35,6 +35,7 @@ const answers = [];
 let mail, victim, survivors;
 
 const hostOf = (node) => node.replace("node", "hv");
+const inPairs = (digits) => digits.match(/../g).join(":");
 const keysOf = (node) => join(CLUSTER, node, "tls", "secret-keys");
 const subjects = () => mail.mails.map((text) => /^Subject: (.*(\n\s.*)*)/m.exec(text)[1].replaceAll("\n", ""));
 
@@ -78,7 +79,7 @@ after(async () => {
 test("the BMC of another host is refused, and gets no password before it is trusted", async () => {
   await button("Add BMC").click();
   await fill({ Host: "node1", Address: bmcs.node2.url, User: "drover", Password: MARKER + "node2" });
-  await check(bmcs.node2.fingerprint);
+  await check(inPairs(bmcs.node2.fingerprint));
   assert.deepEqual(bmcs.node2.passwords, []);
   assert.ok(await page.locator("dialog .primary").isDisabled());
   await inspect("bmc-fingerprint");
@@ -92,7 +93,8 @@ test("three BMCs are added", async () => {
   for (const node of NODES) {
     await button("Add BMC").click();
     await fill({ Host: node, Address: bmcs[node].url, User: "drover", Password: MARKER + node });
-    await check(bmcs[node].fingerprint);
+    await field("Password").press("Enter");
+    await shows("dialog .preview", inPairs(bmcs[node].fingerprint));
     await check("the same serial number");
     await screenshot("add-bmc");
     await confirm("Add");

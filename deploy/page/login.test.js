@@ -105,7 +105,7 @@ test("a viewer can change nothing, and is thrown out on request", async () => {
     ["VMs", "tbody tr"],
     ["Placement", "#racks"],
     ["Operations", ".operation"],
-    ["Settings", ".settings tbody tr"],
+    ["Settings", ".settings summary"],
   ]) {
     await open(tab);
     await page.locator(content).first().waitFor();

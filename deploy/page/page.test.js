@@ -100,6 +100,7 @@ test("a host has a view of its own, with graphs", async () => {
 
 test("a refusal is shown instead of a button that works", async () => {
   await open("Settings");
+  await page.locator(".settings", { hasText: "Lease duration" }).locator("summary").click();
   await button("Change “Lease duration”").click();
   assert.equal(await field("New value").inputValue(), "12s250ms");
   await shows("dialog .preview", "Change the value");
@@ -392,6 +393,7 @@ test("a failover is the first thing on the page, until it is dismissed", async (
   await open("View incident");
   await shows("#summary", "The cluster lost node3");
   await inspect("incident");
+  await open("Hosts");
   await button("Dismiss").click();
   await page.reload();
   await shows("main > :first-child", /\d problems?\./);

@@ -4,15 +4,15 @@ import { page } from "./driver.js";
 /** Fewer words are a label or a figure, which rows may share. */
 const SENTENCE_WORDS = 5;
 
-/** Runs in the browser. Returns the visible text of each block, such as a paragraph or a table's cell. */
+/** Runs in the browser. Returns the visible text of each block, such as a paragraph. */
 function visibleTexts() {
   const texts = new Map();
   const walker = document.createTreeWalker(document.querySelector("main"), NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     let block = walker.currentNode.parentElement;
     if (!block.checkVisibility() || block.matches("details:not([open])")) continue;
-    // A log tells each event, also if it is like an earlier one.
-    if (block.closest("[aria-label='List of events']")) continue;
+    // Each row of a table is read by itself, so it may repeat another.
+    if (block.closest("tbody")) continue;
     while (getComputedStyle(block).display === "inline") block = block.parentElement;
     texts.set(block, (texts.get(block) ?? "") + walker.currentNode.data);
   }

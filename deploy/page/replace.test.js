@@ -97,7 +97,6 @@ test("a dead host keeps its events, and the VM that stays down loses uptime", as
   await emulate("power-off", { host: emulatedHost });
   await shows("#problems", `${dead} is down`);
   await page.getByRole("region", { name: "List of VMs" }).getByRole("link", { name: "web" }).waitFor({ state: "detached" });
-  await shows(".failover", "1 VM is running again");
   await shows("[aria-labelledby=history] tbody", "cad");
   await inspect("dead-host");
   await open("Uptime");
@@ -106,6 +105,7 @@ test("a dead host keeps its events, and the VM that stays down loses uptime", as
   await inspect("downtime");
   await screenshot("uptime");
   await open("Hosts");
+  await shows(".failover", "1 VM is running again");
   await shows(`.host.bad[data-node=${dead}]`, "cad");
   await screenshot("host-down");
 });

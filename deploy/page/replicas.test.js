@@ -22,6 +22,7 @@ import {
   startCluster,
 } from "./driver.js";
 import { emulate, report, vmsOn } from "./estate.js";
+import { isOnFirstScreen } from "./reading.js";
 
 /** Each VM, and the one that it starts after. The order of their names would be wrong. */
 const STARTS_AFTER = { app1: "sql", app2: "sql", crm: "sql", dc: "", erp: "sql", files: "dc", mail: "dc", print: "", sql: "dc", wiki: "" };
@@ -101,7 +102,48 @@ test("a host's page warns once about the old copies, until the VMs are prepared"
   });
 });
 
+test("a sound pair is green, and its capacity promises no automatic failover", async () => {
+  await open("Hosts");
+  await shows(".verdict.good #verdict", "No problems. 10 VMs recoverable from replicas.");
+  await inspect("replicas-sound");
+  await open("Capacity");
+  await shows("[aria-labelledby=manual]", /10 VMs can be recovered from replicas\s+No VM fails over automatically/);
+  assert.doesNotMatch(await page.locator("main").innerText(), /tolerates|All VMs fail over/);
+  await inspect("replicas-capacity");
+});
+
+test("the preview of a drain is in sight with its button, and advises what works", async () => {
+  await open("Hosts");
+  await button("Drain node1").click();
+  await shows("dialog .refusal", "plannedFailover=true");
+  assert.doesNotMatch(await page.locator("dialog").innerText(), /with-storage|localFolder/);
+  for (const element of [previewOf("app1"), page.locator("dialog .primary")]) assert.ok(await isOnFirstScreen(element));
+  await inspect("replicas-drain");
+  await button("Close").click();
+});
+
+test("a planned failover takes a VM to its replica's host and back, and is no problem", async () => {
+  await open("VMs");
+  await open("print");
+  for (const target of ["node2", "node1"]) {
+    await shows(`${RECOVERY} tbody`, new RegExp(`print\\s*yes\\s*${target}`));
+    await button("Planned failover: print").click();
+    await shows("dialog .preview", `restarts on ${target} from its replica; no data is lost`);
+    await inspect("replicas-planned");
+    await confirm("Fail over");
+    await shows("[aria-labelledby=console]", `administrator of ${target}`);
+    await shows("main .title .badge", "running");
+  }
+  await open("Uptime");
+  await shows("[aria-labelledby=outages] tr", /print.*planned/s);
+  assert.doesNotMatch(await page.locator("[aria-labelledby=outages] tbody").innerText(), /unplanned/);
+  await open("Hosts");
+  await shows(".verdict.good #verdict", "No problems. 10 VMs recoverable from replicas.");
+  assert.equal(await page.locator(".failover").count(), 0);
+});
+
 test("a test failover passes, and leaves no copy behind", async () => {
+  await open("VMs");
   await open("sql");
   await button("Test the replica of sql").click();
   await shows("dialog tbody", /sql\s*yes\s*node2\s*never/);
@@ -122,7 +164,8 @@ test("when the host has died, only an administrator is offered the failover", as
   await logIn("operator");
   await cutPower();
   countersAtFailure = await counters();
-  await shows("#problems", "fail its VMs over to their replicas");
+  await shows("#verdict", "node1 is down: a decision is needed for 10 VMs");
+  await shows("#problems summary", "fail its VMs over to their replicas");
   await open("Open node1");
   await shows(`${RECOVERY} tbody`, "wiki");
   assert.equal(await page.getByRole("button", { name: /replica/ }).count(), 0);
@@ -147,13 +190,19 @@ test("nothing can fail over until the power-off is confirmed", async () => {
   await button("Close").click();
 });
 
+test("until the failover is ordered, the VMs stay on their host's card, and none is said to start", async () => {
+  await shows("[data-node=node1] .vm[data-state=Off]", "decision needed");
+  assert.equal(await page.locator("[data-node=node1] .vm").count(), VMS.length);
+  assert.doesNotMatch(await page.locator("main").innerText(), /start pending|restarted|Failover from/);
+  await inspect("replicas-undecided");
+});
+
 test("the preview for one VM names the VM that it would wait for", async () => {
   await open("VMs");
   await open("sql");
   await button("Fail over to replica: sql").click();
   await shows("dialog .caution", "sql: it starts after dc");
   assert.equal(await page.locator("dialog tbody tr").count(), 1);
-  await shows("#problems summary", "VM dc is off");
   await inspect("replicas-one");
   await button("Close").click();
 });
@@ -181,6 +230,9 @@ test("one click has all VMs running within a minute, in order, with no more loss
     if (earlier) assert.ok(started[vm].since > started[earlier].since, `${vm} starts after ${earlier}`);
   }
   await inspect("replicas-recovered");
+  await open("Hosts");
+  await shows(".failover", /10 VMs of node1 were recovered from replicas.*Writes after .* may be lost/s);
+  await inspect("replicas-news");
 });
 
 test("the old host returns and starts none", async () => {

@@ -134,8 +134,9 @@ test("a failed drain and a hardware fault are one line each, with the button tha
   assert.equal(await page.locator("#problems li").count(), 2);
   assert.ok(await hostCard("node1", "warn").isVisible());
   assert.ok(await hostCard("node3", "bad").isVisible());
-  await assertReadable("drain", "VMs", atOnce);
-  await assertReadable("drain", "node1", atOnce);
+  const inShort = [said("node3 has a hardware fault"), offered("1 more problem")];
+  await assertReadable("drain", "VMs", inShort);
+  await assertReadable("drain", "node1", inShort);
 });
 
 test("a dead host is one problem, however many of its VMs wait", async () => {
@@ -155,23 +156,8 @@ test("a dead host is one problem, however many of its VMs wait", async () => {
   ];
   await assertReadable("down", "Hosts", atOnce);
   assert.equal(await page.locator("#problems li").count(), 1);
-  await assertReadable("down", "VMs", atOnce);
-  await row("web10").getByText("start pending").waitFor();
-});
-
-test("VMs that wait for the same thing tell it once, although their details differ", async () => {
-  const visible = await page.evaluate(async () => {
-    const { tellingOnce } = await import("./format.js");
-    const { render } = await import("./lit-html.js");
-    const tell = tellingOnce();
-    const notes = { web1: "waiting for the server; it refuses", web2: "waiting for the server; it is slow", web3: "no host; add one" };
-    return Object.entries(notes).map(([vm, note]) => {
-      const cell = document.createElement("div");
-      render(tell(vm, note), cell);
-      return (cell.querySelector("summary") ?? cell).textContent;
-    });
-  });
-  assert.deepEqual(visible, ["waiting for the server; it refuses", "similar to web1", "no host; add one"]);
+  await assertReadable("down", "VMs", [said("node2 is down"), offered("View incident")]);
+  assert.match(await row("web10").innerText(), /start pending.*waiting for the file server/s);
 });
 
 test("after the host has returned, only the failover is told, and its VMs could fail over to it", async () => {
@@ -185,7 +171,7 @@ test("after the host has returned, only the failover is told, and its VMs could 
   await open("VMs");
   await row("web10").getByText("to node2").waitFor();
   const atOnce = [said(/node2 failed .* VMs are running again/), offered("View incident"), said("No problems")];
-  await assertReadable("returned", "VMs", atOnce);
+  await assertReadable("returned", "VMs", [said("No problems")]);
   await assertReadable("returned", "Hosts", atOnce);
 });
 

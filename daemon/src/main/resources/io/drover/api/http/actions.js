@@ -220,6 +220,13 @@ export const migrate = (vms, targets) =>
     ],
   );
 
+export const plannedFailover = (vm, target) =>
+  operate("Fail over", `${vm} to ${target}`, "MigrateVm", () => ({ vm, target, kind: "Restart" }), [], {
+    text: "Planned failover",
+    name: `Planned failover: ${vm}`,
+    about: "Shuts the guest down, sends its last changes, reverses replication, and starts the VM from its replica. No data is lost.",
+  });
+
 export const start = (vms) => forEach("operator", "Start", vms, "StartVm", (form, vm) => ({ vm: vm.name }));
 
 export const restart = (vms) => forEach("operator", "Restart", vms, "RestartVm", (form, vm) => ({ vm: vm.name }));

@@ -4,7 +4,7 @@ import { html, nothing } from "./lit-html.js";
 const MOODS = {
   good: ["Healthy", "Up", "Running", "Completed", "Done"],
   bad: ["NoCoordinator", "Down", "Failed", "Critical", "Fatal", "Error", "DecisionNeeded"],
-  busy: ["Migrating", "Starting", "Stopping", "Joining", "InProgress"],
+  busy: ["Migrating", "Starting", "Stopping", "Joining", "InProgress", "PlannedFailover"],
   idle: ["Off", "Saved", "Waiting", "Cancelled", "Info"],
 };
 
@@ -52,7 +52,7 @@ export function some(names, count = names.length, most = 3) {
   return named.join(", ") + (count > named.length ? ` and ${(count - named.length).toLocaleString("en")} more` : "");
 }
 
-const WAITS = { decision_needed: "DecisionNeeded", host_out_of_service: "WaitingForHost" };
+const WAITS = { decision_needed: "DecisionNeeded", host_out_of_service: "WaitingForHost", planned_failover: "PlannedFailover" };
 
 /** A VM that is off although it should run is waiting for something. Only some waits end by themselves. */
 export function stateOf({ state, desired, cause }) {

@@ -1,7 +1,7 @@
 // The buttons that fail VMs over to their Hyper-V replicas or test them, and their section of a host's or VM's page.
 import { html, nothing } from "./lit-html.js";
 import { section } from "./format.js";
-import { button } from "./actions.js";
+import { button, plannedFailover } from "./actions.js";
 import { ask } from "./dialog.js";
 import { confirmPowerOff, isLost } from "./eviction.js";
 import { failoverPreview, isPossible, readiness, testPreview, toDo } from "./replica-preview.js";
@@ -57,6 +57,8 @@ const testButton = (scope) =>
 export function recovery(scope, vms, host) {
   const all = vms.flatMap((vm) => vm.replicaRecovery ?? []);
   if (all.length === 0) return nothing;
-  const buttons = [host && isLost(host) ? failOverButton(scope) : nothing, testButton(scope)];
+  const [{ vm, target }] = all;
+  const whileUp = "vms" in scope && target ? plannedFailover(vm, target) : nothing;
+  const buttons = [host && isLost(host) ? failOverButton(scope) : whileUp, testButton(scope)];
   return section("recovery", "Replica failover", buttons, readiness(all));
 }

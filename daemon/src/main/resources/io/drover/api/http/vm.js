@@ -99,6 +99,9 @@ const why = ({ vm, sentences, candidates }) =>
         ),
   ]);
 
+/** One click selects the whole script. */
+const script = ({ host, lines }) => html`<p>In PowerShell on ${host}:</p><pre class="script">${lines.join("\n")}</pre>`;
+
 function replication(status) {
   if (!status) return nothing;
   const { role, state, peer, interval, findings } = status;
@@ -108,7 +111,10 @@ function replication(status) {
       ["Health", "Role", "State", "Peer", "Last synchronized", "Frequency"],
       [[replicationHealth(status), role, state.replaceAll("_", " "), peer, lastCopy(status) || "unknown", interval && duration(interval)]],
     ),
-    findings.map(({ text, remedy }) => html`<p><b>Finding:</b> ${text}.<br /><b>To do:</b> ${remedy}</p>`),
+    findings.map(
+      ({ text, remedy, steps = [] }) =>
+        html`<p><b>Finding:</b> ${text}.<br /><b>To do:</b> ${steps.length ? "run these scripts, in this order." : remedy}</p>${steps.map(script)}`,
+    ),
   ]);
 }
 
