@@ -405,7 +405,7 @@ class ArchitectureTest {
         List<String> afterAskingTemporaryStop =
                 List.of("KeptSteps", "PlannedFailoverStages", "Preemptions", "RestartRequests", "RestartSteps");
         // SlowShutdowns only amends a stop that is under way.
-        List<String> withoutARestart = List.of("ClusterStop", "SlowShutdowns", "VmRequests");
+        List<String> withoutARestart = List.of("ClusterStop", "OldCopyRelease", "SlowShutdowns", "VmRequests");
 
         assertThat(
                         PRODUCTION

@@ -206,11 +206,19 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
                 new HypervMigration(this, calls, registration, connections, definitions, capacity, migrationHost);
         this.execution = new VmExecution(power, new VmPauses(calls, inventory), new DiskMerges(calls), migration);
         this.failovers = new HypervFailovers(calls, registration, expected, migration, parts);
-        this.management = new HypervManagement(
-                calls, inventory, connections, definitions, fileServers, failovers, parts, () -> last);
-        this.names = new VmGuids(inventory, management::learn);
         this.replicas = new HypervReplicas(calls, inventory, connections, parts);
         this.plannedFailovers = new HypervPlannedFailovers(calls, inventory);
+        this.management = new HypervManagement(
+                calls,
+                inventory,
+                connections,
+                definitions,
+                fileServers,
+                failovers,
+                parts,
+                replicas::isTesting,
+                () -> last);
+        this.names = new VmGuids(inventory, management::learn);
         this.statuses =
                 new GuestStatuses(inventory, names, definitions, endings, migration, management, replicas, parts);
         this.stops = new VmStops(calls, names, execution, power, endings);

@@ -12,7 +12,7 @@ public interface HostReplicas {
     /**
      * Fails over to the replica's latest recovery point, and leaves it off. Does nothing if that has been done.
      *
-     * @throws HypervisorException of the kind {@code NO_SUCH_GUEST} or {@code REFUSED} only if repeating the call cannot help
+     * @throws HypervisorException of the kind {@code NO_SUCH_GUEST} or {@code REFUSED} only if a person has to act first
      */
     void failOver(String guid);
 
@@ -21,6 +21,13 @@ public interface HostReplicas {
      * has failed. Never turns the copy off.
      */
     void saveOldCopy(String guid);
+
+    /**
+     * Reads this host's copy, and returns only if it is off or saved, and Hyper-V is not changing that. Changes nothing.
+     *
+     * @throws HypervisorException otherwise
+     */
+    void confirmOff(String guid);
 
     /**
      * Creates a test copy of the replica, disconnects it from all networks and starts it, as far as that is not done yet.

@@ -63,6 +63,7 @@ final class ReplicaTasks {
                 .findFirst());
         begin(orders, ReplicaOrder.Kind.SAVE_OLD_COPY, host::saveOldCopy, RETRY_FAILOVER);
         begin(orders, ReplicaOrder.Kind.FAIL_OVER, host::failOver, RETRY_FAILOVER);
+        begin(orders, ReplicaOrder.Kind.CONFIRM_OFF, host::confirmOff, RETRY_FAILOVER);
         begin(orders, ReplicaOrder.Kind.PREPARE, host::disableAutomaticStart, RETRY_PREPARATION);
     }
 

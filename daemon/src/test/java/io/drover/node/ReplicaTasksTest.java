@@ -55,6 +55,11 @@ class ReplicaTasksTest {
         }
 
         @Override
+        public CompletionStage<Void> confirmOff(String guid) {
+            throw new AssertionError();
+        }
+
+        @Override
         public CompletionStage<Void> failOver(String guid) {
             return broken.contains(guid) ? failure(Kind.REFUSED) : CompletableFuture.completedStage(null);
         }

@@ -7,6 +7,7 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.ReplicaSide;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,8 @@ import java.util.Optional;
 
 /**
  * A VM's record passes to its replica only if its host has really been down since it last joined, and a person or a fencing device has
- * said so. Hyper-V fails over only after that write, and only a planned failover gives the VM another host without that. No excuse applies.
+ * said so; or if the host has confirmed that its copy is off, and that copy cannot start by itself.
+ * Hyper-V fails over only after that write, and only a planned failover gives the VM another host without that. No excuse applies.
  */
 final class ReplicaNeedsPowerOff extends Invariant {
     /** How old a device's answer may be when the write that rests on it reaches ZooKeeper, in nanoseconds. */
@@ -59,6 +61,12 @@ final class ReplicaNeedsPowerOff extends Invariant {
     private Optional<String> objection(NodeId old, VmRecord vm) {
         if (!vm.replica().isFailoverPending()) {
             return Optional.of("it does not fail over");
+        } else if (cluster.world()
+                .replication()
+                .side(vm.id(), old)
+                .filter(ReplicaSide::isReleased)
+                .isPresent()) {
+            return Optional.empty();
         } else if (cluster.machine(old).powerCycles() == powerCyclesAtJoin.getOrDefault(old, 0)) {
             return Optional.of("that host has been up since it joined");
         }

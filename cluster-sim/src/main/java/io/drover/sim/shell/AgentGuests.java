@@ -290,6 +290,11 @@ final class AgentGuests implements Guests, GuestMoves {
         }
 
         @Override
+        public CompletionStage<Void> confirmOff(String guid) {
+            return call(done -> hypervisor.replicas().confirmOff(program, guid, done));
+        }
+
+        @Override
         public CompletionStage<Boolean> runTestCopy(String guid) {
             return call(done -> hypervisor.replicas().runTestCopy(program, guid, done))
                     .thenApply(done -> hypervisor.replicas().hasTestHeartbeat(guid));

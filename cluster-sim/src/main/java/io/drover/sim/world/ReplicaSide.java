@@ -29,6 +29,8 @@ public final class ReplicaSide {
     /** Whether its guest has run since its last changes were sent for a planned failover. */
     boolean hasUnsentWrites = true;
 
+    boolean wasConfirmedOff;
+
     private final SimHypervisor host;
     /** From when and until when its last changes are shown as those for a planned failover. */
     private long plannedTypeFrom = Long.MAX_VALUE;
@@ -103,6 +105,11 @@ public final class ReplicaSide {
         return role != ReplicationRole.PRIMARY && plannedTypeFrom <= now && now < plannedTypeUntil;
     }
 
+    /** Returns whether its host has told an agent that it is off, and it has no way to start by itself. */
+    public boolean isReleased() {
+        return wasConfirmedOff && !isRunning() && startAction == StartAction.NOTHING;
+    }
+
     String guid() {
         return SimDefinitions.identifierOf(spec.id()).toUpperCase(Locale.ROOT);
     }
@@ -114,6 +121,7 @@ public final class ReplicaSide {
     }
 
     void becomeGuest() {
+        wasConfirmedOff = false;
         host.definitions().removeCopy(spec.id());
         host.guests.put(spec.id(), new Guest(spec, GuestState.OFF));
         host.world.storage().register(spec.id(), host.self);

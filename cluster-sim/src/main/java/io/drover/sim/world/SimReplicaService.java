@@ -87,6 +87,16 @@ public final class SimReplicaService {
         });
     }
 
+    public void confirmOff(Program caller, String guid, Done done) {
+        calls.call(caller, calls.quickTime(), unreliable(done), () -> {
+            ReplicaSide side = side(guid);
+            side.wasConfirmedOff = host.state(side.spec.id())
+                    .filter(state -> !state.isInMemory())
+                    .isPresent();
+            return side.wasConfirmedOff ? Optional.empty() : failure(Kind.FAILED, "it is not off");
+        });
+    }
+
     /** Each call takes one step, so that an agent can die between them. */
     public void runTestCopy(Program caller, String guid, Done done) {
         calls.call(caller, calls.startTime(), unreliable(done), () -> advanceTest(side(guid)));

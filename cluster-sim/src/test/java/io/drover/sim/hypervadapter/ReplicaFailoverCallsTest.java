@@ -3,6 +3,7 @@ package io.drover.sim.hypervadapter;
 import static io.drover.sim.hypervadapter.TwoHosts.GUID;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.hypervisor.HostReplicas;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Replication;
@@ -12,6 +13,7 @@ import io.drover.model.vm.StartAction;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.EmulatedReplication;
 import io.drover.sim.hyperv.host.EnabledState;
+import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.RolePolicy;
 import io.drover.sim.hyperv.host.Vm;
 import io.drover.sim.hyperv.host.WindowsSetup;
@@ -25,6 +27,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The adapter's failover to a replica. */
 @Tag("integration")
@@ -121,14 +125,12 @@ class ReplicaFailoverCallsTest extends ReplicaFixture {
     }
 
     @Test
-    void onlyAReplicatingReplicaIsFailedOver() {
+    void aReplicaInAnotherStateIsRefused() {
         Map.of(
                         2,
                         ReplicationState.INITIAL_IN_PROGRESS,
-                        7,
-                        ReplicationState.SUSPENDED,
-                        10,
-                        ReplicationState.RESYNCHRONIZING,
+                        9,
+                        ReplicationState.RESYNC_REQUIRED,
                         99,
                         ReplicationState.UNKNOWN)
                 .forEach((number, state) -> {
@@ -152,17 +154,15 @@ class ReplicaFailoverCallsTest extends ReplicaFixture {
     }
 
     @Test
-    void extendedReplicationAndClusterRolesAreReportedAndRefused() {
-        assertThat(surveyed()).returns(false, Replication::isExtended).returns(false, Replication::isClusterRole);
+    void aClusterRoleIsReportedAndRefused() {
+        assertThat(surveyed().isClusterRole()).isFalse();
 
-        replica.perform(EmulatedReplication.Action.EXTEND);
-        assertFails(Kind.REFUSED, "extended replication", this::failOver);
         site.hosts.site().cluster().join(hv2);
         site.hosts.site().cluster().addRole("web", hv2, copy, RolePolicy.USUAL);
         restartAgent();
         assertFails(Kind.REFUSED, "Windows failover cluster", this::failOver);
 
-        assertThat(surveyed()).returns(true, Replication::isExtended).returns(true, Replication::isClusterRole);
+        assertThat(surveyed().isClusterRole()).isTrue();
     }
 
     @Test
@@ -171,5 +171,59 @@ class ReplicaFailoverCallsTest extends ReplicaFixture {
         assertFails(Kind.FAILED, "32775", this::failOver);
         hv2.nextFailures().answer("InitiateFailover", 32779);
         assertFails(Kind.STORAGE_UNREACHABLE, "32779", this::failOver);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {7, 10})
+    void aPausedOrResynchronizingReplicaIsResumedAndFailedOver(int state) {
+        replica.setState(state);
+        site.hosts.powerOff("HV1");
+
+        whileTimePasses(this::failOver);
+
+        assertThat(polledRole()).isEqualTo(ReplicationRole.PROMOTED);
+    }
+
+    @Test
+    void theFirstReplicaOfAnExtendedReplicationIsFailedOver() {
+        assertThat(surveyed().isExtended()).isFalse();
+        replica.perform(EmulatedReplication.Action.EXTEND);
+        assertThat(surveyed()).returns(true, Replication::isExtended).returns(false, Replication::isExtendedReplica);
+        site.hosts.powerOff("HV1");
+
+        whileTimePasses(this::failOver);
+
+        assertThat(polledRole()).isEqualTo(ReplicationRole.PROMOTED);
+    }
+
+    @Test
+    void aForgottenTestFailoverIsReportedAndNamedWithItsRemedy() {
+        assertThat(surveyed().hasTestCopy()).isFalse();
+
+        new OtherHands(hv2, copy).copyTo(hv2, OtherHands.Copy.TEST_REPLICA, "D:\\drill");
+
+        assertThat(surveyed().hasTestCopy()).isTrue();
+        assertFails(Kind.REFUSED, "test failover", this::failOver);
+        assertThat(session.calls("InitiateFailover")).isZero();
+    }
+
+    @Test
+    void droversOwnTestCopyIsNotReportedAndOnlyDelaysAFailover() {
+        whileTimePasses(() -> replicas.runTestCopy(GUID));
+
+        assertThat(surveyed().hasTestCopy()).isFalse();
+        assertFails(Kind.FAILED, "is being removed", this::failOver);
+    }
+
+    @Test
+    void aCopyIsConfirmedOffOnlyOnceItHasLostItsMemory() throws IOException {
+        HostReplicas primary = site.one.replicas().orElseThrow();
+        assertFails(Kind.FAILED, "is running", () -> primary.confirmOff(GUID));
+
+        new OtherHands(hv1, hv1.vm(GUID).orElseThrow()).stallStorage();
+        assertFails(Kind.FAILED, "is running", () -> primary.confirmOff(GUID));
+
+        whileTimePasses(() -> site.one.turnOff(TwoHosts.VM, () -> true));
+        primary.confirmOff(GUID);
     }
 }

@@ -141,8 +141,8 @@ class HypervReplicaFailoverTest {
         cluster.awaitStatus("(?s)2 of 2 answer.*nodes +2: 2 Up");
         cluster.awaitStatus("has no replica");
 
-        cluster.until(() -> assertThat(cluster.status().replaceAll("\\s+", " "))
-                .contains("-AsReplica", "-Reverse -ReplicaServerName HV1"));
+        cluster.until(
+                () -> assertThat(cluster.status().replaceAll("\\s+", " ")).contains("for the steps: drover vm show"));
     }
 
     private void theNewCopiesRunAfterAReboot() throws Exception {

@@ -43,6 +43,7 @@ class ReplicaScenariosTest {
     @ParameterizedTest
     @CsvSource({
         "whole-host, COMPLETED",
+        "volume-fails-on-a-live-host, COMPLETED",
         "target-restarts, COMPLETED",
         "old-host-returns-before-the-write, FAILED",
         "unprepared-copy-conflicts, FAILED"
@@ -57,6 +58,7 @@ class ReplicaScenariosTest {
     @ParameterizedTest
     @CsvSource({
         "prepared-copy-stays-off, false",
+        "volume-fails-on-a-live-host, false",
         "unprepared-copy-conflicts, true",
         "unprepared-copy-starts-later, false"
     })

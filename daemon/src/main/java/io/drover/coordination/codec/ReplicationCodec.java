@@ -34,6 +34,8 @@ public final class ReplicationCodec {
                 .setReplicaServer(copy.isReplicaServer())
                 .setStartAction(copy.startAction().label())
                 .setExtended(copy.isExtended())
+                .setExtendedReplica(copy.isExtendedReplica())
+                .setTestCopy(copy.hasTestCopy())
                 .setClusterRole(copy.isClusterRole());
         copy.arrivedAt().map(Times::toProto).ifPresent(message::setArrivedAt);
         copy.dataAge().map(Times::toProto).ifPresent(message::setDataAge);
@@ -54,6 +56,8 @@ public final class ReplicationCodec {
                 message.getReplicaServer(),
                 startAction(message.getStartAction()),
                 message.getExtended(),
+                message.getExtendedReplica(),
+                message.getTestCopy(),
                 message.getClusterRole(),
                 message.hasArrivedAt() ? Optional.of(Times.fromProto(message.getArrivedAt())) : Optional.empty(),
                 message.hasDataAge() ? Optional.of(Times.fromProto(message.getDataAge())) : Optional.empty());

@@ -191,6 +191,9 @@ final class ActionResults {
             notRetired(vm, call, why);
             return;
         }
+        if (call.isStart() && kind == FailureKind.HOST_SILENT) {
+            vm.unansweredStartUntil = core.in(Timeouts.LATE_EFFECT);
+        }
         if (call.isStart() && obstacles.waits(vm, kind, text)) {
             if (obstacles.isInVain(vm, kind)) {
                 note(vm, record -> core.duties.heldUp(record, text, core.now));

@@ -14,6 +14,7 @@ import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.ReadySign;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Phase;
 import io.drover.model.vm.ProtectedGuests;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,6 +69,7 @@ public final class NodeCore {
     private final DefinitionImports imports;
     private final UnhealthyGuests ailing;
     private Instant wakeAt = Instant.MAX;
+    private Instant inheritedStartsUntil = Instant.MIN;
     private Instant unmanagedAt = Instant.MAX;
     private Instant leaseChangesAt = Instant.MAX;
     private Optional<NodeRecord> node = Optional.empty();
@@ -273,6 +275,7 @@ public final class NodeCore {
         core.forgottenCallsUntil = hasUnknownPredecessor ? core.in(Timeouts.RESPONSE) : core.now;
         leaseChangesAt = core.lease.changesAt(core.now);
         reconciler.distrustOffUntil(started.inherited().isPresent() ? core.in(START_TIME) : core.now);
+        inheritedStartsUntil = started.inherited().isPresent() ? core.in(Timeouts.LATE_EFFECT) : core.now;
         unmanagedAt = core.in(STRANGERS);
         watched.readAll();
         polls.poll();
@@ -429,7 +432,14 @@ public final class NodeCore {
         return names(vm -> !vm.is(GuestState.RUNNING)
                 && (vm.pending.isStarting()
                         || vm.known.isRemoved()
-                        || (vm.record() != null && core.isPlacedHere(vm.record()))));
+                        || (vm.record() != null && (core.isPlacedHere(vm.record()) || mayStartLate(vm)))));
+    }
+
+    /** It is unknown what an earlier incarnation of this boot has asked for, unless the guest has run since. */
+    private boolean mayStartLate(TrackedVm vm) {
+        return vm.seenRecord().record().phase().equals(new Phase.Stopped(Optional.of(core.self)))
+                && (core.now.isBefore(vm.unansweredStartUntil)
+                        || (!vm.hasRun && core.now.isBefore(inheritedStartsUntil)));
     }
 
     /** Returns the known status of each guest on this host, sorted by name. */

@@ -78,6 +78,9 @@ final class TrackedVm {
     /** The core's last id when the VM was last running, assigned or cleared to start here; 0 if it never was. See {@link CopyCheck}. */
     long lastActiveId;
 
+    /** Until when a start that the hypervisor has not answered may still take effect. */
+    Instant unansweredStartUntil = Instant.MIN;
+
     private OwnershipState ownership = new OwnershipState();
 
     /** {@link GuestStatus#lastCrash} at the last poll. A status that a call has changed does not have it. */

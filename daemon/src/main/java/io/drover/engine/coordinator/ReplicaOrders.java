@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.scheduling.operations.OldCopyRelease;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Replicas;
@@ -51,6 +52,7 @@ public final class ReplicaOrders {
         }
         StartOrder.sorted(failingOver).forEach(vm -> orders.add(ReplicaOrder.failOver(vm.spec())));
         for (Operation operation : operations) {
+            orders.addAll(OldCopyRelease.orders(vms, operation, report));
             if (operation.kind() == OperationKind.REPLICA_TEST
                     && !operation.state().isFinal()) {
                 operation.steps().stream()

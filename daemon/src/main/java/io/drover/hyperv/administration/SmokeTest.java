@@ -260,7 +260,12 @@ public final class SmokeTest implements AutoCloseable {
     }
 
     private Survey surveyed() {
-        return new Surveyor(calls, new Inventory(calls), new Connections(calls, Map.of()), new FailoverCluster(calls))
+        return new Surveyor(
+                        calls,
+                        new Inventory(calls),
+                        new Connections(calls, Map.of()),
+                        new FailoverCluster(calls),
+                        replica -> false)
                 .survey(true);
     }
 

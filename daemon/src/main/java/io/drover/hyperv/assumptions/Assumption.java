@@ -263,6 +263,11 @@ public enum Assumption {
             "A replica whose primary is off stays in state 3. InitiateFailover takes its latest recovery point, and it"
                     + " can then run without a commit.",
             "The failover is refused or fails. Use Start-VMFailover."),
+    REPLICA_RESUMED(
+            Coverage.REPLICA,
+            "A paused or resynchronizing replica accepts a request for state 3 without its primary, and can then fail"
+                    + " over.",
+            "The failover fails. Use Start-VMFailover."),
     REPLICA_JOBS(
             Coverage.REPLICA,
             "A failover and the creation of a test copy are jobs that Msvm_AffectedJobElement links to the replica.",
@@ -279,7 +284,7 @@ public enum Assumption {
     REPLICA_EXTENDED(
             Coverage.REPLICA,
             "Extended replication shows as mode 4, or as a second relationship that is not disabled.",
-            "Drover does not refuse such a replica."),
+            "Drover may fail over to the more distant replica."),
     REPLICA_TEST_COPY(
             Coverage.REPLICA,
             "A replica has at most one test copy. That has mode 3, a GUID and InstallDate of its own, and a link in"

@@ -87,6 +87,11 @@ public final class AllSettings {
         return first(systems, guid).flatMap(Definitions::file).orElse("");
     }
 
+    /** Returns whether the host has read a VM's configuration file. */
+    public boolean isReadable(String guid) {
+        return !definition(guid).isEmpty() && startupMemory(guid) > 0;
+    }
+
     public String version(String guid) {
         return first(systems, guid).flatMap(row -> row.text("Version")).orElse("");
     }

@@ -1,5 +1,6 @@
 package io.drover.hyperv.guests;
 
+import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimProperties;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Interprets the numbers in which Hyper-V reports replication. */
 public final class ReplicationCodes {
@@ -26,15 +26,28 @@ public final class ReplicationCodes {
         return row.text("InstanceID").orElse("").endsWith("\\1");
     }
 
-    /** Returns the GUIDs of the VMs that send or receive extended replication, given the rows of {@link #EXTENDED_REPLICAS}. */
-    public static Set<String> extended(List<CimInstance> relationships, List<CimInstance> receivers) {
-        return Stream.concat(
-                        relationships.stream()
-                                .filter(row -> isOfExtension(row)
-                                        && row.uint16("ReplicationState").orElse(0) != 0)
-                                .map(row -> Inventory.guidOf(row.requiredText("InstanceID"))),
-                        receivers.stream().map(row -> row.requiredText("Name").toUpperCase(Locale.ROOT)))
+    /** Returns the GUIDs of the replicas that pass their changes on to another server. */
+    public static Set<String> extending(List<CimInstance> relationships) {
+        return relationships.stream()
+                .filter(row ->
+                        isOfExtension(row) && row.uint16("ReplicationState").orElse(0) != 0)
+                .map(row -> Inventory.guidOf(row.requiredText("InstanceID")))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the GUIDs in the rows of {@link #EXTENDED_REPLICAS}. */
+    public static Set<String> extendedReplicas(List<CimInstance> rows) {
+        return rows.stream()
+                .map(row -> row.requiredText("Name").toUpperCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the query for the computer system of a replica's test copy. */
+    public static CimQuery testCopyOf(String guid) {
+        return CimQuery.associators(
+                HostCalls.vm(guid),
+                HostCalls.type("Msvm_ReplicaSystemDependency"),
+                HostCalls.type("Msvm_ComputerSystem"));
     }
 
     /** A replica keeps its mode after a failover, and cannot run before one. */

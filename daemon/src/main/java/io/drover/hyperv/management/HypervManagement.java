@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,12 +69,13 @@ public final class HypervManagement implements HostManagement {
             FileServers fileServers,
             HypervFailovers failovers,
             FailoverParts parts,
+            Predicate<String> isTestingReplica,
             Supplier<List<SystemFacts>> lastPoll) {
         this.calls = calls;
         this.connections = connections;
         this.definitions = definitions;
         this.cluster = new FailoverCluster(calls);
-        this.surveyor = new Surveyor(calls, inventory, connections, cluster);
+        this.surveyor = new Surveyor(calls, inventory, connections, cluster, isTestingReplica);
         this.fileServers = fileServers;
         this.disks = new DiskHandles(parts.files());
         this.failovers = failovers;

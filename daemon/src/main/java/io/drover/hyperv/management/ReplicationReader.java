@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,16 +52,20 @@ final class ReplicationReader {
 
     private final HostCalls calls;
     private final Lookups<Long> diskSizes;
+    private final Predicate<String> isTesting;
 
     private record Answers(
             Map<String, CimInstance> relationships,
             Map<String, CimInstance> settings,
-            Set<String> extended,
+            Set<String> extending,
+            Set<String> extendedReplicas,
             Map<String, Integer> startActions,
             boolean isReplicaServer,
             Optional<Instant> now) {}
 
-    ReplicationReader(HostCalls calls, Lookups<Long> diskSizes) {
+    /** Takes a test for the GUIDs of the replicas that Drover itself is testing. */
+    ReplicationReader(HostCalls calls, Lookups<Long> diskSizes, Predicate<String> isTesting) {
+        this.isTesting = isTesting;
         this.calls = calls;
         this.diskSizes = diskSizes;
     }
@@ -76,15 +81,27 @@ final class ReplicationReader {
             return Map.of();
         }
         Optional<Answers> answers = attempt(this::query);
+        boolean hasTests = systems.stream().anyMatch(system -> system.replicationRole() == ReplicationRole.TEST);
         Map<String, Replication> found = new HashMap<>();
         for (SystemFacts system : replicated) {
             String guid = system.guid();
             answers.flatMap(host -> attempt(
                             () -> describe(system, host, vms.disksById(guid), switches.getOrDefault(guid, Set.of()))))
                     .orElseGet(() -> Optional.of(Replication.unknown(system.replicationRole())))
+                    // A host that cannot read a VM's configuration shows defaults in its place.
+                    .map(copy -> vms.isReadable(guid) ? copy : copy.withStartAction(StartAction.UNKNOWN))
+                    .map(copy -> copy.withHasTestCopy(hasTests && hasForeignTest(system)))
                     .ifPresent(copy -> found.put(guid, copy.withIsClusterRole(clusterRoles.contains(guid))));
         }
         return found;
+    }
+
+    private boolean hasForeignTest(SystemFacts system) {
+        return system.replicationRole() == ReplicationRole.STANDBY
+                && attempt(() -> !isTesting.test(system.guid())
+                                && !calls.listOrThrow(ReplicationCodes.testCopyOf(system.guid()))
+                                        .isEmpty())
+                        .orElse(false);
     }
 
     private static <T> Optional<T> attempt(Supplier<T> read) {
@@ -101,7 +118,8 @@ final class ReplicationReader {
         return new Answers(
                 byVm(relationships),
                 byVm(calls.listOrThrow(SETTINGS)),
-                ReplicationCodes.extended(relationships, calls.listOrThrow(ReplicationCodes.EXTENDED_REPLICAS)),
+                ReplicationCodes.extending(relationships),
+                ReplicationCodes.extendedReplicas(calls.listOrThrow(ReplicationCodes.EXTENDED_REPLICAS)),
                 attempt(() -> AutomaticAction.START.ofAll(calls)).orElse(Map.of()),
                 calls.listOrThrow(SERVICE).stream()
                         .anyMatch(row -> row.bool("RecoveryServerEnabled").orElse(false)),
@@ -150,7 +168,10 @@ final class ReplicationReader {
                 List.copyOf(switches),
                 host.isReplicaServer(),
                 startAction(host.startActions().getOrDefault(system.guid(), 0)),
-                host.extended().contains(system.guid()),
+                host.extending().contains(system.guid())
+                        || host.extendedReplicas().contains(system.guid()),
+                host.extendedReplicas().contains(system.guid()),
+                false,
                 false,
                 age.flatMap(known -> relationship.instant("LastReplicationTime")),
                 Optional.empty()));

@@ -47,7 +47,13 @@ public final class Surveyor {
     private volatile @Nullable HostOffers offers;
     private long offersAt;
 
-    public Surveyor(HostCalls calls, Inventory inventory, Connections connections, FailoverCluster cluster) {
+    /** Takes a test for the GUIDs of the replicas that Drover itself is testing. */
+    public Surveyor(
+            HostCalls calls,
+            Inventory inventory,
+            Connections connections,
+            FailoverCluster cluster,
+            Predicate<String> isTesting) {
         this.calls = calls;
         this.inventory = inventory;
         this.connections = connections;
@@ -56,7 +62,7 @@ public final class Surveyor {
         this.sizes = new Lookups<>(new DiskReach(calls)::sizeOf);
         this.keys = new Guardians(calls);
         this.guardians = new Lookups<>(keys::of);
-        this.replication = new ReplicationReader(calls, sizes);
+        this.replication = new ReplicationReader(calls, sizes, isTesting);
     }
 
     /** See {@link HostManagement#survey}. */
@@ -161,7 +167,7 @@ public final class Surveyor {
     /** A host that cannot read a VM's definition shows it without devices, which must not be taken for the truth. */
     private VmTraits traits(SystemFacts system, AllSettings settings, HostOffers host, boolean isRole) {
         String guid = system.guid();
-        if (system.isStorageLost() || settings.definition(guid).isEmpty() || settings.startupMemory(guid) == 0) {
+        if (system.isStorageLost() || !settings.isReadable(guid)) {
             return VmTraits.UNKNOWN;
         }
         Map<MobilityLimit, Boolean> mobilityLimits = Map.of(

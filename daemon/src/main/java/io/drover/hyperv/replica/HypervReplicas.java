@@ -64,11 +64,12 @@ public final class HypervReplicas implements HostReplicas {
     public void failOver(String guid) {
         ordered.add(guid);
         ReplicationState state = service.stateOf(WHAT, guid);
-        if (state == ReplicationState.REPLICATING) {
-            initiate(guid);
+        if (state == ReplicationState.REPLICATING || state.isInterrupted()) {
+            requireNoTest(guid);
+            initiate(guid, state);
             state = service.stateOf(WHAT, guid);
         }
-        if (state == ReplicationState.REPLICATING || state == ReplicationState.IN_TRANSITION) {
+        if (state == ReplicationState.REPLICATING || state.isInterrupted() || state == ReplicationState.IN_TRANSITION) {
             throw new HypervisorException(
                     Kind.FAILED, WHAT + " yet: Hyper-V has not finished changing its state", "Drover tries again");
         } else if (state != ReplicationState.FAILED_OVER) {
@@ -76,15 +77,50 @@ public final class HypervReplicas implements HostReplicas {
         }
     }
 
-    private void initiate(String guid) {
+    private void initiate(String guid, ReplicationState state) {
         completed.remove(guid);
         try {
+            if (state.isInterrupted()) {
+                service.resume(WHAT, guid);
+            }
             service.initiateFailover(WHAT, guid);
         } catch (HypervisorException e) {
             // The replica may only be busy with its last changes. The next attempt decides by its state.
             throw e.kind() == Kind.REFUSED || e.kind() == Kind.NO_SUCH_GUEST
                     ? new HypervisorException(Kind.FAILED, String.valueOf(e.getMessage()), e.remedy(), e)
                     : e;
+        }
+    }
+
+    /** Hyper-V may refuse to fail over during a test failover, and its answer does not say why. */
+    private void requireNoTest(String guid) {
+        boolean isOwn = isTesting(guid);
+        if (service.testCopyOf(guid).isEmpty()) {
+            return;
+        } else if (isOwn) {
+            throw new HypervisorException(
+                    Kind.FAILED, WHAT + " yet: Drover's test copy is being removed", "Drover tries again");
+        }
+        throw new HypervisorException(
+                Kind.REFUSED,
+                WHAT + ": it has a test failover that was not stopped",
+                "run on its host: Get-VM -Id " + guid + " | Stop-VMFailover; the failover then continues");
+    }
+
+    /** Returns whether a replica's test copy, if it has one, is Drover's. Does not call the host. */
+    public boolean isTesting(String guid) {
+        return tests.isTesting(guid);
+    }
+
+    @Override
+    public void confirmOff(String guid) {
+        String what = "cannot confirm that the VM is off";
+        SystemFacts copy = service.find(what, guid);
+        if (copy.hasMemory() || copy.isPassing() || !copy.busyWith().isEmpty()) {
+            throw new HypervisorException(
+                    Kind.FAILED,
+                    what + ": it is running, or Hyper-V is busy with it",
+                    "check it on its host with Get-VM");
         }
     }
 

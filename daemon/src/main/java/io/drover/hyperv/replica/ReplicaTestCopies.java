@@ -61,6 +61,11 @@ final class ReplicaTestCopies {
         this.clock = parts.clock();
     }
 
+    /** Returns whether Drover has asked for a test copy of the replica, and not removed it yet. Does not wait for a test. */
+    boolean isTesting(String replica) {
+        return note.read().filter(request -> request.replica().equals(replica)).isPresent();
+    }
+
     /** See {@link io.drover.hypervisor.HostReplicas#runTestCopy}. */
     synchronized boolean run(String replica) {
         Optional<TestCopyNote.Entry> earlier = resolved();

@@ -42,7 +42,12 @@ final class ReplicationService {
 
     /** Returns all jobs of a VM that Hyper-V still lists. */
     List<CimInstance> jobs(String guid) {
-        return calls.list("the jobs of a replica", associated(guid, "Msvm_AffectedJobElement", "Msvm_ConcreteJob"));
+        return calls.list(
+                "the jobs of a replica",
+                CimQuery.associators(
+                        HostCalls.vm(guid),
+                        HostCalls.type("Msvm_AffectedJobElement"),
+                        HostCalls.type("Msvm_ConcreteJob")));
     }
 
     /** Returns the types of a VM's running replication jobs. */
@@ -56,16 +61,8 @@ final class ReplicationService {
 
     /** Returns the computer system of a replica's test copy, whoever has made it. */
     Optional<CimInstance> testCopyOf(String guid) {
-        return calls
-                .list(
-                        "the test copy of a replica",
-                        associated(guid, "Msvm_ReplicaSystemDependency", "Msvm_ComputerSystem"))
-                .stream()
+        return calls.list("the test copy of a replica", ReplicationCodes.testCopyOf(guid)).stream()
                 .findFirst();
-    }
-
-    private static CimQuery associated(String guid, String association, String result) {
-        return CimQuery.associators(HostCalls.vm(guid), HostCalls.type(association), HostCalls.type(result));
     }
 
     /** Returns a VM, or throws if the host surely lacks it. */
@@ -90,13 +87,11 @@ final class ReplicationService {
         } else if (!runningJobs(guid).isEmpty()) {
             return ReplicationState.IN_TRANSITION;
         }
-        List<CimInstance> relationships = calls.settings("Msvm_ReplicationRelationship", guid);
-        if (ReplicationCodes.extended(
-                        relationships, calls.list("the extended replicas", ReplicationCodes.EXTENDED_REPLICAS))
+        if (ReplicationCodes.extendedReplicas(calls.list("the extended replicas", ReplicationCodes.EXTENDED_REPLICAS))
                 .contains(guid)) {
-            throw refused(what, "it takes part in extended replication");
+            throw refused(what, "it is an extended replica");
         }
-        return relationships.stream()
+        return calls.settings("Msvm_ReplicationRelationship", guid).stream()
                 .filter(row -> !ReplicationCodes.isOfExtension(row))
                 .findFirst()
                 .map(ReplicationCodes::state)
@@ -110,6 +105,14 @@ final class ReplicationService {
     private static HypervisorException refused(String what, String why) {
         return new HypervisorException(
                 HypervisorException.Kind.REFUSED, what + ": " + why, "check it on its host with Get-VMReplication");
+    }
+
+    /** Takes a paused or resynchronizing replica back to the state in which it can fail over. */
+    void resume(String what, String guid) {
+        calls.run(
+                what,
+                ReplicationCall.ofState(guid, FailoverPreparations.REPLICATING).build(),
+                JOB_LIMIT);
     }
 
     void initiateFailover(String what, String guid) {

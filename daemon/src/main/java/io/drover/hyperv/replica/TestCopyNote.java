@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Remembers the one test copy that Drover has asked for, across restarts. Not thread-safe. */
+/** Remembers the one test copy that Drover has asked for, across restarts. Thread-safe. */
 final class TestCopyNote {
     private static final Logger LOG = LoggerFactory.getLogger(TestCopyNote.class);
 
@@ -40,7 +40,7 @@ final class TestCopyNote {
         this.file = dataFolder.map(folder -> folder.resolve("replica-test"));
     }
 
-    Optional<Entry> read() {
+    synchronized Optional<Entry> read() {
         if (!isLoaded) {
             entry = file.filter(Files::exists).flatMap(TestCopyNote::load);
             isLoaded = true;
@@ -66,12 +66,12 @@ final class TestCopyNote {
     }
 
     /** Returns once the entry is on disk. */
-    void write(Entry next) {
+    synchronized void write(Entry next) {
         store(next.replica() + "\n" + next.requestedAt() + "\n" + next.copy().orElse(""));
         entry = Optional.of(next);
     }
 
-    void clear() {
+    synchronized void clear() {
         store("");
         entry = Optional.empty();
     }

@@ -97,7 +97,11 @@ public enum ObstacleKind implements Labelled {
     NO_PLANNED_FAILOVER,
     /** The replica's state does not allow a failover. The cause is the label of that state. */
     REPLICA_NOT_READY,
-    /** The VM uses extended replication. */
+    /** The replica has a test failover that Drover did not begin. */
+    TEST_FAILOVER,
+    /** The VM's host is up, and Hyper-V could start the old copy there. */
+    OLD_COPY_MAY_START,
+    /** The VM uses extended replication in a way that rules this out. */
     EXTENDED_REPLICATION,
     /** The VM is a role of a Windows failover cluster. */
     CLUSTER_ROLE,

@@ -4,12 +4,10 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.text.Words;
 import io.drover.model.vm.ReplicationState;
+import io.drover.model.vm.VmSpec;
 
 /** Words what keeps a VM from failing over to its Hyper-V replica. Pure. */
 public final class ReplicaObstacles {
-    private static final String BY_HAND =
-            "run Start-VMFailover on the replica's host, then: drover vm keep VM --on NODE";
-
     private ReplicaObstacles() {}
 
     public static Obstacle noReplica() {
@@ -20,12 +18,45 @@ public final class ReplicaObstacles {
                 "start the replica's host and its agent, or set up replication in Hyper-V");
     }
 
-    public static Obstacle notReady(ReplicationState state, NodeId host) {
+    /** Takes a state in which Drover does not fail over. */
+    public static Obstacle notReady(VmSpec vm, ReplicationState state, NodeId host) {
+        String remedy = switch (state) {
+            case INITIAL_PENDING, INITIAL_IN_PROGRESS ->
+                "it has no complete disk yet: let the initial replication finish, or restore the VM from a backup";
+            case ERROR, RESYNC_REQUIRED, RESYNC_SUSPENDED ->
+                run(vm, host, "Resume-VMReplication") + "; if the VM's own disks are lost, " + detach(vm, host);
+            case IN_TRANSITION -> "try again in a minute; if the state stays, " + byHand(vm, host);
+            case UNKNOWN -> run(vm, host, "Get-VMReplication") + "; if that works, try again in a minute";
+            case REPLICATING, SUSPENDED, RESYNCHRONIZING, PREPARED_FOR_FAILOVER, FAILED_OVER -> byHand(vm, host);
+        };
+        return inState(state, host, remedy);
+    }
+
+    /** Takes a state that allows a failover, but no test. */
+    public static Obstacle notTestable(VmSpec vm, ReplicationState state, NodeId host) {
+        return inState(
+                state,
+                host,
+                state == ReplicationState.SUSPENDED
+                        ? run(vm, host, "Resume-VMReplication")
+                        : "wait for the resynchronization to finish");
+    }
+
+    private static Obstacle inState(ReplicationState state, NodeId host, String remedy) {
         return Obstacles.of(
                         ObstacleKind.REPLICA_NOT_READY,
                         state.label(),
                         "its replica on " + host + " is in the state '" + Words.of(state) + "' (expected: replicating)",
-                        "check it with Measure-VMReplication; to use it anyway, " + BY_HAND)
+                        remedy)
+                .at(host);
+    }
+
+    public static Obstacle testFailover(VmSpec vm, NodeId host) {
+        return Obstacles.of(
+                        ObstacleKind.TEST_FAILOVER,
+                        "",
+                        "its replica on " + host + " has a test failover that was not stopped",
+                        run(vm, host, "Stop-VMFailover"))
                 .at(host);
     }
 
@@ -37,12 +68,29 @@ public final class ReplicaObstacles {
                 "drover vm show " + vm.argument());
     }
 
-    public static Obstacle extended() {
+    /** Is for a cluster whose agents may still refuse a replica that is extended. */
+    public static Obstacle extended(VmSpec vm, NodeId host) {
         return Obstacles.of(
                 ObstacleKind.EXTENDED_REPLICATION,
                 "",
-                "it uses extended replication, which Drover does not support",
-                BY_HAND);
+                "it uses extended replication, which needs a higher cluster functional level",
+                byHand(vm, host));
+    }
+
+    public static Obstacle onlyExtendedReplica(VmSpec vm, NodeId host) {
+        return Obstacles.of(
+                ObstacleKind.EXTENDED_REPLICATION,
+                "",
+                "only its extended replica on " + host + " is reported, which may have older data than the first",
+                "start the first replica's host and its agent; if that is lost too, " + byHand(vm, host));
+    }
+
+    public static Obstacle severalReplicas(VmSpec vm, NodeId first, NodeId second) {
+        return Obstacles.of(
+                ObstacleKind.EXTENDED_REPLICATION,
+                "",
+                "both " + first + " and " + second + " have a replica of it",
+                "compare them with Get-VMReplication; to use the one on " + first + ", " + byHand(vm, first));
     }
 
     public static Obstacle clusterRole() {
@@ -69,8 +117,42 @@ public final class ReplicaObstacles {
                 "drover vm set " + vm.argument() + " care=moved");
     }
 
-    public static Obstacle hostIsUp(NodeId host) {
-        return notOff(host, "its host " + host + " is up", "migrate the VM, or use a planned failover in Hyper-V");
+    /** Is for a VM that runs on its host, or is about to. */
+    public static Obstacle hostIsUp(VmId vm, NodeId host, NodeId replicaHost, boolean canPlan) {
+        String planned = canPlan
+                ? "drover vm migrate " + vm.argument() + " --to " + replicaHost
+                : "use a planned failover in Hyper-V";
+        return Obstacles.of(
+                ObstacleKind.NOT_CONFIRMED_OFF,
+                "",
+                "its host " + host + " is up, and runs it or is about to",
+                "if its disks are damaged, stop the VM first; otherwise move it without losing data: " + planned);
+    }
+
+    /** Is for a VM that a person has stopped, and has not named in the request. */
+    public static Obstacle stoppedOnLiveHost(VmId vm, NodeId host) {
+        return Obstacles.of(
+                ObstacleKind.NOT_CONFIRMED_OFF,
+                "",
+                "its host " + host + " is up, and the VM is only stopped",
+                "if its disks are damaged, name it: drover replica failover " + vm.argument());
+    }
+
+    /** Takes what the VM's host has yet to do, worded to follow "has not". */
+    public static Obstacle notReleased(VmSpec vm, NodeId host, NodeId replicaHost, String what) {
+        return Obstacles.of(ObstacleKind.NOT_CONFIRMED_OFF, "", host + " has not " + what, byHand(vm, replicaHost));
+    }
+
+    /** Takes the host's answer to the attempt to change the start action. */
+    public static Obstacle oldCopyMayStart(VmSpec vm, NodeId host, NodeId replicaHost, String answer) {
+        return Obstacles.of(
+                        ObstacleKind.OLD_COPY_MAY_START,
+                        "",
+                        "Hyper-V could start the old copy on " + host + ": " + answer,
+                        run(vm, host, "Set-VM -AutomaticStartAction Nothing")
+                                + ", and try again; if Hyper-V refuses that, keep the VM's volume offline, "
+                                + run(vm, replicaHost, "Start-VMFailover") + "; " + keep(vm, replicaHost))
+                .at(host);
     }
 
     public static Obstacle hostNotConfirmedOff(NodeId host) {
@@ -85,12 +167,9 @@ public final class ReplicaObstacles {
                 "wait for the host, or keep it off: " + confirmDead(host));
     }
 
-    public static Obstacle hostUnknown() {
+    public static Obstacle hostUnknown(VmSpec vm, NodeId replicaHost) {
         return Obstacles.of(
-                ObstacleKind.NOT_CONFIRMED_OFF,
-                "",
-                "it is not known which node has it",
-                "make sure that it is off, " + BY_HAND);
+                ObstacleKind.NOT_CONFIRMED_OFF, "", "it is not known which node has it", byHand(vm, replicaHost));
     }
 
     /** Takes a sentence about where the VM may be running. */
@@ -106,6 +185,26 @@ public final class ReplicaObstacles {
         };
         return Obstacles.of(refusal.kind(), refusal.cause(), host + " " + refusal.why(), remedy)
                 .at(host);
+    }
+
+    private static String byHand(VmSpec vm, NodeId host) {
+        return "make sure that the VM is off and stays off, " + run(vm, host, "Start-VMFailover") + "; "
+                + keep(vm, host);
+    }
+
+    /** Start-VMFailover refuses some states. Without its relationship, a replica is an ordinary VM. */
+    private static String detach(VmSpec vm, NodeId host) {
+        return "make sure that the VM is off and stays off, " + run(vm, host, "Remove-VMReplication")
+                + ", and start that copy, whose disks may be inconsistent; " + keep(vm, host);
+    }
+
+    private static String keep(VmSpec vm, NodeId host) {
+        return "then: drover vm keep " + vm.id().argument() + " --on " + host;
+    }
+
+    /** Uses the GUID, because the VM may have another name on its host. */
+    public static String run(VmSpec vm, NodeId host, String cmdlet) {
+        return "run on " + host + ": Get-VM -Id " + vm.hypervisorId() + " | " + cmdlet;
     }
 
     private static Obstacle notOff(NodeId host, String why, String remedy) {

@@ -12,7 +12,7 @@ import java.util.Optional;
  * What a node is to do with its copy of a replicated VM. No order starts the VM itself, so none needs the lease.
  *
  * @param hypervisorId the VM's GUID, in upper case
- * @param operation present only for a planned failover, and for a test, which runs once for each operation
+ * @param operation present only for a planned failover, a test or a confirmation, whose result counts for that operation alone
  * @param attempt that of a planned failover; otherwise 0
  */
 public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<OperationId> operation, int attempt) {
@@ -24,6 +24,8 @@ public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<Ope
         FAIL_OVER,
         /** Save the copy that a failover has left behind, and set its automatic start action to nothing. */
         SAVE_OLD_COPY,
+        /** Read from the hypervisor that the copy is off, and is not being started. */
+        CONFIRM_OFF,
         /** Run a test failover. */
         TEST,
         /** Before a planned failover: resume a primary that has an error, or test a replica's connection to it. */
@@ -41,7 +43,7 @@ public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<Ope
         public boolean isOfPlannedFailover() {
             return switch (this) {
                 case CHECK, SYNCHRONIZE, READ, CANCEL, REVERSE -> true;
-                case PREPARE, FAIL_OVER, SAVE_OLD_COPY, TEST -> false;
+                case PREPARE, FAIL_OVER, SAVE_OLD_COPY, CONFIRM_OFF, TEST -> false;
             };
         }
     }
@@ -56,6 +58,10 @@ public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<Ope
 
     public static ReplicaOrder saveOldCopy(VmSpec vm) {
         return new ReplicaOrder(Kind.SAVE_OLD_COPY, vm.id(), Replication.keyOf(vm), Optional.empty(), 0);
+    }
+
+    public static ReplicaOrder confirmOff(VmSpec vm, OperationId operation) {
+        return new ReplicaOrder(Kind.CONFIRM_OFF, vm.id(), Replication.keyOf(vm), Optional.of(operation), 0);
     }
 
     public static ReplicaOrder test(VmSpec vm, OperationId operation) {

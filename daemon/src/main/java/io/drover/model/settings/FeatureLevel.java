@@ -81,6 +81,9 @@ public final class FeatureLevel {
     /** A VM may move by a planned failover. Earlier versions would start the old copy, or leave the VM off for ever. */
     public static final int PLANNED_FAILOVER = 9;
 
+    /** A paused, resynchronizing or extended replica may be failed over. Earlier agents would refuse that. */
+    public static final int UNUSUAL_REPLICAS = 9;
+
     /** The highest level that this version knows. */
     public static final int NEWEST = PLANNED_FAILOVER;
 

@@ -19,6 +19,8 @@ import java.util.Optional;
  * @param switches the virtual switches that this copy is configured to use
  * @param isReplicaServer whether its host is known to accept replication
  * @param isExtended whether this copy sends or receives extended replication
+ * @param isExtendedReplica whether it receives it, as the replica of a replica
+ * @param hasTestCopy whether it has a test failover that Drover did not begin
  * @param isClusterRole whether a Windows failover cluster manages this copy
  * @param arrivedAt when the last copy arrived, by the host's clock; present whenever {@code age} is
  * @param dataAge a replica has all that was written longer ago than this; empty if that is unknown. The node derives it
@@ -37,6 +39,8 @@ public record Replication(
         boolean isReplicaServer,
         StartAction startAction,
         boolean isExtended,
+        boolean isExtendedReplica,
+        boolean hasTestCopy,
         boolean isClusterRole,
         Optional<Instant> arrivedAt,
         Optional<Duration> dataAge)
@@ -61,6 +65,8 @@ public record Replication(
                 List.of(),
                 false,
                 StartAction.UNKNOWN,
+                false,
+                false,
                 false,
                 false,
                 Optional.empty(),

@@ -16,6 +16,8 @@ public enum ReplicationFindingKind implements Labelled {
     UNREPORTED(ReplicationHealth.UNKNOWN),
     /** Hyper-V is changing the relationship. */
     IN_TRANSITION(ReplicationHealth.WARNING),
+    /** The replica has a test failover that somebody has to stop before a real one. */
+    TEST_FAILOVER(ReplicationHealth.WARNING),
     /** A disk is not replicated. */
     DISK_EXCLUDED(ReplicationHealth.WARNING),
     /** A disk was resized on one side only. */

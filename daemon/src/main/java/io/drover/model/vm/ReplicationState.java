@@ -27,5 +27,10 @@ public enum ReplicationState implements Labelled {
     /** A failover, failback, test or disk update is in progress. */
     IN_TRANSITION,
     /** The state could not be read. */
-    UNKNOWN
+    UNKNOWN;
+
+    /** Returns whether a replica in this state receives nothing, but Hyper-V can resume it and fail over to it. */
+    public boolean isInterrupted() {
+        return this == SUSPENDED || this == RESYNCHRONIZING;
+    }
 }

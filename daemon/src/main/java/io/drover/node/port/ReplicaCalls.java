@@ -11,6 +11,8 @@ public interface ReplicaCalls {
 
     CompletionStage<Void> saveOldCopy(String guid);
 
+    CompletionStage<Void> confirmOff(String guid);
+
     CompletionStage<Boolean> runTestCopy(String guid);
 
     CompletionStage<Void> removeTestCopies(Announcer acts);

@@ -24,6 +24,11 @@ record WorkerReplicaCalls(HostReplicas host, Workers workers) implements Replica
     }
 
     @Override
+    public CompletionStage<Void> confirmOff(String guid) {
+        return workers.run(() -> host.confirmOff(guid));
+    }
+
+    @Override
     public CompletionStage<Boolean> runTestCopy(String guid) {
         return workers.call(() -> host.runTestCopy(guid));
     }

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.scheduling.targets.ReplicaPreview;
 import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
+import io.drover.engine.coordinator.scheduling.targets.ReplicaRules;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.model.Limits;
@@ -64,7 +65,7 @@ final class ReplicaRequests {
         }
         List<ReplicaRecovery> preview = request.isTest()
                 ? vms.stream().map(vm -> ReplicaPreview.ofTest(round, vm)).toList()
-                : ReplicaPreview.ofFailover(round, vms);
+                : ReplicaPreview.ofFailover(round, vms, request.node().isEmpty());
         Plan plan = Plan.EMPTY.withReplicas(preview);
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
@@ -117,10 +118,12 @@ final class ReplicaRequests {
         Instant now = round.view().now();
         Request.Context context = request.context();
         OperationKind kind = request.isTest() ? OperationKind.REPLICA_TEST : OperationKind.REPLICA_FAILOVER;
-        // A node's VMs without a replica are in the preview, but do not make the operation fail.
+        // A node's VMs that have no replica, or need none, are in the preview, but do not make the operation fail.
         List<OperationStep> steps = plan.replicas().stream()
-                .filter(each -> request.node().isEmpty() || each.target().isPresent())
-                .map(each -> step(each, now))
+                .filter(each -> request.node().isEmpty()
+                        || (each.target().isPresent()
+                                && (request.isTest() || !ReplicaRules.needsNoRecovery(round.view(), each.vm()))))
+                .map(each -> step(round.view(), each, request.isTest()))
                 .toList();
         List<VmRecord> possible = plan.replicas().stream()
                 .filter(ReplicaRecovery::isPossible)
@@ -148,13 +151,18 @@ final class ReplicaRequests {
         return Verdicts.accepted(round, operation, plan);
     }
 
-    private static OperationStep step(ReplicaRecovery preview, Instant now) {
+    private static OperationStep step(ClusterView view, ReplicaRecovery preview, boolean isTest) {
+        Instant now = view.now();
+        boolean needsRelease =
+                !isTest && ReplicaRules.liveHost(view, preview.vm()).isPresent();
         OperationStep step = OperationStep.queued(
                 preview.vm().id(), MoveKind.RESTART, preview.vm().phase().node());
         return preview.obstacles().stream()
                 .findFirst()
                 .map(obstacle -> step.ended(StepState.FAILED, now, obstacle.why(), remedy(obstacle), Optional.empty()))
-                .orElseGet(() -> step.to(preview.target().orElseThrow()));
+                .orElseGet(() -> needsRelease
+                        ? step.begun(preview.target().orElseThrow(), now).waitingFor("waiting for its host", "")
+                        : step.to(preview.target().orElseThrow()));
     }
 
     private static String remedy(Obstacle obstacle) {

@@ -11,6 +11,7 @@ import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,7 +31,7 @@ public final class Replicas {
         }
     }
 
-    /** Returns a VM's standby replicas. Only extended replication gives it more than one. */
+    /** Returns a VM's standby replicas. With extended replication there are two, and the first replica comes first. */
     public static List<Standby> of(ClusterView view, VmRecord vm) {
         List<Standby> found = new ArrayList<>();
         for (OtherCopy other : vm.otherCopies()) {
@@ -47,6 +48,7 @@ public final class Replicas {
                                         .orElseGet(() -> Replication.unknown(copy.role()))));
                     });
         }
+        found.sort(Comparator.comparing(standby -> standby.replication().isExtendedReplica()));
         return found;
     }
 

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.view;
 
 import io.drover.engine.coordinator.view.ReplicationAssessment.Finding;
 import io.drover.model.NodeId;
+import io.drover.model.problem.ReplicaObstacles;
 import io.drover.model.report.ResourceReport;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.SizeText;
@@ -64,19 +65,14 @@ public record ReplicationChecks(VmSpec vm, boolean isRunning) {
         return side.copy().role() == ReplicationRole.PROMOTED ? Optional.of(notReversed(side)) : Optional.empty();
     }
 
-    /** Gives Microsoft's steps. Drover takes none of them, because they overwrite the old copy. */
     private Finding notReversed(Side side) {
-        String old = side.copy().peer().isEmpty() ? "OLD-HOST" : side.copy().peer();
-        String lookUp = "$vm = Get-VM -Id " + vm.hypervisorId();
         return new Finding(
                 ReplicationFindingKind.NOT_REVERSED,
                 "it has no replica, because it was failed over to "
                         + side.node().id() + " and replication was not reversed",
-                "to overwrite the old copy, run on " + old + ": " + lookUp
-                        + "; Set-VMReplication $vm -AsReplica; then on "
-                        + side.node().id() + ": " + lookUp
-                        + "; Complete-VMFailover $vm; Set-VMReplication $vm -Reverse -ReplicaServerName " + old
-                        + "; Start-VMInitialReplication $vm");
+                "reverse replication, which overwrites the old copy; for the steps: drover vm show "
+                        + vm.id().argument(),
+                ReversalSteps.of(vm, side.copy(), side.node().id().value()));
     }
 
     private Optional<Finding> state(Side side) {
@@ -160,6 +156,15 @@ public record ReplicationChecks(VmSpec vm, boolean isRunning) {
         NodeId node = side.node().id();
         Replication replica = side.copy();
         ResourceReport host = side.node().report().orElseThrow().resources();
+        if (replica.state() == ReplicationState.SUSPENDED && primary.state() != ReplicationState.SUSPENDED) {
+            stopped(side, "replication is paused on " + node, RESUME).ifPresent(findings::add);
+        }
+        if (replica.hasTestCopy()) {
+            findings.add(new Finding(
+                    ReplicationFindingKind.TEST_FAILOVER,
+                    "the replica on " + node + " has a test failover, which keeps it from failing over",
+                    command(side, "Stop-VMFailover")));
+        }
         if (primary.diskSizes().size() == replica.diskSizes().size()
                 && !primary.diskSizes().equals(replica.diskSizes())) {
             findings.add(new Finding(
@@ -190,8 +195,7 @@ public record ReplicationChecks(VmSpec vm, boolean isRunning) {
         return findings;
     }
 
-    /** Uses the GUID, because the VM may have another name on its host. */
     private String command(Side side, String cmdlet) {
-        return "run on " + side.node().id() + ": Get-VM -Id " + vm.hypervisorId() + " | " + cmdlet;
+        return ReplicaObstacles.run(vm, side.node().id(), cmdlet);
     }
 }

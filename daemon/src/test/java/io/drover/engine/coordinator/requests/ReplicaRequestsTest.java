@@ -9,8 +9,10 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
 import io.drover.engine.coordinator.status.Diagnosis;
+import io.drover.engine.coordinator.status.Replications;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.status.VmStates;
+import io.drover.engine.coordinator.view.ReplicationAssessment;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
@@ -33,8 +35,10 @@ import io.drover.model.report.ReplicaResult;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationFindingKind;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
 import io.drover.model.vm.StartAction;
@@ -50,6 +54,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two VMs with local disks run on hv1, and hv2 has their replicas. The larger one, app, starts after db. */
 class ReplicaRequestsTest {
@@ -224,18 +230,130 @@ class ReplicaRequestsTest {
     }
 
     @Test
-    void rolesExtendedReplicationAndUnexpectedStatesAreObstacles() {
+    void rolesExtendedReplicasAndUnexpectedStatesAreObstacles() {
         loseHostAndConfirm();
 
         reportReplicas(STANDBY.withIsClusterRole(true));
         assertThat(obstacles()).containsExactly(ObstacleKind.CLUSTER_ROLE);
-        reportReplicas(STANDBY.withIsExtended(true));
+        reportReplicas(STANDBY.withIsExtended(true).withIsExtendedReplica(true));
         assertThat(obstacles()).containsExactly(ObstacleKind.EXTENDED_REPLICATION);
-        for (ReplicationState state : EnumSet.complementOf(EnumSet.of(ReplicationState.REPLICATING))) {
+        for (ReplicationState state : EnumSet.complementOf(EnumSet.of(
+                ReplicationState.REPLICATING, ReplicationState.SUSPENDED, ReplicationState.RESYNCHRONIZING))) {
             reportReplicas(STANDBY.withState(state));
             assertThat(obstacles()).as("%s", state).containsExactly(ObstacleKind.REPLICA_NOT_READY);
         }
         assertThat(preview().get(1).warnings()).singleElement().asString().contains("starts after db");
+    }
+
+    @Test
+    void anUnusualReplicaFailsOverWithAWarningOnceAllAgentsCan() {
+        loseHostAndConfirm();
+
+        Map.of(
+                        "paused", STANDBY.withState(ReplicationState.SUSPENDED),
+                        "resynchronized", STANDBY.withState(ReplicationState.RESYNCHRONIZING),
+                        "extended", STANDBY.withIsExtended(true))
+                .forEach((word, replica) -> {
+                    cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.UNUSUAL_REPLICAS - 1));
+                    reportReplicas(replica);
+                    assertThat(adviceForDb()).contains("Start-VMFailover", "drover vm keep db --on hv2");
+
+                    cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.UNUSUAL_REPLICAS));
+                    assertThat(obstacles()).isEmpty();
+                    assertThat(preview().get(0).warnings()).anyMatch(warning -> warning.contains(word));
+                });
+    }
+
+    private String adviceForDb() {
+        return preview().get(0).obstacles().get(0).remedy();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"INITIAL_PENDING", "INITIAL_IN_PROGRESS", "ERROR", "RESYNC_REQUIRED", "RESYNC_SUSPENDED"})
+    void theAdviceNamesNoCommandThatTheStateRulesOut(ReplicationState state) {
+        loseHostAndConfirm();
+
+        reportReplicas(STANDBY.withState(state));
+
+        assertThat(adviceForDb()).isNotEmpty().doesNotContain("Start-VMFailover");
+    }
+
+    @Test
+    void aForgottenTestFailoverIsAWarningAndThenRefusesWithItsRemedy() {
+        reportReplicas(STANDBY.withHasTestCopy(true));
+        assertThat(new Replications(cluster.view())
+                        .of(cluster.vm("db"))
+                        .orElseThrow()
+                        .findings())
+                .extracting(ReplicationAssessment.Finding::kind)
+                .contains(ReplicationFindingKind.TEST_FAILOVER);
+
+        loseHostAndConfirm();
+
+        assertThat(obstacles()).containsExactly(ObstacleKind.TEST_FAILOVER);
+        assertThat(adviceForDb()).isEqualTo("run on hv2: Get-VM -Id db | Stop-VMFailover");
+    }
+
+    @Test
+    void aVmThatWorksIsSentToAPlannedFailover() {
+        assertThat(obstacles()).containsOnly(ObstacleKind.NOT_CONFIRMED_OFF);
+        assertThat(adviceForDb()).endsWith("drover vm migrate db --to hv2");
+    }
+
+    @Test
+    void aPlannedFailoverRefusesAReplicaThatIsTestedPausedOrExtended() {
+        Replication sound = STANDBY.withAge(Optional.of(Duration.ofSeconds(10)));
+        Replication primary = sound.withRole(ReplicationRole.PRIMARY).withIsReplicaServer(true);
+        cluster.host("hv1").offers(HostAbilities.UNKNOWN.withComputer("hv1").withReplications(Map.of("DB", primary)));
+        Request move = new Request.MigrateVm(Requests.ADMIN, DB.id(), Optional.of(new NodeId("hv2")), MoveKind.RESTART);
+
+        reportReplicas(sound.withHasTestCopy(true));
+        assertThat(cluster.refused(move).toString()).contains("test failover", "Stop-VMFailover");
+        reportReplicas(sound.withState(ReplicationState.SUSPENDED));
+        assertThat(cluster.refused(move).toString()).contains("paused", "Resume-VMReplication");
+        reportReplicas(sound.withIsExtended(true));
+        assertThat(cluster.refused(move).why()).contains("extended");
+        reportReplicas(sound);
+        assertThat(cluster.ask(move)).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    private OperationId stopAndFailOver(VmSpec vm) {
+        cluster.end(cluster.begin(Requests.stop(vm.id().value())));
+        assertThat(preview()).noneMatch(ReplicaRecovery::isPossible);
+        OperationId operation =
+                cluster.begin(new Request.FailOverReplicas(Requests.ADMIN, List.of(vm.id()), Optional.empty(), false));
+        cluster.ticks(10);
+        return operation;
+    }
+
+    private void oldHostAnswers(ReplicaResult result) {
+        HostAbilities before = cluster.view().node(HV1).orElseThrow().abilities();
+        cluster.host("hv1").offers(before.withReplicaResults(List.of(result)));
+        cluster.ticks(3);
+    }
+
+    @Test
+    void aLiveHostKeepsItsVmUntilItHasConfirmedForThisOperationThatItIsOff() {
+        OperationId operation = stopAndFailOver(APP);
+        assertThat(orders("hv1")).containsExactly(ReplicaOrder.confirmOff(APP, operation));
+
+        oldHostAnswers(ReplicaResult.success(ReplicaOrder.confirmOff(APP, new OperationId("0-1"))));
+        assertThat(cluster.nodeOf("app")).isEqualTo("hv1");
+
+        oldHostAnswers(ReplicaResult.success(ReplicaOrder.confirmOff(APP, operation)));
+        assertThat(orders("hv2")).containsExactly(ReplicaOrder.failOver(APP));
+    }
+
+    @Test
+    void anOldCopyWhoseStartActionCannotBeClearedDoesNotFailOver() {
+        OperationId operation = stopAndFailOver(DB);
+        assertThat(orders("hv1")).containsExactly(ReplicaOrder.prepare(DB));
+
+        oldHostAnswers(new ReplicaResult(ReplicaOrder.prepare(DB), ReplicaResult.Outcome.FAILED, "no storage"));
+
+        assertThat(cluster.end(operation).state()).isEqualTo(OperationState.FAILED);
+        assertThat(cluster.step(operation, "db").remedy()).contains("AutomaticStartAction", "Start-VMFailover");
+        assertThat(cluster.nodeOf("db")).isEqualTo("hv1");
     }
 
     @Test

@@ -46,6 +46,8 @@ class ReplicationsTest {
             StartAction.START,
             false,
             false,
+            false,
+            false,
             Optional.empty(),
             Optional.empty());
     private static final Replication STANDBY =

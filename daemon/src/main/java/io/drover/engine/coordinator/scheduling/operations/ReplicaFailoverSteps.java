@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.scheduling.targets.ReplicaRules;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
@@ -42,7 +43,7 @@ final class ReplicaFailoverSteps {
 
     private ReplicaFailoverSteps() {}
 
-    /** Changes the VM's record if the failover is still allowed. The write fails if the old host has rejoined meanwhile. */
+    /** Changes the VM's record if the failover is still allowed. The write fails if the old host has rejoined, or changed that record, meanwhile. */
     static OperationStep begin(Round round, Operation operation, OperationStep step) {
         if (step.state() != StepState.WAITING) {
             return step;
@@ -51,29 +52,49 @@ final class ReplicaFailoverSteps {
         VmRecord vm = round.vm(step.vm()).orElseThrow();
         NodeId source = step.source().orElseThrow();
         NodeId target = step.target().orElseThrow();
+        boolean isHostUp = ReplicaRules.awaitsRelease(step);
         if (!Replicas.isOn(vm, source)) {
             return failed(round, step, "it is no longer on " + source);
         } else if (view.node(source)
-                .filter(node -> NodeStates.isGone(node.record()))
+                .filter(node -> isHostUp ? !ReplicaRules.works(node, vm) : NodeStates.isGone(node.record()))
                 .isEmpty()) {
-            return failed(round, step, source + " has returned, and keeps it");
+            return failed(round, step, source + (isHostUp ? " runs it again" : " has returned") + ", and keeps it");
         }
         Optional<Replicas.Standby> replica = Replicas.of(view, vm).stream()
-                .filter(found -> found.host().id().equals(target))
-                .findFirst();
-        Optional<Obstacle> obstacle = ReplicaRules.ofVm(view, vm).or(() -> ReplicaRules.ofPrimary(view, vm));
-        if (obstacle.isPresent() || replica.isEmpty()) {
-            Obstacle found = obstacle.orElseGet(ReplicaObstacles::noReplica);
-            return hasLasted(WAIT_LIMIT, operation.createdAt(), view)
-                    ? failed(round, step, found.why())
-                    : round.holdUp(operation, step, found);
+                .findFirst()
+                .filter(found -> found.host().id().equals(target));
+        Optional<NodeView> liveHost = ReplicaRules.liveHost(view, vm).filter(host -> isHostUp);
+        Optional<Obstacle> obstacle = ReplicaRules.ofVm(view, vm)
+                .or(() -> replica.isEmpty() ? Optional.of(ReplicaObstacles.noReplica()) : Optional.empty())
+                .or(() -> liveHost.isPresent()
+                        ? OldCopyRelease.refusal(view, vm, source, target)
+                        : ReplicaRules.ofPrimary(view, vm, target));
+        if (obstacle.isPresent()) {
+            return waitFor(round, operation, step, obstacle.get(), WAIT_LIMIT);
         }
-        Optional<Instant> safeUntil = replica.get().safeUntil().map(time -> time.truncatedTo(ChronoUnit.SECONDS));
+        return liveHost.flatMap(host -> OldCopyRelease.advance(round, operation, vm, host, target))
+                .map(awaited -> waitFor(round, operation, step, awaited, OldCopyRelease.LIMIT))
+                .orElseGet(() -> choose(round, operation, step, vm, replica.orElseThrow()));
+    }
+
+    private static OperationStep waitFor(
+            Round round, Operation operation, OperationStep step, Obstacle obstacle, Duration limit) {
+        return hasLasted(limit, operation.createdAt(), round.view())
+                ? step.ended(StepState.FAILED, round.view().now(), obstacle.why(), obstacle.remedy(), Optional.empty())
+                : round.holdUp(operation, step, obstacle);
+    }
+
+    private static OperationStep choose(
+            Round round, Operation operation, OperationStep step, VmRecord vm, Replicas.Standby replica) {
+        ClusterView view = round.view();
+        NodeId source = step.source().orElseThrow();
+        NodeId target = replica.host().id();
+        Optional<Instant> safeUntil = replica.safeUntil().map(time -> time.truncatedTo(ChronoUnit.SECONDS));
         String loss = safeUntil
                 .map(time -> "what it wrote after " + time + " may be lost")
                 .orElse("it is unknown how much data is lost");
         round.put(
-                CopyChoices.failedOverTo(view, vm, replica.get()),
+                CopyChoices.failedOverTo(view, vm, replica),
                 Set.of(source, target),
                 Reason.of(
                                 Severity.WARNING,

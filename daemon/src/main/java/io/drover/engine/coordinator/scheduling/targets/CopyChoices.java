@@ -60,7 +60,7 @@ public final class CopyChoices {
                 : assigned.claimedBy(node, host.record().incarnation());
     }
 
-    /** Returns the record in which a standby replica is the VM, and is yet to be failed over to. The old host must be off. */
+    /** Returns the record in which a standby replica is the VM, and is yet to be failed over to. The old copy must be off. */
     public static VmRecord failedOverTo(ClusterView view, VmRecord vm, Replicas.Standby replica) {
         NodeId old = vm.phase().node().orElseThrow();
         NodeId target = replica.host().id();

@@ -134,7 +134,8 @@ public final class PlannedFailoverRules {
                                         state == ReplicationState.ERROR || state == ReplicationState.RESYNCHRONIZING)
                                 .isPresent();
             case NOT_REVERSED, UNREADABLE -> wasJustMoved(view, vm);
-            case DISK_EXCLUDED, DISK_SIZES_DIFFER, NO_SWITCH, NO_MEMORY, UNMET_NEED, NOT_REVERSIBLE -> false;
+            case TEST_FAILOVER, DISK_EXCLUDED, DISK_SIZES_DIFFER, NO_SWITCH, NO_MEMORY, UNMET_NEED, NOT_REVERSIBLE ->
+                false;
         };
     }
 

@@ -12,6 +12,7 @@ import io.drover.model.VmId;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ReplicaObstacles;
 import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
@@ -22,11 +23,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Previews failovers to Hyper-V replicas, and tests of them. Pure. */
 public final class ReplicaPreview {
+    private enum Occasion {
+        NAMED,
+        BY_HOST,
+        HOST_LOSS
+    }
+
     private final Round round;
     private final ClusterView view;
 
@@ -45,22 +51,25 @@ public final class ReplicaPreview {
         }
     }
 
-    /** Previews a failover of these VMs now, in start order. */
-    public static List<ReplicaRecovery> ofFailover(Round round, List<VmRecord> vms) {
-        return together(round, vms, vm -> ReplicaRules.ofPrimary(round.view(), vm));
+    /**
+     * Previews a failover of these VMs now, in start order.
+     *
+     * @param areNamed whether the request names each of them, and not only their host
+     */
+    public static List<ReplicaRecovery> ofFailover(Round round, List<VmRecord> vms, boolean areNamed) {
+        return together(round, vms, areNamed ? Occasion.NAMED : Occasion.BY_HOST);
     }
 
     /** Previews a failover of these VMs once their host is off, in start order. */
     public static List<ReplicaRecovery> ofHostLoss(Round round, List<VmRecord> vms) {
-        return together(round, vms, vm -> Optional.empty());
+        return together(round, vms, Occasion.HOST_LOSS);
     }
 
-    private static List<ReplicaRecovery> together(
-            Round round, List<VmRecord> vms, Function<VmRecord, Optional<Obstacle>> ofPrimary) {
+    private static List<ReplicaRecovery> together(Round round, List<VmRecord> vms, Occasion occasion) {
         ReplicaPreview preview = new ReplicaPreview(round);
         List<ReplicaRecovery> result = new ArrayList<>();
         for (VmRecord vm : StartOrder.sorted(vms)) {
-            result.add(preview.failover(vm, ofPrimary.apply(vm)));
+            result.add(preview.failover(vm, occasion));
         }
         return result;
     }
@@ -69,7 +78,7 @@ public final class ReplicaPreview {
     public static ReplicaRecovery ofTest(Round round, VmRecord vm) {
         Optional<Replicas.Standby> replica =
                 Replicas.of(round.view(), vm).stream().findFirst();
-        Optional<Obstacle> obstacle = ReplicaRules.ofReplica(round.view(), vm).or(() -> {
+        Optional<Obstacle> obstacle = ReplicaRules.ofTest(round.view(), vm).or(() -> {
             VmSpec copy = CopyChoices.specOn(replica.orElseThrow(), vm.spec()).withNetworks(List.of());
             return new ReplicaPreview(round)
                     .refusal(replica.orElseThrow().host().id(), copy, Affinity.NONE);
@@ -83,22 +92,37 @@ public final class ReplicaPreview {
                 List.of());
     }
 
-    private ReplicaRecovery failover(VmRecord vm, Optional<Obstacle> ofPrimary) {
+    private ReplicaRecovery failover(VmRecord vm, Occasion occasion) {
         Optional<Replicas.Standby> replica = Replicas.of(view, vm).stream().findFirst();
         Optional<Obstacle> ofVm = ReplicaRules.ofVm(view, vm);
         if (ofVm.isPresent()) {
             return new ReplicaRecovery(
                     vm, replica, Replicas.hostOf(view, vm), List.of(ofVm.get()), OldCopies.atBoot(view, vm), List.of());
         }
-        Optional<Obstacle> ofTarget =
-                vm.desired() == DesiredState.RUNNING ? place(vm, replica.orElseThrow()) : Optional.empty();
+        Replicas.Standby standby = replica.orElseThrow();
+        Optional<Obstacle> ofPrimary = occasion == Occasion.HOST_LOSS
+                ? Optional.empty()
+                : ReplicaRules.ofRequest(view, vm, standby.host().id(), occasion == Occasion.NAMED);
+        boolean isHostUp = occasion != Occasion.HOST_LOSS
+                && ReplicaRules.liveHost(view, vm).isPresent();
+        if (isHostUp && ofPrimary.isPresent()) {
+            // It stays where it is, so it takes no memory from the VMs that do fail over.
+            return new ReplicaRecovery(
+                    vm,
+                    replica,
+                    Replicas.hostOf(view, vm),
+                    List.of(ofPrimary.get()),
+                    OldCopies.atBoot(view, vm),
+                    List.of());
+        }
+        Optional<Obstacle> ofTarget = vm.desired() == DesiredState.RUNNING ? place(vm, standby) : Optional.empty();
         return new ReplicaRecovery(
                 vm,
                 replica,
                 Replicas.hostOf(view, vm),
                 Stream.concat(ofPrimary.stream(), ofTarget.stream()).toList(),
-                OldCopies.atBoot(view, vm),
-                ReplicaWarnings.of(view, vm, replica.orElseThrow(), recovered));
+                isHostUp ? StartAction.NOTHING : OldCopies.atBoot(view, vm),
+                ReplicaWarnings.of(view, vm, standby, recovered, isHostUp));
     }
 
     /** Counts the VM on its replica's host, or returns why it does not fit there. */

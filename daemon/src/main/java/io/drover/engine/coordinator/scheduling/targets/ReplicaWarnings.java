@@ -7,9 +7,12 @@ import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.report.GuestReport;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.ReplicationState;
+import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
@@ -21,14 +24,25 @@ import java.util.Set;
 final class ReplicaWarnings {
     private ReplicaWarnings() {}
 
-    /** Takes the VMs that fail over with this one, and start before it. */
-    static List<String> of(ClusterView view, VmRecord vm, Replicas.Standby replica, Set<VmId> recovered) {
+    /**
+     * Returns one sentence for each warning.
+     *
+     * @param recovered the VMs that fail over with this one, and start before it
+     * @param isHostUp whether the VM's host is up during the failover
+     */
+    static List<String> of(
+            ClusterView view, VmRecord vm, Replicas.Standby replica, Set<VmId> recovered, boolean isHostUp) {
         List<String> warnings = new ArrayList<>();
         vm.phase().node().ifPresent(host -> {
-            oldCopy(view, vm, host).ifPresent(warnings::add);
+            if (isHostUp) {
+                warnings.addAll(ofLiveHost(view, vm, host));
+            } else {
+                oldCopy(view, vm, host).ifPresent(warnings::add);
+            }
             vm.spec().startAfter().stream()
                     .filter(name -> !recovered.contains(name))
                     .flatMap(name -> view.vm(name).stream())
+                    .filter(other -> !(isHostUp && Reports.isRunningOn(view, other.id(), host)))
                     .filter(other -> Replicas.isOn(other, host)
                             && other.desired() == DesiredState.RUNNING
                             && other.spec().degree() == ProtectionLevel.MOVED)
@@ -38,6 +52,20 @@ final class ReplicaWarnings {
         });
         if (vm.desired() == DesiredState.OFF) {
             warnings.add("it is meant to be off, so its replica is not started");
+        }
+        warnings.addAll(ofReplica(vm, replica));
+        return warnings;
+    }
+
+    private static List<String> ofReplica(VmRecord vm, Replicas.Standby replica) {
+        List<String> warnings = new ArrayList<>();
+        if (replica.replication().state() == ReplicationState.SUSPENDED) {
+            warnings.add("its replication is paused, so its replica has nothing that it wrote since");
+        } else if (replica.replication().state() == ReplicationState.RESYNCHRONIZING) {
+            warnings.add("its replica is being resynchronized, so it has the data from before that began");
+        }
+        if (replica.replication().isExtended()) {
+            warnings.add("its replication is extended to a third server, which receives nothing after a failover");
         }
         if (replica.replication().switches().isEmpty() && !vm.spec().networks().isEmpty()) {
             warnings.add("its replica has no network; connect it on "
@@ -52,6 +80,19 @@ final class ReplicaWarnings {
             warnings.add(
                     "its files are on a share, so a host without its replica may be able to start it without losing"
                             + " data");
+        }
+        return warnings;
+    }
+
+    private static List<String> ofLiveHost(ClusterView view, VmRecord vm, NodeId host) {
+        List<String> warnings = new ArrayList<>();
+        warnings.add("its host " + host + " is up; if its disks can be repaired, starting it there loses no data");
+        if (Reports.guest(view, vm.id(), host).filter(GuestReport::isInMemory).isPresent()) {
+            warnings.add("it waits for its storage on " + host + ", and is turned off there first");
+        }
+        if (vm.replica().startAction() != StartAction.NOTHING) {
+            warnings.add("Drover first sets the automatic start action on " + host
+                    + " to Nothing; if Hyper-V refuses that, the VM does not fail over");
         }
         return warnings;
     }

@@ -135,6 +135,8 @@ public final class Starts {
         if (vm.replica().isFailoverPending()) {
             return plannedFailover.orElseGet(
                     () -> new Answer.Waits(Cause.REPLICA_FAILOVER, Replicas.pendingFailover(round.view(), vm)));
+        } else if (ReplicaRules.isBeingReleased(round, vm.id())) {
+            return new Answer.Waits(Cause.REPLICA_FAILOVER, "waiting for its failover to its replica");
         }
         Optional<NodeId> last = vm.phase().node();
         Whereabouts found = Whereabouts.of(round.view(), vm.spec(), last);
