@@ -13,6 +13,7 @@ import io.drover.node.port.PlannedFailoverCalls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,12 +44,16 @@ final class PlannedFailoverTasks {
     private final Consumer<VmId> changed;
     private final Map<ReplicaOrder, Task> tasks = new LinkedHashMap<>();
     private final Set<VmId> busy = new HashSet<>();
-    private long tasksSoFar;
+    /** Each VM's last preparation. It outlasts a moment without orders, as during an election. */
+    private final Map<VmId, Preparation> preparations = new HashMap<>();
+
+    private long preparationsSoFar;
+
+    /** @param number tells its job from all others in this process */
+    private record Preparation(ReplicaOrder order, long number) {}
 
     private static final class Task {
         final ReplicaOrder order;
-        /** Tells this task's job from those of all others in this process. */
-        final long number;
 
         Instant dueAt = Instant.MIN;
         Optional<ReplicaResult> result = Optional.empty();
@@ -58,9 +63,8 @@ final class PlannedFailoverTasks {
         /** Read by workers. */
         volatile Instant standsUntil = Instant.MIN;
 
-        Task(ReplicaOrder order, long number) {
+        Task(ReplicaOrder order) {
             this.order = order;
-            this.number = number;
         }
     }
 
@@ -80,7 +84,7 @@ final class PlannedFailoverTasks {
         tasks.keySet().retainAll(orders);
         for (ReplicaOrder order : orders) {
             if (order.kind().isOfPlannedFailover()) {
-                Task task = tasks.computeIfAbsent(order, unused -> new Task(order, ++tasksSoFar));
+                Task task = tasks.computeIfAbsent(order, Task::new);
                 task.standsUntil = loop.instant().plus(CURRENT);
             }
         }
@@ -128,7 +132,7 @@ final class PlannedFailoverTasks {
         String guid = task.order.hypervisorId();
         return switch (task.order.kind()) {
             case CHECK, READ -> CompletableFuture.completedStage(0);
-            case SYNCHRONIZE -> host.prepareFailover(guid, task.number);
+            case SYNCHRONIZE -> host.prepareFailover(guid, numberOf(task.order));
             case CANCEL -> host.cancelPreparation(guid).thenApply(done -> 0);
             case REVERSE ->
                 irreversible
@@ -137,6 +141,15 @@ final class PlannedFailoverTasks {
             case PREPARE, FAIL_OVER, SAVE_OLD_COPY, CONFIRM_OFF, TEST ->
                 throw new AssertionError("not of a planned failover: " + task.order);
         };
+    }
+
+    private long numberOf(ReplicaOrder order) {
+        Preparation last = preparations.get(order.vm());
+        if (last == null || !last.order.equals(order)) {
+            last = new Preparation(order, ++preparationsSoFar);
+            preparations.put(order.vm(), last);
+        }
+        return last.number;
     }
 
     private void check(Task task, ReplicatedCopy copy, Instant askedAt) {

@@ -92,6 +92,10 @@ final class Reporting {
 
     private int featureLevel = FeatureLevel.FIRST;
     private long sequence;
+    /** Unlike the sequence, it never starts again. */
+    private long sent;
+
+    private long lastAnswered;
     private boolean isDue;
 
     /** The incarnation and guests being reported on. */
@@ -292,16 +296,25 @@ final class Reporting {
 
     private void send(NodeReport report) {
         lastSent = Optional.of(report);
+        long number = ++sent;
         Optional<NodeOrders> own = seat.heard(report);
         if (own.isPresent()) {
-            obey(own.get());
+            obeyUnlessOutdated(number, own.get());
         } else {
             neighbours
                     .coordinator()
                     .filter(node -> !node.equals(self.id()))
                     .flatMap(neighbours::address)
-                    .ifPresent(address ->
-                            ports.reports().send(address, report, orders -> loop.execute(() -> obey(orders))));
+                    .ifPresent(address -> ports.reports()
+                            .send(address, report, orders -> loop.execute(() -> obeyUnlessOutdated(number, orders))));
+        }
+    }
+
+    /** An answer that a later one has overtaken could bring back an order that was withdrawn. */
+    private void obeyUnlessOutdated(long reportNumber, NodeOrders orders) {
+        if (reportNumber > lastAnswered) {
+            lastAnswered = reportNumber;
+            obey(orders);
         }
     }
 

@@ -36,6 +36,8 @@ final class Reachability {
 
     /** Returns whether the cluster may take a host for dead: it has lately shown no sign of life, and fencing is not strict. */
     boolean mayPassForDead(NodeId host) {
+        // A new coordinator can decide before the next poll.
+        poll(world.kernel().now());
         return unreachableAt.getOrDefault(host, Long.MIN_VALUE) > world.kernel().now() - IN_FLIGHT
                 && !cluster.isFencingStrict();
     }
