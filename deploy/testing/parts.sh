@@ -25,7 +25,8 @@ upgrade_parts() { releases | awk '{ print "upgrade-" $2 }'; }
 rotating_parts() {
     { full_parts && release_parts; } | grep -vxE '(long-)?clusters|mistakes|crashes'
     printf 'FailoverCrashesTest#%s\n' '*WithCheckpoints*' '*WithoutCheckpoints*'
-    printf 'PlantedMistakesTest#%s\n' '*Fencing*+*NoLongerFits*+without*' '*Ownership*' '*Guests*' '*RollingUpdates*'
+    printf 'PlantedMistakesTest#%s\n' '*Fencing*+*NoLongerFits*+without*' '*Ownership*' '*Guests*' '*RollingUpdates*' \
+        '*PlannedFailovers*'
     local clusters alone='@Tag\("release"\)|@Isolated' samba='@Tag\("samba"\)'
     mapfile -t clusters < <(cluster_tests)
     # Two clusters run at a time. A class with long tests is a part of its own. Those on Samba have their parts.

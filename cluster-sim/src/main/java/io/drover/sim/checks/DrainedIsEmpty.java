@@ -62,6 +62,8 @@ final class DrainedIsEmpty extends Invariant {
                 .filter(vm -> !excuses(
                         Excuse.LEFT_RUNNING,
                         drain.policy().immovable() == Immovable.RUN
+                                || (drain.policy().defersPlannedFailovers()
+                                        && vm.spec().plannedFailover())
                                 || (drain.isForShutdown() && !vm.spec().isProtected())))
                 .forEach(vm -> broken(drained + " is drained, and " + vm.id() + " is " + vm.phase()));
     }

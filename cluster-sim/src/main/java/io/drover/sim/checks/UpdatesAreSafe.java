@@ -70,7 +70,7 @@ final class UpdatesAreSafe extends Invariant {
             return Optional.of("an update is still running there");
         }
         return executions.all().keySet().stream()
-                .filter(vm -> isKnownToRun(vm, host, now) && !excuses(Excuse.LEFT_RUNNING, mayRunDuring(task)))
+                .filter(vm -> isKnownToRun(vm, host, now) && !excuses(Excuse.LEFT_RUNNING, mayRunDuring(task, vm)))
                 .findFirst()
                 .map(vm -> vm + " runs there");
     }
@@ -80,11 +80,17 @@ final class UpdatesAreSafe extends Invariant {
         return execution != null && now - execution.since() > (execution.isUnforeseen() ? UNREPORTED : IN_FLIGHT);
     }
 
-    /** VMs that cannot move are saved or shut down only for the reboot. */
-    private boolean mayRunDuring(MaintenanceTask task) {
+    /** VMs that cannot move are saved, shut down or failed over only for the reboot. */
+    private boolean mayRunDuring(MaintenanceTask task, VmId vm) {
+        boolean failsOver = executions
+                .record(vm)
+                .filter(record -> record.spec().plannedFailover())
+                .isPresent();
         HostUpdates updates = cluster.updates();
         return updates.isPermitted(Immovable.RUN)
                 || (task == MaintenanceTask.COMMAND
-                        && (updates.isPermitted(Immovable.SAVE) || updates.isPermitted(Immovable.SHUT_DOWN)));
+                        && (failsOver
+                                || updates.isPermitted(Immovable.SAVE)
+                                || updates.isPermitted(Immovable.SHUT_DOWN)));
     }
 }

@@ -106,8 +106,7 @@ final class PlannedFailoverTroubles {
 
     private long drain(long at) {
         long resumed = at + dice.between(5 * SECOND, 80 * SECOND);
-        Immovable immovable = dice.chance(0.3) ? Immovable.SAVE : Immovable.FAIL;
-        moments.add(at(at, new Act.Drain(first, Optional.empty(), Optional.empty(), dice.chance(0.2), immovable)));
+        moments.add(at(at, new Act.Drain(first, Optional.empty(), Optional.empty(), dice.chance(0.2), immovable())));
         moments.add(at(resumed, new Act.Resume(first, FailbackMode.IMMEDIATE)));
         return resumed + 70 * SECOND;
     }
@@ -131,7 +130,7 @@ final class PlannedFailoverTroubles {
         moments.add(at(
                 SECOND,
                 new Act.UpdateTimes(Duration.ofSeconds(dice.between(3, 20)), Duration.ofSeconds(dice.between(5, 30)))));
-        moments.add(at(at, new Act.StartMaintenance(Immovable.SAVE, Duration.ofMinutes(4), 0, List.of())));
+        moments.add(at(at, new Act.StartMaintenance(immovable(), Duration.ofMinutes(4), 0, List.of())));
         return at + dice.between(200, 400) * SECOND;
     }
 
@@ -180,6 +179,10 @@ final class PlannedFailoverTroubles {
         return List.of(
                 at(at, new Act.DisturbReplication(vm, fault, true)),
                 at(at + dice.between(10 * SECOND, 200 * SECOND), new Act.DisturbReplication(vm, fault, false)));
+    }
+
+    private Immovable immovable() {
+        return dice.chance(0.3) ? Immovable.SAVE : Immovable.FAIL;
     }
 
     private long delay() {

@@ -62,6 +62,7 @@ class FuzzTest {
                 .forEach((profile, seeds) -> tally.add(play(profile, 1, seeds)));
         tally.add(play(Profile.SLOW, 1, 20));
         tally.add(play(Profile.REPLICAS, 1, 10));
+        tally.add(play(Profile.PLANNED_FAILOVERS, 1, 5));
         tally.add(play(Profile.WINDOWS, 1, 30));
 
         assertThat(tally.byCheck())

@@ -25,6 +25,8 @@ class PlantedMistakesTest {
     private static final String AFTER_UPDATE = "engine.coordinator.status.HostAfterUpdate";
     private static final String WINDOWS_HOST = "engine.coordinator.view.WindowsHost";
     private static final String COUNT = "ends[known - needed]";
+    private static final String STAGES = "engine.coordinator.scheduling.operations.PlannedFailoverStages";
+    private static final String EVIDENCE = "engine.coordinator.view.PlannedFailovers";
 
     @TempDir
     private Path folder;
@@ -36,7 +38,8 @@ class PlantedMistakesTest {
                         mistakesInFiles(),
                         mistakesInOwnership(),
                         mistakesInGuests(),
-                        mistakesInUpdates())
+                        mistakesInUpdates(),
+                        mistakesInPlannedFailovers())
                 .flatMap(Function.identity());
     }
 
@@ -98,6 +101,55 @@ class PlantedMistakesTest {
                         "",
                         Profile.WINDOWS,
                         100));
+    }
+
+    private static Stream<Arguments> mistakesInPlannedFailovers() {
+        return Stream.of(
+                mistake(
+                        "a VM whose replication is not reversed returns to its old copy",
+                        STAGES,
+                        "round.put(with(vm, ended),",
+                        "round.put(with(last == Stage.NOT_REVERSED ? vm.stopped(planned.source()) : vm, ended),",
+                        Profile.PLANNED_FAILOVERS,
+                        400),
+                mistake(
+                        "the last changes count as sent once the source has answered",
+                        EVIDENCE,
+                        ".filter(result -> result.percent() == ReplicaResult.COMPLETE)\n"
+                                + "                .flatMap(ReplicaResult::copy)\n"
+                                + "                .filter(ReplicatedCopy::isPrepared)",
+                        "",
+                        Profile.PLANNED_FAILOVERS,
+                        400),
+                mistake(
+                        "the preparation is cancelled after the failover",
+                        "engine.coordinator.PlannedFailoverOrders",
+                        "case REVERSING -> Optional.of(Kind.READ);",
+                        "case REVERSING -> Optional.of(Kind.CANCEL);",
+                        Profile.PLANNED_FAILOVERS,
+                        400),
+                mistake(
+                        "replication is reversed onto a copy that is no longer prepared",
+                        EVIDENCE,
+                        "old.isPrepared() ||",
+                        "old.isOff() ||",
+                        Profile.PLANNED_FAILOVERS,
+                        400),
+                mistake(
+                        "a guest is shut down without the hosts' checks",
+                        STAGES,
+                        "PlannedFailoverWaits.of(round, vm, planned).isEmpty()",
+                        "true",
+                        Profile.PLANNED_FAILOVERS,
+                        400),
+                mistake(
+                        "the loss of the source turns a planned failover into an unplanned one",
+                        STAGES,
+                        ".findFirst();\n        if (failure.isPresent())",
+                        ".findFirst(); if (isGone(planned.source()) && replica.isPresent()) commit(replica.get());"
+                                + " else if (failure.isPresent())",
+                        Profile.PLANNED_FAILOVERS,
+                        400));
     }
 
     private static Stream<Arguments> mistakesInLimits() {
@@ -473,6 +525,12 @@ class PlantedMistakesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mistakesInUpdates")
     void aMistakeInRollingUpdatesIsFound(PlantedMistake mistake, String histories) throws Exception {
+        assertFound(mistake, histories);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mistakesInPlannedFailovers")
+    void aMistakeInPlannedFailoversIsFound(PlantedMistake mistake, String histories) throws Exception {
         assertFound(mistake, histories);
     }
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param nodes the nodes that it affects besides its subject; for a VM, its host, and the one that it went down with
  * @param vms the VMs that it affects besides its subject
  * @param text one sentence, which may change while the fault lasts; only people read it
- * @param isPlanned whether it is a normal part of a rolling update, of which nobody is notified
+ * @param isPlanned whether it is a normal part of a rolling update or a planned failover, of which nobody is notified
  */
 public record Fault(
         FaultKind kind,

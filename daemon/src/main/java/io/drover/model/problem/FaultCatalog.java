@@ -282,6 +282,16 @@ public final class FaultCatalog {
         return Fault.of(FaultKind.VM_KEPT, vm, text).because(Cause.HOST_OUT_OF_SERVICE);
     }
 
+    /** The VM must have a planned failover on record. Nobody is notified. */
+    public static Fault vmInPlannedFailover(VmRecord vm) {
+        String text =
+                "VM " + vm.id() + " " + vm.replica().planned().orElseThrow().text() + "; it has yet to start";
+        return Fault.of(FaultKind.VM_KEPT, vm.id(), text)
+                .because(Cause.PLANNED_FAILOVER)
+                .withRemedy(FaultRemedy.EXPLAIN_VM)
+                .planned(true);
+    }
+
     public static Fault vmUnprotected(VmSpec vm) {
         String text = "VM " + vm.id() + " is not protected: "
                 + vm.traits().pin().map(MobilityLimit::text).orElse("") + "; to accept that: drover vm set "

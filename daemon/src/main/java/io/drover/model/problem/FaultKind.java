@@ -70,7 +70,7 @@ public enum FaultKind implements Labelled {
     /** A VM has failed, or is off although it should run. */
     VM_DOWN(Severity.ERROR, FaultRemedy.EXPLAIN_VM),
 
-    /** A drain has saved a VM or shut it down, as somebody has asked. */
+    /** A drain has saved a VM or shut it down, as somebody has asked, or a planned failover keeps it off for long. */
     VM_KEPT(Severity.WARNING, FaultRemedy.RESUME_NODE),
 
     /** The state of a VM is unknown. */

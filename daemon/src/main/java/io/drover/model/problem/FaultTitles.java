@@ -48,7 +48,8 @@ public final class FaultTitles {
             case NO_SPARE_ROOM -> "There is too little spare capacity";
             case RULE_BROKEN -> "The rule " + subject + " is violated";
             case VM_DOWN -> are + "down" + decision(group);
-            case VM_KEPT -> are + "stopped for a drain";
+            case VM_KEPT ->
+                are + "stopped for a " + (lead.cause() == Cause.PLANNED_FAILOVER ? "planned failover" : "drain");
             case VM_UNMONITORED -> are + "unmonitored" + decision(group);
             case VM_UNPROTECTED -> vms + " cannot be highly available";
             case VM_HUNG ->

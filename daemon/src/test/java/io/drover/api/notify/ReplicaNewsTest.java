@@ -160,11 +160,13 @@ class ReplicaNewsTest {
     }
 
     @Test
-    void aPlannedFailoverIsNeitherAProblemNorARecovery() {
+    void aSlowPlannedFailoverIsShownButNotTold() {
         OperationId move = shutDownForPlannedFailover();
         for (int call = 0; call < 8; call++) {
             pass(40);
-            assertThat(pair.status().getProblemsList()).isEmpty();
+            assertThat(pair.status().getProblemsList())
+                    .hasSize(cluster.host("hv2").isExecuting(new VmId("db")) ? 0 : 1)
+                    .allMatch(problem -> problem.contains("VM db") && problem.contains("has yet to start"));
             assertThat(pair.status().getNewsList()).isEmpty();
             pair.obey();
         }

@@ -69,7 +69,9 @@ final class MigrateRequests {
             Obstacle first = plan.blocked().get(0);
             VmId held = first.vm().orElseThrow();
             String whose = held.equals(vm.id()) ? "" : "for " + held + ", which moves with it: ";
-            return Verdicts.refused(what(vm), whose + first.why(), "choose another target", first.remedy());
+            return steps.stream().anyMatch(OperationStep::isPlannedFailover)
+                    ? Verdicts.refused(what(vm), whose + first.why(), first.remedy())
+                    : Verdicts.refused(what(vm), whose + first.why(), "choose another target", first.remedy());
         }
         return begin(round, operation, plan);
     }

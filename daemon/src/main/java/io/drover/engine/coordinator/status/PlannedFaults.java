@@ -54,7 +54,7 @@ final class PlannedFaults {
                 .flatMap(view::node)
                 .flatMap(host -> new UpdatedHost(view, host).turn().map(turn -> new PlannedFaults(view, host, turn)))
                 .map(update -> problems.stream()
-                        .map(fault -> fault.planned(update.isPlanned(fault)))
+                        .map(fault -> fault.planned(fault.isPlanned() || update.isPlanned(fault)))
                         .toList())
                 .orElse(problems);
     }

@@ -61,7 +61,9 @@ final class VmProblems {
             return ofRole(vm, condition, since, view).map(fault -> fault.affecting(hosts(vm, condition), fault.vms()));
         }
         if (BETWEEN_RUNS.contains(condition.state()) && PlannedOutages.isInPlannedFailover(vm, view)) {
-            return Optional.empty();
+            return PlannedOutages.plannedFailoverBegin(vm, view)
+                    .filter(begun -> begun.plus(LONG_START).isBefore(view.now()))
+                    .map(begun -> FaultCatalog.vmInPlannedFailover(vm));
         }
         return ofRecord(vm, condition, view)
                 .or(() -> ofGuest(vm, condition, since, view))

@@ -1,0 +1,11 @@
+name: a host that boots with a prepared copy cancels, because the last changes may be missing
+nodes: {count: 2}
+registrations: true
+vms:
+  - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
+timeline:
+  - {at: 50s, ambush: {when: preparing, then: [{at: 0s, power: {node: node1, on: false}}, {at: 40s, power: {node: node1, on: true}}]}}
+  - {at: 60s, drain: {node: node1}}
+until: 600s
+expect:
+  vms: {db: {node: node1, state: running, restarts: 1}}
