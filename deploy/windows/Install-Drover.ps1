@@ -60,6 +60,11 @@ The SMB shares that store the VMs, such as \\fs\vms. The service account and the
 control of each share and its folder. You must be an administrator of the file server. Default: the shares that this
 host's VMs use. If there are none and the host is in a domain, -Cluster and -Join prompt for a share.
 
+.PARAMETER LocalFolder
+A folder on this host's own disks, such as D:\VMs. A drain then copies the files of VMs on local disks into the folder of
+the host that they move to. Set it on each host. A new node that has such VMs asks, unless you specify -Force. If the
+agent is running, it is restarted. VMs keep running.
+
 .PARAMETER WindowsUpdate
 Lets the cluster install Windows updates on this host and reboot it during rolling updates ("drover maintenance start"
 and the maintenance window). If the agent is running, it is restarted. VMs keep running.
@@ -151,7 +156,8 @@ param(
     [ValidatePattern('^[\w.-]+$')] [string] $WitnessHost,
     [ValidatePattern('^[\d.]+/\d+$|^[\da-f:]+/\d+$')] [string[]] $MigrationNetwork = @(),
     [ValidatePattern('^\\\\[\w.-]+\\[^\\]+$')] [string[]] $Share = @(),
-    [switch] $OwnVms
+    [switch] $OwnVms,
+    [ValidatePattern('^[A-Za-z]:(\\(?!\.+(\\|$))[^\\/:*?"<>|\x00-\x1f]+)+\\?$')] [string] $LocalFolder
 )
 Set-StrictMode -Version 3.0
 $ErrorActionPreference = 'Stop'
@@ -163,6 +169,7 @@ $ErrorActionPreference = 'Stop'
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Checks.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Network.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Migration.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.LocalFolder.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Account.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Service.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Node.ps1')
@@ -224,6 +231,10 @@ $ConfigPath = $PSCmdlet.GetUnresolvedProviderPathFromPSPath($ConfigPath)
 if ($JavaHome) {
     Assert-JavaHome
 }
+$localFolderWanted = if ($LocalFolder) { $LocalFolder.TrimEnd('\') } elseif (Test-LocalFolderOffered) { Request-LocalFolder }
+if ($localFolderWanted) {
+    Assert-LocalFolder
+}
 if ($makesNode) {
     Assert-Node
     if ($setsUpMigration -and $shares.Count -eq 0) {
@@ -282,6 +293,9 @@ try {
     }
     if (-not $Witness) {
         Set-ShutdownOrder
+        if ($localFolderWanted) {
+            Set-LocalFolder
+        }
         Copy-UpdateScript
         if ($WindowsUpdate) {
             Add-UpdateCommand

@@ -905,7 +905,45 @@ Test-Case 'the join commands pass the options for hosts on' {
     $ServiceAccount, $ServicePassword, $Group, $WindowsUpdate = 'CORP\user', $password, 'HyperVAdministrators', $true
     . "$package/windows/lib/Install.Node.ps1"
     Assert-Like (Write-JoinCommand 'hv2') "*-ServicePassword (Read-Host*) -Group HyperVAdministrators -WindowsUpdate -Share '\\fs\vms'"
+    $localFolderWanted = 'D:\VMs'
+    Assert-Like (Write-JoinCommand 'hv2') "*-WindowsUpdate -LocalFolder 'D:\VMs' *"
     Assert-Like (Write-JoinCommand 'fs')[0] "*-Join 'TOKEN' -OtherHosts hv1, hv2 -Witness"
+}
+
+Test-Case 'a new node with local VMs is offered a local folder, which is set only after a yes' {
+    Remove-Item -LiteralPath "$data/agent.yaml"
+    $machine.Vms = @{ Name = 'a (1)'; Path = 'D:\vms\a (1)' }, @{ Name = 'b'; Path = 'D:\vms' }, @{ Name = 'c'; Path = 'C:\c' }
+    $machine.Answer = 'n'
+    Assert-Like (Invoke-Script 'Install-Drover' @{ Cluster = 'prod' }) "*-LocalFolder 'D:\vms'*This will:*"
+    $machine.CopiesLocalVms = 'y'
+    Assert-Like (Invoke-Script 'Install-Drover' @{ Cluster = 'prod' }) '*This will:*copy VMs on local disks*into D:\vms here*'
+    Assert-Equal ((Invoke-Script 'Install-Drover' @{ Cluster = 'prod'; WhatIf = $true }) -like '*let a drain copy*') ''
+    $machine.Vms = @{ Name = 'shared' }, @{ Name = 'replica'; Path = 'D:\r'; ReplicationMode = 'Replica' }
+    Assert-Equal (@(Invoke-Script 'Install-Drover' @{ Cluster = 'prod' }) -match 'drain (will not )?copy') ''
+}
+
+Test-Case 'the local folder goes into an existing configuration only on request' {
+    $before = "node: hv1`r`nhypervisor: # ours`r`n`r`n# localFolder: X`r`n    type: hyperv`r`n"
+    [System.IO.File]::WriteAllText("$data/agent.yaml", $before)
+    $machine.Vms = @(@{ Name = 'a'; Path = 'D:\vms' })
+    $machine.CopiesLocalVms = 'y'
+    function Read-Setting { (Get-Content "$data/agent.yaml") -match '^ +localFolder' }
+    $null = Install @{ Start = $true }
+    Assert-Equal ([System.IO.File]::ReadAllText("$data/agent.yaml")) $before
+    $null = Read-Change
+    $null = Install @{ LocalFolder = 'D:\VMs\' }
+    Assert-Like (Read-Change) '*; stop drover-agent; start drover-agent*'
+    Assert-Equal (Read-Setting) "    localFolder: 'D:\VMs'"
+    $null = Install @{ LocalFolder = 'D:\VMs' }
+    Assert-Equal @((Read-Change) -like 'st*').Count '0'
+    $null = Install @{ LocalFolder = 'C:\Bob''s $1' }
+    Assert-Equal (Read-Setting) '    localFolder: ''C:\Bob''''s $1'''
+    $null = Read-Change
+    Assert-Failure { Install @{ LocalFolder = 'X:\VMs' } } '*no volume X:*'
+    '\\fs\vms', 'VMs', 'D:\a\..\b' | ForEach-Object { Assert-Failure { Install @{ LocalFolder = $_ } } '*LocalFolder*pattern*' }
+    [System.IO.File]::WriteAllText("$data/agent.yaml", 'hypervisor: {type: hyperv}')
+    Assert-Failure { Install @{ LocalFolder = 'D:\VMs' } } "*yourself: localFolder: 'D:\VMs'*"
+    Assert-Equal (Read-Change) ''
 }
 
 Test-Case 'on request, the agent may update and reboot its own host' {

@@ -93,6 +93,7 @@ function Read-Host([string] $Prompt) {
         $typed, $machine.ShareAnswers = $machine.ShareAnswers
         return $typed
     }
+    if ($Prompt -like '*Let a drain copy*') { return $machine['CopiesLocalVms'] }
     $Prompt -like 'Run a test failover*' ? $machine.Rehearses : $machine.Answer
 }
 
@@ -244,6 +245,7 @@ function Assert-WinRm {
 function Test-Path([Parameter(Mandatory)] [string] $LiteralPath, [string] $PathType) {
     if ($LiteralPath -like 'Cert:*') { return $machine.Certificates.ContainsKey($LiteralPath) }
     if ($LiteralPath -like 'HKLM:*') { return $machine.Registry.ContainsKey($LiteralPath) }
+    if ($LiteralPath -like '?:\') { return $LiteralPath -in 'C:\', 'D:\' }
     Microsoft.PowerShell.Management\Test-Path @PSBoundParameters
 }
 

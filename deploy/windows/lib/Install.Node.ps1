@@ -50,6 +50,7 @@ function Confirm-Plan {
                 "  - let WinRM accept the client certificate of $ClientCertificateSubject as $ServiceAccount"
             }
             $shares | ForEach-Object { "  - give $ServiceAccount and the hosts full control of $_ and of its folder" }
+            if ($localFolderWanted) { "  - let a drain copy VMs on local disks to other hosts, and into $localFolderWanted here" }
             if ($WindowsUpdate) { '  - let the cluster install Windows updates here, and reboot this host' }
             "  - drain this host before each shutdown, and let WMI read Hyper-V's event log"
             '  - run shutdown scripts before Hyper-V stops (PreshutdownOrder)'
@@ -103,7 +104,14 @@ function Add-UpdateCommand {
         return
     }
     $command = "powershell.exe, -NoProfile, -NonInteractive, -ExecutionPolicy, Bypass, -File, '$updateScript', -Here"
-    [System.IO.File]::WriteAllText($ConfigPath, "$text`nmaintenance:`n  update: [$command]`n  reboot: [$command, -Reboot]`n")
+    Update-Configuration -Text "$text`nmaintenance:`n  update: [$command]`n  reboot: [$command, -Reboot]`n"
+}
+
+# A running agent reads its configuration only when it starts again.
+function Update-Configuration {
+    param([string] $Text)
+
+    [System.IO.File]::WriteAllText($ConfigPath, $Text)
     $service = Get-Service -Name $serviceName -ErrorAction SilentlyContinue
     if ($null -ne $service -and $service.Status -eq 'Running') {
         Stop-Service -Name $serviceName
@@ -176,6 +184,8 @@ function Write-JoinCommand {
             if ($null -ne $ServicePassword) { "-ServicePassword (Read-Host 'Password' -AsSecureString)" }
             if ($Group -ne 'Administrators') { "-Group $Group" }
             if ($WindowsUpdate) { '-WindowsUpdate' }
+            # A host without VMs would not ask, and is the very one that has to take them.
+            if ($localFolderWanted) { "-LocalFolder '$($localFolderWanted.Replace("'", "''"))'" }
             if ($MigrationNetwork.Count -gt 0) { "-MigrationNetwork $($MigrationNetwork -join ', ')" }
             if ($shares.Count -gt 0) { "-Share '$($shares -join "', '")'" }
             # That host may be a node of a Windows cluster, and a share or a network would tell it the same.
