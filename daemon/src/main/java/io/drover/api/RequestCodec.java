@@ -487,6 +487,7 @@ public final class RequestCodec {
                         .setSource(move.source().value())
                         .setTarget(move.target().value())
                         .setMemory(move.memory())
+                        .setCopiedBytes(move.copiedBytes())
                         .setReason(move.why())));
         plan.blocked()
                 .forEach(blocked -> message.addBlocked(BlockedMove.newBuilder()

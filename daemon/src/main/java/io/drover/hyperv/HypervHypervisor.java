@@ -69,6 +69,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -251,7 +252,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     }
 
     @Override
-    public long freeSpace(String folder) {
+    public OptionalLong freeSpace(String folder) {
         return capacity.freeSpace(folder);
     }
 

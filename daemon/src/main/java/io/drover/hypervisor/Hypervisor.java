@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -178,13 +179,12 @@ public interface Hypervisor extends AutoCloseable {
         return Mounts.NONE.localPath(path);
     }
 
-    /** Returns the bytes that are free in a folder of this host, which need not exist yet. May block. */
-    default long freeSpace(String folder) {
+    /** Returns the bytes that are free in a folder of this host, which need not exist yet. Empty if its volume is missing. May block. */
+    default OptionalLong freeSpace(String folder) {
         return Stream.iterate(Path.of(folder), Objects::nonNull, Path::getParent)
                 .filter(Files::exists)
-                .findFirst()
-                .map(above -> above.toFile().getUsableSpace())
-                .orElse(0L);
+                .mapToLong(above -> above.toFile().getUsableSpace())
+                .findFirst();
     }
 
     /**

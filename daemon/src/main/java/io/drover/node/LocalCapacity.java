@@ -2,6 +2,7 @@ package io.drover.node;
 
 import io.drover.model.VmId;
 import io.drover.model.report.LocalFolder;
+import io.drover.model.report.LocalFolder.Volume;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.node.port.Guests;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,10 +38,10 @@ final class LocalCapacity {
     LocalCapacity(Loop loop, Guests guests, Optional<LocalFolder> folder) {
         this.loop = loop;
         this.guests = guests;
-        this.folder = folder;
+        this.folder = folder.map(named -> new LocalFolder(named.path(), 0, Volume.UNKNOWN));
     }
 
-    /** Returns the folder as it was last measured. It is full if that failed. */
+    /** Returns the folder as it was last measured. */
     Optional<LocalFolder> latest() {
         return folder;
     }
@@ -69,9 +71,15 @@ final class LocalCapacity {
         dueAt = Instant.MAX;
         loop.when(guests.freeSpace(path), (free, failure) -> {
             dueAt = loop.instant().plus(EVERY);
-            folder = Optional.of(new LocalFolder(path, failure == null ? Math.max(0, free - RESERVE) : 0));
+            folder = Optional.of(failure == null ? measured(path, free) : new LocalFolder(path, 0, Volume.UNKNOWN));
             ready.complete(null);
         });
+    }
+
+    private static LocalFolder measured(String path, OptionalLong free) {
+        return free.isPresent()
+                ? new LocalFolder(path, Math.max(0, free.getAsLong() - RESERVE))
+                : new LocalFolder(path, 0, Volume.MISSING);
     }
 
     private static Set<VmId> arrived(Collection<GuestStatus> guests) {

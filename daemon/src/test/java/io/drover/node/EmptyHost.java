@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -122,8 +123,8 @@ public class EmptyHost implements Guests, GuestMoves {
     }
 
     @Override
-    public CompletionStage<Long> freeSpace(String folder) {
-        return now(0L);
+    public CompletionStage<OptionalLong> freeSpace(String folder) {
+        return now(OptionalLong.of(0L));
     }
 
     @Override

@@ -44,6 +44,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -142,8 +143,9 @@ final class AgentGuests implements Guests, GuestMoves {
     }
 
     @Override
-    public CompletionStage<Long> freeSpace(String folder) {
-        return CompletableFuture.completedStage(hypervisor.localDisks().free());
+    public CompletionStage<OptionalLong> freeSpace(String folder) {
+        return CompletableFuture.completedStage(
+                OptionalLong.of(hypervisor.localDisks().free()));
     }
 
     @Override

@@ -261,7 +261,7 @@ class MissingSchemaTest {
             results.put("processors", facts.map(HostFacts::cpus));
             results.put("switches", facts.map(HostFacts::networks));
             results.put("boot time", facts.map(each -> each.bootedAt().isPresent()));
-            results.put("free space", attempt(() -> host.freeSpace("C:\\VMs") > 0));
+            results.put("free space", attempt(() -> host.freeSpace("C:\\VMs").orElse(0) > 0));
             results.put(
                     "reception",
                     attempt(() -> host.migration()

@@ -15,9 +15,13 @@ import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hyperv.wsman.WsmanSession;
+import io.drover.hypervisor.Counterpart;
+import io.drover.hypervisor.Reception;
+import io.drover.model.report.DiskAccess;
 import io.drover.model.report.HostedVm;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
@@ -30,6 +34,7 @@ import io.drover.sim.hyperv.host.Vm;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -233,7 +238,39 @@ class SurveyTest extends EstateFixture {
         management(site.one).lookCloser();
 
         assertThat(surveyed(site.one).disks()).isNotEmpty().allMatch(disk -> disk.size() > 0);
-        assertThat(site.one.freeSpace("c:\\not yet")).isPositive();
-        assertThat(site.one.freeSpace("X:\\vms")).isZero();
+        assertThat(site.one.freeSpace("c:\\not yet").orElseThrow()).isPositive();
+        assertThat(site.one.freeSpace("X:\\vms")).isEmpty();
+    }
+
+    @Test
+    void aLocalParentIsReportedAndNoMoveLeavesItBehind() {
+        String parent = "C:\\base\\Virtual Hard Disks\\web.vhdx";
+        new OtherHands(hv1, running("C:\\base", "9.0")).branchDisks("C:\\vms\\web");
+
+        assertThat(localParents()).containsExactly(parent);
+        assertThat(site.two.access(new DiskSpec(parent, ""))).isEqualTo(DiskAccess.MISSING);
+        StoragePlan plan = TwoHosts.to("C:\\vms\\web");
+        Reception reception = site.two.migration().examine(TwoHosts.spec(), plan);
+        assertThat(site.one.migration().check(TwoHosts.spec(), Optional.of(reception), plan, Counterpart.NONE, LIMIT))
+                .anyMatch(objection -> objection.toString().contains(parent));
+    }
+
+    @Test
+    void theDisksOfCheckpointsAreNoParentsThatStay() {
+        OtherHands person = new OtherHands(hv1, running("C:\\vms\\web", "9.0"));
+        person.checkpoint();
+        person.checkpoint();
+
+        assertThat(surveyed(site.one).disks()).allMatch(disk -> disk.path().endsWith(".avhdx"));
+        assertThat(localParents()).isEmpty();
+    }
+
+    /** Each closer look finds one more link of a chain. */
+    private List<String> localParents() {
+        for (int i = 0; i < 4; i++) {
+            surveyed(site.one);
+            management(site.one).lookCloser();
+        }
+        return surveyed(site.one).traits().localParents();
     }
 }

@@ -37,6 +37,12 @@ public final class PlanView {
         if (!table.isEmpty()) {
             lines.addAll(table.lines(colours));
         }
+        long copied = plan.getMovesList().stream()
+                .mapToLong(PlannedMove::getCopiedBytes)
+                .sum();
+        if (copied > 0) {
+            lines.add("copies up to " + Quantities.bytes(copied) + " of local files");
+        }
         for (BlockedMove blocked : plan.getBlockedList()) {
             lines.add(Colour.RED.paint("blocked", colours) + ": " + blocked.getVm() + ": "
                     + OperationView.withRemedy(blocked.getReason(), blocked.getRemedy()));

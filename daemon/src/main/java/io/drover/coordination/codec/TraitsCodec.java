@@ -32,7 +32,8 @@ public final class TraitsCodec {
         io.drover.proto.v1.VmTraits.Builder message = io.drover.proto.v1.VmTraits.newBuilder()
                 .setHost(traits.host())
                 .setStartupMemory(traits.startupMemory())
-                .setLocalBytes(traits.localBytes());
+                .setLocalBytes(traits.localBytes())
+                .addAllLocalParents(traits.localParents());
         traits.mobilityLimits().forEach(mobilityLimit -> message.addTies(Enums.TIE.toProto(mobilityLimit)));
         traits.needs().forEach(need -> message.addNeeds(toProto(need.kind(), need.anyOf())));
         return message.build();
@@ -46,7 +47,8 @@ public final class TraitsCodec {
                 message.getNeedsList().stream()
                         .map(need -> new Need(Enums.NEED_KIND.fromProto(need.getKind()), need.getValuesList()))
                         .toList(),
-                message.getLocalBytes());
+                message.getLocalBytes(),
+                message.getLocalParentsList());
     }
 
     public static io.drover.proto.v1.HostAbilities toProto(HostAbilities host) {
@@ -66,7 +68,10 @@ public final class TraitsCodec {
         host.copyReports().forEach((vm, copy) -> message.putCopyReports(vm.value(), toProto(copy)));
         host.retired().forEach((vm, why) -> message.putRetired(vm.value(), why));
         host.localFolder()
-                .ifPresent(folder -> message.setLocalFolder(folder.path()).setLocalFree(folder.free()));
+                .ifPresent(folder -> message.setLocalFolder(folder.path())
+                        .setLocalFree(folder.free())
+                        .setLocalVolumeMissing(folder.volume() == LocalFolder.Volume.MISSING)
+                        .setLocalVolumeUnknown(folder.volume() == LocalFolder.Volume.UNKNOWN));
         return message.build();
     }
 
@@ -95,7 +100,8 @@ public final class TraitsCodec {
                         .collect(Collectors.toMap(each -> new VmId(each.getKey()), Map.Entry::getValue)),
                 message.getLocalFolder().isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new LocalFolder(message.getLocalFolder(), message.getLocalFree())),
+                        : Optional.of(
+                                new LocalFolder(message.getLocalFolder(), message.getLocalFree(), volume(message))),
                 FailoverFactsCodec.fromProto(message.getFailover()),
                 message.getReplicationsMap().entrySet().stream()
                         .collect(Collectors.toMap(
@@ -105,6 +111,13 @@ public final class TraitsCodec {
                         .flatMap(result -> ReplicationCodec.fromProto(result).stream())
                         .toList(),
                 message.getRehearsedPlannedFailover());
+    }
+
+    private static LocalFolder.Volume volume(io.drover.proto.v1.HostAbilities message) {
+        if (message.getLocalVolumeMissing()) {
+            return LocalFolder.Volume.MISSING;
+        }
+        return message.getLocalVolumeUnknown() ? LocalFolder.Volume.UNKNOWN : LocalFolder.Volume.MEASURED;
     }
 
     /** Returns the shares sorted by name. */

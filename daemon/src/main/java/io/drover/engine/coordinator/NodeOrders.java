@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * @param listings running guests that are about to be clustered; the node must record that its lease covers them and
  *     confirm this in its next report
  * @param shares the shares that VMs use, each with a few of its disks; the node reports how it reaches them
- * @param disks disks of VMs that may be cut off from them; the node reports how it reaches each
+ * @param disks disks of VMs that may be cut off from them, and local parent disks; the node reports how it reaches each
  * @param closings the handles that may be closed for the node's VMs that have yet to start
  * @param observations the silent hosts that the node is to observe
  * @param separations the node's VMs whose definition another host has registered too

@@ -17,12 +17,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Derives the {@link NodeOrders} that concern shared storage. */
+/** Derives the {@link NodeOrders} that concern storage. */
 public final class StorageOrders {
     /** A host lacks a share only if it misses this many of its disks, or all that VMs use. */
     private static final int SAMPLES = 3;
 
     private static final int FOLDERS_MAX = 32;
+
+    /** Each host looks at each of them every few seconds. Hyper-V's own check of a move covers the others. */
+    private static final int PARENTS_MAX = 32;
 
     private StorageOrders() {}
 
@@ -44,6 +47,16 @@ public final class StorageOrders {
                 .filter(few -> few.size() < SAMPLES)
                 .ifPresent(few -> few.add(disk)));
         return samples;
+    }
+
+    /** Returns the VMs' parent disks that a host needs on its own disks to take them, a limited number. */
+    public static List<String> localParents(VmIndex vms) {
+        return vms.values().stream()
+                .filter(vm -> !vm.spec().isWatched())
+                .flatMap(vm -> vm.spec().traits().localParents().stream())
+                .distinct()
+                .limit(PARENTS_MAX)
+                .toList();
     }
 
     /** Until a host has described a VM, its paths may be mistyped. */

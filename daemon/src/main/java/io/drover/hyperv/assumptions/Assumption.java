@@ -175,6 +175,11 @@ public enum Assumption {
             Coverage.CLUSTER,
             "Live migration works with constrained delegation.",
             "Hosts cannot be drained without stopping VMs."),
+    PARENT_DISKS_STAY(
+            Coverage.CLUSTER,
+            "A move with storage takes the disks of checkpoints along, but no other parent disk, and fails if the"
+                    + " target lacks one.",
+            "Drover refuses a move that Hyper-V could make, until the parent is copied to the target."),
     MIGRATION_REFUSALS(
             Coverage.CLUSTER,
             "The hosts' migration limits, processors and versions explain a refused migration, whose job need not have"

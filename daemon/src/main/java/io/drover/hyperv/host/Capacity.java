@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /** Reads the host's properties and resources. VMs can use the memory that is free on its NUMA nodes. */
@@ -82,9 +83,9 @@ public final class Capacity {
     }
 
     /**
-     * Returns the free bytes of a folder's volume, or 0 if it has none. A volume may be mounted in a folder of another.
+     * Returns the free bytes of a folder's volume, or empty if the host has none. A volume may be mounted in a folder of another.
      */
-    public long freeSpace(String folder) {
+    public OptionalLong freeSpace(String folder) {
         String inside = (folder + "\\").toLowerCase(Locale.ROOT);
         Function<CimInstance, String> mountPoint =
                 volume -> volume.text("Name").orElse("?").toLowerCase(Locale.ROOT);
@@ -95,8 +96,9 @@ public final class Capacity {
                 .stream()
                 .filter(volume -> inside.startsWith(mountPoint.apply(volume)))
                 .max(Comparator.comparing(mountPoint))
-                .map(volume -> volume.uint64("FreeSpace").orElse(0))
-                .orElse(0L);
+                .stream()
+                .mapToLong(volume -> volume.uint64("FreeSpace").orElse(0))
+                .findFirst();
     }
 
     private static long processors(List<NumaNode> nodes) {

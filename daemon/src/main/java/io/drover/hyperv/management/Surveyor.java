@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes all VMs of a host, with what ties each to it and what it needs of another. Thread-safe. */
@@ -116,7 +117,10 @@ public final class Surveyor {
                 && (!settings.hasGpuPartition(guid) || needs.contains(Need.GPU_PARTITIONS))
                 && (!settings.hasFibreChannel(guid) || needs.contains(Need.FIBRE_CHANNEL))
                 && (settings.hasSharedDisk(guid)
-                        || settings.disks(guid).stream().map(this::base).noneMatch(parents::hasFailed));
+                        || settings.disks(guid).stream()
+                                .map(this::base)
+                                .filter(Shares::isShared)
+                                .noneMatch(parents::hasFailed));
     }
 
     /** See {@link HostManagement#lookCloser}. */
@@ -189,20 +193,45 @@ public final class Surveyor {
                 settings.hasDynamicMemory(guid) ? settings.startupMemory(guid) : 0,
                 mobilityLimits.keySet().stream().filter(mobilityLimits::get).toList(),
                 needs(system, settings, host),
-                0);
+                0,
+                settings.disks(guid).stream()
+                        .flatMap(this::localParents)
+                        .distinct()
+                        .toList());
     }
 
     /** Follows a differencing disk to its base, as far as the parents are known and on shares. */
     private String base(String disk) {
         String link = disk;
         for (int i = 0; i < CHAIN_MAX && Shares.isShared(link); i++) {
-            String parent = parents.get(link).orElse("");
+            String parent = parent(link);
             if (parent.isEmpty()) {
                 break;
             }
             link = parent;
         }
         return link;
+    }
+
+    /** Returns a disk's known ancestors on local disks that a move leaves behind. */
+    private Stream<String> localParents(String disk) {
+        return Stream.iterate(disk, link -> !link.isEmpty(), this::parent)
+                .limit(CHAIN_MAX)
+                .dropWhile(link -> isOfCheckpoint(link, parent(link)))
+                .skip(1)
+                .filter(link -> !Shares.isShared(link));
+    }
+
+    private String parent(String disk) {
+        return parents.get(disk).orElse("");
+    }
+
+    /** Hyper-V puts an automatic disk (.avhdx) beside the one that a checkpoint has frozen, and moves them together. */
+    private static boolean isOfCheckpoint(String disk, String parent) {
+        int name = disk.lastIndexOf('\\') + 1;
+        return disk.toLowerCase(Locale.ROOT).matches(".*\\.avhdx?")
+                && parent.lastIndexOf('\\') + 1 == name
+                && parent.regionMatches(true, 0, disk, 0, name);
     }
 
     private List<Need> needs(SystemFacts system, AllSettings settings, HostOffers host) {

@@ -20,6 +20,8 @@ public enum ObstacleKind implements Labelled {
     CONFIGURATION_LOST,
     /** The host names no folder for the VM's local files. */
     NO_LOCAL_FOLDER,
+    /** The host lacks the parent of one of the VM's differencing disks. The cause is its path. */
+    NO_PARENT_DISK,
     /** The host has too little free space for the VM's local files. The cause is the folder. */
     NO_DISK_SPACE,
     /** Something in the VM's configuration binds it to its own host. The cause says what, such as local-files. */

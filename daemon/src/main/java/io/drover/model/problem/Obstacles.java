@@ -86,7 +86,33 @@ public final class Obstacles {
                 ObstacleKind.NO_LOCAL_FOLDER,
                 "",
                 "has no folder configured for local disks",
-                "set hypervisor.localFolder on that host");
+                "set hypervisor.localFolder on that host; on Windows: Install-Drover.ps1 -LocalFolder FOLDER");
+    }
+
+    /** Takes the host's local folder. */
+    public static Obstacle noVolume(String folder) {
+        return of(
+                ObstacleKind.NO_LOCAL_FOLDER,
+                folder,
+                "has no volume for its folder " + folder,
+                "bring that volume online, or change hypervisor.localFolder on that host");
+    }
+
+    /** Takes the host's local folder. */
+    public static Obstacle unknownDiskSpace(String folder) {
+        return of(
+                ObstacleKind.NO_DISK_SPACE,
+                folder,
+                "has not measured the free space in " + folder,
+                "check that folder's volume on that host");
+    }
+
+    public static Obstacle noParentDisk(String path) {
+        return of(
+                ObstacleKind.NO_PARENT_DISK,
+                path,
+                "lacks the parent disk " + path,
+                "copy that file to the same path on that host");
     }
 
     /** Leaves out how much is free, because the text goes into records, which must not change every round. */

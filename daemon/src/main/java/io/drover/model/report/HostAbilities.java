@@ -105,6 +105,7 @@ public record HostAbilities(
                 .filter(need -> !has(need))
                 .map(Obstacles::unmet)
                 .findFirst()
+                .or(() -> missingParent(traits))
                 .or(() -> storage(vm));
     }
 
@@ -121,12 +122,17 @@ public record HostAbilities(
     }
 
     private Optional<Obstacle> lackOfRoom(long bytes) {
-        if (localFolder.isEmpty()) {
-            return Optional.of(Obstacles.noLocalFolder());
-        }
-        return localFolder
-                .filter(folder -> folder.free() < bytes)
-                .map(folder -> Obstacles.noDiskSpace(folder.path(), bytes));
+        return localFolder.isEmpty()
+                ? Optional.of(Obstacles.noLocalFolder())
+                : localFolder.get().lackOfRoom(bytes);
+    }
+
+    private Optional<Obstacle> missingParent(VmTraits traits) {
+        return traits.localParents().stream()
+                .filter(parent ->
+                        access(parent) == DiskAccess.MISSING && !traits.host().equalsIgnoreCase(computer))
+                .findFirst()
+                .map(Obstacles::noParentDisk);
     }
 
     /** Returns false only if the host is known not to meet a need. */

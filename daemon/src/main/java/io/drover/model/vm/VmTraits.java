@@ -14,10 +14,17 @@ import java.util.Optional;
  * @param mobilityLimits strongest first
  * @param localBytes what its files on the host's own disks may take; 0 if it has none, or its host names no {@link
  *     LocalFolder}
+ * @param localParents the parents of its differencing disks that are on the host's own disks, apart from those of its
+ *     checkpoints. No move takes them along, so another host needs them at the same paths
  */
 @RecordBuilder
 public record VmTraits(
-        String host, long startupMemory, List<MobilityLimit> mobilityLimits, List<Need> needs, long localBytes)
+        String host,
+        long startupMemory,
+        List<MobilityLimit> mobilityLimits,
+        List<Need> needs,
+        long localBytes,
+        List<String> localParents)
         implements VmTraitsBuilder.With {
     /** The traits of a VM that no host has described. A hypervisor without definitions describes only local files. */
     public static final VmTraits UNKNOWN = new VmTraits("", 0, List.of(), List.of(), 0);
@@ -25,6 +32,13 @@ public record VmTraits(
     public VmTraits {
         mobilityLimits = mobilityLimits.stream().distinct().sorted().toList();
         needs = List.copyOf(needs);
+        localParents = List.copyOf(localParents);
+    }
+
+    /** Creates the traits of a VM without local parent disks. */
+    public VmTraits(
+            String host, long startupMemory, List<MobilityLimit> mobilityLimits, List<Need> needs, long localBytes) {
+        this(host, startupMemory, mobilityLimits, needs, localBytes, List.of());
     }
 
     public boolean isKnown() {

@@ -14,6 +14,7 @@ import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -54,8 +55,8 @@ public interface Guests {
     /** Returns whether something accepts connections at an address. Answers within a second or two. */
     CompletionStage<Boolean> accepts(String host, int port);
 
-    /** Returns the bytes that are free in a folder of the host, which need not exist yet. */
-    CompletionStage<Long> freeSpace(String folder);
+    /** Returns the bytes that are free in a folder of the host, which need not exist yet. Empty if its volume is missing. */
+    CompletionStage<OptionalLong> freeSpace(String folder);
 
     /** Called for each VM whose record is read, so that calls by name alone resolve to that VM. */
     void learn(VmSpec vm);

@@ -282,7 +282,10 @@ public final class CoordinatorSeat implements Election.Listener {
                         : samples.at(instant(), mirror.records().vms()),
                 isWitness(node)
                         ? List.of()
-                        : suspects.heard(report, mirror.records().vms(), instant()),
+                        : Stream.concat(
+                                        suspects.heard(report, mirror.records().vms(), instant()).stream(),
+                                        samples.parents().stream())
+                                .toList(),
                 ClosingOrders.of(
                         view,
                         mirror.records().nodes().values(),

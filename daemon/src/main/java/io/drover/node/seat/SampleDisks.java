@@ -13,6 +13,7 @@ final class SampleDisks {
     private static final Duration KEPT = Duration.ofSeconds(2);
 
     private Map<String, List<String>> samples = Map.of();
+    private List<String> parents = List.of();
     private VmIndex chosenFrom = VmIndex.EMPTY;
     private Instant until = Instant.MIN;
 
@@ -20,9 +21,15 @@ final class SampleDisks {
     Map<String, List<String>> at(Instant now, VmIndex vms) {
         if (vms != chosenFrom && !now.isBefore(until)) {
             samples = StorageOrders.samples(vms);
+            parents = StorageOrders.localParents(vms);
             chosenFrom = vms;
             until = now.plus(KEPT);
         }
         return samples;
+    }
+
+    /** Returns the {@link StorageOrders#localParents} that were chosen with the last samples. */
+    List<String> parents() {
+        return parents;
     }
 }

@@ -45,6 +45,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
@@ -141,7 +142,7 @@ public final class HostGuests implements Guests, GuestMoves {
     }
 
     @Override
-    public CompletionStage<Long> freeSpace(String folder) {
+    public CompletionStage<OptionalLong> freeSpace(String folder) {
         return workers.call(() -> hypervisor.freeSpace(folder));
     }
 

@@ -141,7 +141,8 @@ final class Samples {
                         1L << 30,
                         List.of(MobilityLimit.SHARED_DISK),
                         List.of(new Need(Need.Kind.VERSION, List.of("9.0"))),
-                        5L << 30),
+                        5L << 30,
+                        List.of("D:\\images\\base.vhdx")),
                 true,
                 true,
                 true);

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 final class DiskChains {
     private static final String HEAD = "emulated disk ";
     private static final int DEPTH_MAX = 1024;
-    private static final long PARENT_NOT_FOUND = 0xC03A000DL;
+    static final long PARENT_NOT_FOUND = 0xC03A000DL;
     private static final long PARENT_MISMATCH = 0xC03A000EL;
 
     /** The first line of a disk. The parent and its identifier are empty unless it is a differencing disk. */

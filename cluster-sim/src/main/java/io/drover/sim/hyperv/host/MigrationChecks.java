@@ -112,6 +112,7 @@ final class MigrationChecks {
                         && Compatibility.fits(vm.features, target.shape().features()))) {
             problems.add(Compatibility.problem(target));
         }
+        checkParents(target);
         Fittings.migrationProblem(source, target, vm).ifPresent(problems::add);
         Fittings.keyProblem(target, vm).filter(unused -> triesKeys).ifPresent(problems::add);
         if (request.type() == MigrationRequest.STAGED) {
@@ -127,6 +128,17 @@ final class MigrationChecks {
         problems.addAll(ImportMethods.problems(target, there).stream()
                 .filter(each -> each.messageId().equals("33012"))
                 .toList());
+    }
+
+    /** Only the disks of the VM and its checkpoints can move with it. */
+    private void checkParents(EmulatedHost target) {
+        List<String> own = request.vm().allDiskPaths();
+        source.chains.chains(request.vm().diskPaths()).stream()
+                .filter(link -> !own.contains(link) && !SharedStorage.isShared(link))
+                .filter(parent -> target.chains.label(parent).isEmpty())
+                .forEach(parent -> add(
+                        DiskChains.PARENT_NOT_FOUND,
+                        "the parent disk '" + parent + "' is missing on '" + target.hostName() + "'"));
     }
 
     private void checkStorage() {

@@ -72,7 +72,7 @@ final class ReportGist {
         Map<String, ShareReach> shares = new HashMap<>(host.shares());
         shares.replaceAll((share, reach) -> new ShareReach(reach.state(), Duration.ZERO));
         Optional<LocalFolder> folder =
-                host.localFolder().map(local -> new LocalFolder(local.path(), inSteps(local.free())));
+                host.localFolder().map(local -> new LocalFolder(local.path(), inSteps(local.free()), local.volume()));
         return said.withHost(host.withShares(shares).withLocalFolder(folder));
     }
 

@@ -156,20 +156,21 @@ public final class MovePreview {
         } else if (decision instanceof MovePlanner.Target target) {
             change(target.node(), host -> host.with(MovePlanner.moving(vm.spec(), step)));
             change(source, host -> host.leftBy(vm.spec()));
+            long copied = MovePlanner.moving(vm.spec(), step).traits().carriedBytes();
             moves.add(new Plan.Move(
                     vm.id(),
                     step.kind(),
                     source,
                     target.node(),
                     vm.spec().memory(),
-                    target.why() + files(step, vm) + warning(step, vm, source, target.node())));
+                    target.why() + files(copied) + warning(step, vm, source, target.node()),
+                    copied));
         } else if (decision instanceof MovePlanner.Blocked waits) {
             blocked.add(waits.obstacle());
         }
     }
 
-    private static String files(OperationStep step, VmRecord vm) {
-        long bytes = MovePlanner.moving(vm.spec(), step).traits().carriedBytes();
+    private static String files(long bytes) {
         return bytes == 0 ? "" : "; with up to " + ByteCount.text(bytes) + " of local files";
     }
 

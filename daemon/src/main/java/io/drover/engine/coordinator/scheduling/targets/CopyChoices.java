@@ -81,7 +81,10 @@ public final class CopyChoices {
         VmSpec booted = vm.atRest();
         return booted.withDisks(List.of())
                 .withNetworks(replica.replication().switches())
-                .withTraits(booted.traits().withMobilityLimits(List.of()).withLocalBytes(0));
+                .withTraits(booted.traits()
+                        .withMobilityLimits(List.of())
+                        .withLocalBytes(0)
+                        .withLocalParents(List.of()));
     }
 
     /** The copy counts as tied to its host until that host has described its disks. */

@@ -47,6 +47,13 @@ public record Plan(List<Move> moves, List<Obstacle> blocked, List<String> notes,
      *
      * @param memory in bytes
      * @param why the reason for choosing this target
+     * @param copiedBytes the most that is copied from local disks
      */
-    public record Move(VmId vm, MoveKind kind, NodeId source, NodeId target, long memory, String why) {}
+    public record Move(
+            VmId vm, MoveKind kind, NodeId source, NodeId target, long memory, String why, long copiedBytes) {
+        /** Creates a move that copies no files. */
+        public Move(VmId vm, MoveKind kind, NodeId source, NodeId target, long memory, String why) {
+            this(vm, kind, source, target, memory, why, 0);
+        }
+    }
 }
