@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The VMs app and db run on the local disks of hv1, and hv2 has their replicas. Any third host only votes. */
@@ -51,6 +52,7 @@ public final class ReplicaPairModel {
     private final Map<String, Replication> primaries = new HashMap<>();
     private final Map<VmId, CopyReport> oldCopies = new HashMap<>();
     private final Map<String, List<ReplicaResult>> results = new HashMap<>();
+    private boolean hasRehearsed;
 
     /** Each VM needs 4 GiB, and hv2 has 16. */
     public ReplicaPairModel(int hosts) {
@@ -88,6 +90,7 @@ public final class ReplicaPairModel {
         cluster.host(host)
                 .offers(HostAbilities.UNKNOWN
                         .withComputer(host)
+                        .withHasRehearsedPlannedFailover(hasRehearsed)
                         .withCopies(Set.copyOf(others.keySet()))
                         .withCopyReports(Map.copyOf(others))
                         .withReplications(Map.copyOf(survey))
@@ -135,6 +138,25 @@ public final class ReplicaPairModel {
         Replication copy = Objects.requireNonNull((isSource ? primaries : replicas).get(key(vm)));
         return ReplicaResult.success(
                 order, new ReplicatedCopy(copy.role(), copy.state(), true, true), ReplicaResult.COMPLETE);
+    }
+
+    /** Both hosts have passed the test of a planned failover. */
+    public void rehearse() {
+        hasRehearsed = true;
+        report();
+    }
+
+    /** Changes what hv1 reports about its primary of a VM. */
+    public void primaryIs(String vm, UnaryOperator<Replication> change) {
+        primaries.put(key(vm), change.apply(Objects.requireNonNull(primaries.get(key(vm)))));
+        report();
+    }
+
+    /** After a failover, hv1 lists its primary of a VM as a copy that is off. */
+    public void leaveOldCopy(String vm) {
+        cluster.host("hv1").forget(vm);
+        oldCopies.put(new VmId(vm), new CopyReport(GuestState.OFF, "D:\\" + vm + ".vmcx", ReplicationRole.PRIMARY));
+        report();
     }
 
     /** Orders an unplanned failover. */

@@ -1,0 +1,120 @@
+package io.drover.engine.coordinator.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.ReplicaPairModel;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.model.VmId;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.PlannedFailover.Stage;
+import io.drover.model.vm.ReplicationState;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PlannedFailoverRequestsTest {
+    private static final VmId DB = new VmId("db");
+
+    private final ReplicaPairModel pair = new ReplicaPairModel(3);
+    private final ClusterModel cluster = pair.cluster;
+
+    private Plan drainPreview() {
+        cluster.ticks(2);
+        return ((Verdict.Planned) cluster.ask(Requests.as(Requests.DRY_RUN, Requests.drain("hv1")))).plan();
+    }
+
+    private void permitAll() {
+        for (String vm : List.of("app", "db")) {
+            assertThat(cluster.ask(Requests.set(vm, "plannedFailover", "true"))).isInstanceOf(Verdict.Accepted.class);
+        }
+    }
+
+    private void advanceTo(Stage stage) {
+        cluster.until(
+                () -> {
+                    pair.obey();
+                    return cluster.vm("db")
+                            .replica()
+                            .planned()
+                            .filter(planned -> planned.stage() == stage)
+                            .isPresent();
+                },
+                Duration.ofMinutes(2));
+    }
+
+    @Test
+    void aDrainNeedsTheSettingAndThenATestOfTheHosts() {
+        assertThat(drainPreview().blocked())
+                .hasSize(2)
+                .allMatch(each -> each.remedy().contains("plannedFailover=true"));
+
+        permitAll();
+        assertThat(drainPreview().blocked())
+                .hasSize(2)
+                .allMatch(each -> each.remedy().equals("drover host rehearse hv1 hv2 --planned-failover"));
+
+        pair.rehearse();
+        assertThat(drainPreview().moves())
+                .hasSize(2)
+                .allMatch(move -> move.why().equals("restarts on hv2 from its replica; no data is lost"));
+    }
+
+    @Test
+    void aLiveMigrationToTheReplicaIsStillRefusedAndNamesTheAlternative() {
+        assertThat(cluster.refused(Requests.migrateTo("db", "hv2", MoveKind.LIVE))
+                        .toString())
+                .contains("drover vm migrate db --to hv2 --type restart");
+    }
+
+    @Test
+    void aDiskThatIsNotReplicatedIsAnObstacle() {
+        pair.primaryIs("db", primary -> primary.withExcludedDisks(List.of("D:\\logs.vhdx")));
+        cluster.ticks(2);
+
+        assertThat(cluster.refused(Requests.migrateTo("db", "hv2", MoveKind.RESTART))
+                        .why())
+                .contains("logs.vhdx");
+    }
+
+    @Test
+    void theSettingNeedsItsFunctionalLevel() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.PLANNED_FAILOVER - 1));
+
+        assertThat(cluster.refused(Requests.set("db", "plannedFailover", "true"))
+                        .why())
+                .contains("planned failovers");
+    }
+
+    @Test
+    void aVmIsNotRemovedWhileItIsPrepared() {
+        pair.failOverAsPlanned("db");
+        advanceTo(Stage.SYNCHRONIZING);
+
+        assertThat(cluster.refused(Requests.remove("db")).what()).contains("is not removed");
+    }
+
+    @Test
+    void theAdviceForALostTargetReturnsTheVmToItsSource() {
+        OperationId move = pair.failOverAsPlanned("db");
+        advanceTo(Stage.REVERSING);
+        pair.leaveOldCopy("db");
+        cluster.host("hv2").powerOff();
+        cluster.ticks(60);
+        assertThat(cluster.step(move, "db").message())
+                .contains("drover node confirm-dead hv2", "Stop-VMFailover on hv1", "drover vm keep db --on hv1");
+
+        assertThat(cluster.ask(Requests.confirmDead("hv2", true))).isInstanceOf(Verdict.Accepted.class);
+        pair.primaryIs("db", primary -> primary.withState(ReplicationState.ERROR));
+        cluster.ticks(2);
+        assertThat(cluster.ask(new Request.KeepVm(Requests.ADMIN, DB, new NodeId("hv1"))))
+                .isInstanceOf(Verdict.Accepted.class);
+
+        assertThat(cluster.nodeOf("db")).isEqualTo("hv1");
+        assertThat(cluster.vm("db").replica().planned()).isEmpty();
+    }
+}
