@@ -14,23 +14,16 @@ import {
   killNode,
   killZooKeeper,
   open,
-  openTab,
   page,
   screenshot,
   shows,
   startAgent,
-  startCluster,
 } from "./driver.js";
 import { emulate, report, vmsOn } from "./estate.js";
-import { isOnFirstScreen } from "./reading.js";
+import { STARTS_AFTER, VMS, logIn, previewOf, startPair } from "./pair.js";
 
-/** Each VM, and the one that it starts after. The order of their names would be wrong. */
-const STARTS_AFTER = { app1: "sql", app2: "sql", crm: "sql", dc: "", erp: "sql", files: "dc", mail: "dc", print: "", sql: "dc", wiki: "" };
-const VMS = Object.keys(STARTS_AFTER);
-
-/** Values of Hyper-V's AutomaticStartupAction. */
+/** A value of Hyper-V's AutomaticStartupAction. */
 const START_NOTHING = 2;
-const START_ALWAYS = 4;
 
 const RECOVERY = "[aria-labelledby=recovery]";
 
@@ -38,48 +31,16 @@ const recoveries = async () => (await drover("status")).vms.map((vm) => vm.repli
 const counters = async () => JSON.parse(await report("counters"));
 const copyOn = (host, copies) => copies.find((copy) => copy.host === host);
 const offered = (name) => page.locator("#problems").getByRole("button", { name });
-const previewOf = (vm) => page.locator("dialog tbody tr").filter({ has: page.getByText(vm, { exact: true }) });
 
 let countersAtFailure;
 
-before(async () => {
-  await startCluster("--nodes=2", "--witness", "--tls", "--hypervisor=hyperv-emulated", "--vms=0");
-  for (const vm of VMS) {
-    await emulate("vm/create", { vm, host: "hv1", mib: 1024, folder: `D:\\VMs\\${vm}`, start: START_ALWAYS });
-    await emulate("vm/copy", { vm, as: "replica", to: "hv2", seconds: 30 });
-    await emulate("vm/replication", { vm, host: "hv2", do: "connect" });
-  }
-  await openTab();
-  await logIn("administrator");
-  await shows("#figures", "10 unclustered");
-  await open("Discover");
-  await page.getByLabel("Select all").check();
-  await button("Add 10 VMs").click();
-  await confirm("Add");
-  await shows("#figures", "· 10 VMs running");
-  await open("Placement");
-  for (const earlier of ["dc", "sql"]) {
-    await button("Add a start order").click();
-    await field("VMs").fill(VMS.filter((vm) => STARTS_AFTER[vm] === earlier).join());
-    await field("Starts after").fill(earlier);
-    await confirm("Add");
-  }
-});
-
+before(startPair);
 after(cleanUp);
 
 async function cutPower() {
   await killNode("node1");
   killZooKeeper("node1");
   await emulate("power-off", { host: "hv1" });
-}
-
-/** Opens the web UI of the host that survives. */
-async function logIn(role) {
-  const { grpcAddress } = (await drover("status")).nodes.find((node) => node.name === "node2");
-  await page.goto("about:blank");
-  await page.goto((await drover("page", "--agents", grpcAddress, "--as", "anna", "--role", role)).url);
-  await shows(".visitor", role);
 }
 
 test("a host's page warns once about the old copies, until the VMs are prepared", async () => {
@@ -110,36 +71,6 @@ test("a sound pair is green, and its capacity promises no automatic failover", a
   await shows("[aria-labelledby=manual]", /10 VMs can be recovered from replicas\s+No VM fails over automatically/);
   assert.doesNotMatch(await page.locator("main").innerText(), /tolerates|All VMs fail over/);
   await inspect("replicas-capacity");
-});
-
-test("the preview of a drain is in sight with its button, and advises what works", async () => {
-  await open("Hosts");
-  await button("Drain node1").click();
-  await shows("dialog .refusal", "plannedFailover=true");
-  assert.doesNotMatch(await page.locator("dialog").innerText(), /with-storage|localFolder/);
-  for (const element of [previewOf("app1"), page.locator("dialog .primary")]) assert.ok(await isOnFirstScreen(element));
-  await inspect("replicas-drain");
-  await button("Close").click();
-});
-
-test("a planned failover takes a VM to its replica's host and back, and is no problem", async () => {
-  await open("VMs");
-  await open("print");
-  for (const target of ["node2", "node1"]) {
-    await shows(`${RECOVERY} tbody`, new RegExp(`print\\s*yes\\s*${target}`));
-    await button("Planned failover: print").click();
-    await shows("dialog .preview", `restarts on ${target} from its replica; no data is lost`);
-    await inspect("replicas-planned");
-    await confirm("Fail over");
-    await shows("[aria-labelledby=console]", `administrator of ${target}`);
-    await shows("main .title .badge", "running");
-  }
-  await open("Uptime");
-  await shows("[aria-labelledby=outages] tr", /print.*planned/s);
-  assert.doesNotMatch(await page.locator("[aria-labelledby=outages] tbody").innerText(), /unplanned/);
-  await open("Hosts");
-  await shows(".verdict.good #verdict", "No problems. 10 VMs recoverable from replicas.");
-  assert.equal(await page.locator(".failover").count(), 0);
 });
 
 test("a test failover passes, and leaves no copy behind", async () => {

@@ -226,7 +226,7 @@ run_part() { # PART
         soak) run_soak ;;
         page) build && deploy/check-page ;;
         situations) build && deploy/check-page --situations && deploy/check-page --replace ;;
-        replicas) build && deploy/check-page --replicas && deploy/check-page --windows-cluster ;;
+        replicas) build && deploy/check-page --replicas && deploy/check-page --planned-failover && deploy/check-page --windows-cluster ;;
         login) build && deploy/check-page --login && deploy/check-page --integrations ;;
         scripts) build && run_scripts ;;
         procedures-*) build && deploy/check-procedures "${1#procedures-}" ;;
