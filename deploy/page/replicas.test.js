@@ -172,7 +172,9 @@ test("the old host returns and starts none", async () => {
   await open("VMs");
   await open("sql");
   await shows("#figures", /^\s*3 nodes in service · 10 VMs running/);
-  await shows("[aria-labelledby=replication]", "-Reverse");
+  await shows("[aria-labelledby=replication]", "overwrites the old copy");
+  await shows(".script:first-of-type", "-AsReplica");
+  await shows(".script:last-of-type", "-Reverse");
   await shows(RECOVERY, "it has already failed over");
   await inspect("replicas-returned");
   const now = await counters();

@@ -85,7 +85,7 @@ final class Failovers {
         return status.getOperationsList().stream()
                 .filter(operation -> operation.getKind() == OperationKind.OPERATION_KIND_REPLICA_FAILOVER
                         && Times.fromProto(operation.getFinishedAt()).isAfter(since)
-                        && operation.getStepsList().stream().anyMatch(OperationStep::hasStartedAt))
+                        && operation.getStepsList().stream().anyMatch(Failovers::hasFailedOver))
                 .max(Comparator.comparing(operation -> Times.fromProto(operation.getCreatedAt())))
                 .map(operation -> recovery(operation, status))
                 .orElse(JsonNodeFactory.instance.nullNode());
@@ -93,7 +93,7 @@ final class Failovers {
 
     private static JsonNode recovery(OperationRecord operation, GetStatusResponse status) {
         List<OperationStep> steps = operation.getStepsList().stream()
-                .filter(OperationStep::hasStartedAt)
+                .filter(Failovers::hasFailedOver)
                 .toList();
         Set<String> names = steps.stream().map(OperationStep::getVm).collect(Collectors.toSet());
         ObjectNode recovery = JsonNodeFactory.instance
@@ -118,6 +118,10 @@ final class Failovers {
                     .ifPresent(time -> recovery.put("safeUntil", time.toString()));
         }
         return recovery;
+    }
+
+    private static boolean hasFailedOver(OperationStep step) {
+        return step.getAttempts() > step.getAttemptsPutOff();
     }
 
     private static Stream<Loss> losses(VmStatus vm) {

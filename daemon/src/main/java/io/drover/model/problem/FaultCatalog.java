@@ -470,6 +470,9 @@ public final class FaultCatalog {
                 "its replicated VMs do not fail over by themselves. Either start the host and its agent, which loses"
                         + " no data, or keep it off and "
                         + failOverReplicas(fault.host());
+            case REPAIR_OR_FAIL_OVER ->
+                "repair its storage or its host, which loses no data, or fail it over to its replica: drover replica"
+                        + " failover " + argument(subject);
             case FORCE_QUORUM_FOR_REPLICAS ->
                 "check the other host. If it has failed, its VMs do not restart by themselves: either start it, which"
                         + " loses no data, or keep it off, run 'drover quorum force' here, and"

@@ -66,6 +66,8 @@ public enum FaultRemedy implements Labelled {
     REJOIN_HOST,
     /** Start the host, or else fail its VMs over to their replicas. */
     FAIL_OVER_REPLICAS,
+    /** Repair what keeps the VM from running on its host, or else fail it over to its replica. */
+    REPAIR_OR_FAIL_OVER,
     /** Bring the missing host back, or else force the quorum and fail its VMs over to their replicas. */
     FORCE_QUORUM_FOR_REPLICAS,
     /** Start the host without its network, because Hyper-V may start the old copies of VMs that have failed over. */

@@ -77,7 +77,7 @@ function chip(vm, isArriving) {
     ? `${isArriving ? "from " + vm.move.source : "to " + vm.move.target}, ${vm.move.percent} %`
     : vm.state === "Running"
       ? (vm.windowsRole && "Windows role") ||
-        (vm.protection === "replica" && "recoverable") ||
+        (vm.care === "Moved" && vm.replication && (vm.protection === "replica" ? "recoverable" : "not recoverable")) ||
         (vm.care !== "Protected" && PROTECTION_LEVELS[vm.care]) ||
         size(vm.memory)
       : words(state);

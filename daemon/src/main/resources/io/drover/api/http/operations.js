@@ -32,7 +32,8 @@ function summary(snapshot, operation) {
 
 const ifLossy = ({ kind }, cell) => (kind === "ReplicaFailover" ? [cell] : []);
 
-const loss = ({ startedAt, safeUntil }) => startedAt && (safeUntil ? html`writes after ${time(safeUntil)}` : "unknown");
+const loss = ({ attempts, attemptsPutOff = 0, safeUntil }) =>
+  attempts > attemptsPutOff ? (safeUntil ? html`writes after ${time(safeUntil)}` : "unknown") : "";
 
 const steps = (operation) =>
   table(

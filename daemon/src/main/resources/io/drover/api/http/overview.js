@@ -17,6 +17,7 @@ const BY_REMEDY = {
   restore: actions.arm,
   choose_copy: (vm, { nodes }) => nodes.map((node) => actions.keepCopy(vm, node)),
   fail_over_replicas: (node) => [openHost(node), failOverButton({ node })],
+  repair_or_fail_over: (vm, { nodes: [node] }) => [openVm(vm), failOverButton(vm ? { vms: [vm] } : { node })],
   clear_quarantine: actions.clearQuarantine,
   resume_maintenance: () => [actions.resumeMaintenance(), actions.cancelMaintenance()],
   clear_faults: (node, { vmCount }) => (vmCount ? actions.drain(node) : actions.clearFaults(node)),
@@ -54,6 +55,7 @@ const IN_SIGHT = {
   rejoin_host: "Start the host. It has missed the replacement of the CA, and needs a token and drover certs rejoin.",
   fail_over_replicas:
     "Nothing restarts its replicated VMs automatically. Start the host, which loses no data, or fail its VMs over to their replicas.",
+  repair_or_fail_over: "Repair the storage or the host, which loses no data, or fail over to the replica.",
   keep_old_copies_off: "Disconnect the host before you start it: Hyper-V may start the old copies of VMs that have failed over.",
   check_host: "Check the host's power, network and agent.",
   check_disks: "Check that its storage is reachable and has free space. Turning it off loses its unsaved data.",

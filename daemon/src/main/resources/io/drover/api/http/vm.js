@@ -102,6 +102,7 @@ const why = ({ vm, sentences, candidates }) =>
 /** One click selects the whole script. */
 const script = ({ host, lines }) => html`<p>In PowerShell on ${host}:</p><pre class="script">${lines.join("\n")}</pre>`;
 
+/** A remedy with scripts ends with the command that prints them, which the page leaves out. */
 function replication(status) {
   if (!status) return nothing;
   const { role, state, peer, interval, findings } = status;
@@ -113,7 +114,7 @@ function replication(status) {
     ),
     findings.map(
       ({ text, remedy, steps = [] }) =>
-        html`<p><b>Finding:</b> ${text}.<br /><b>To do:</b> ${steps.length ? "run these scripts, in this order." : remedy}</p>${steps.map(script)}`,
+        html`<p><b>Finding:</b> ${text}.<br /><b>To do:</b> ${steps.length ? withCommand(remedy.replace(/; [^;]*: drover vm show .*/, ".")) : remedy}</p>${steps.map(script)}`,
     ),
   ]);
 }

@@ -12,6 +12,7 @@ import io.drover.model.node.PowerCycle;
 import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Cause;
 import io.drover.model.vm.Phase;
+import io.drover.model.vm.Vitals;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -150,6 +151,26 @@ class ReplicaNewsTest {
                 .contains("the writes after");
     }
 
+    @Test
+    void aVmThatCannotRunOnItsLiveHostPointsToItsReplica() {
+        cluster.host("hv1").vitals("db", Vitals.STALLED);
+
+        assertThat(pass(60)).singleElement().asString().contains("drover replica failover db");
+    }
+
+    @Test
+    void aFailoverThatALiveHostHasNotReleasedLosesNothing() {
+        cluster.host("hv1").vitals("db", Vitals.STALLED);
+        pass(60);
+        OperationId failover = pair.failOver("db");
+        pass(10);
+        assertThat(cluster.step(failover, "db").startedAt()).isPresent();
+        cluster.ask(Requests.cancel(failover));
+
+        assertThat(pass(60)).noneMatch(text -> text.contains("recovered") || text.contains("may have lost"));
+        assertThat(pair.status().getNewsList()).isEmpty();
+    }
+
     private OperationId shutDownForPlannedFailover() {
         OperationId move = pair.failOverAsPlanned("db");
         pass(2);
@@ -190,7 +211,9 @@ class ReplicaNewsTest {
     void aPlannedFailoverThatGetsNowhereIsTold() {
         shutDownForPlannedFailover();
 
-        assertThat(pass(30 * 60)).anyMatch(text -> text.startsWith("CRITICAL: db is down"));
+        cluster.ticks(25 * 60);
+
+        assertThat(pass(20)).anyMatch(text -> text.startsWith("CRITICAL: db is down"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
+import io.drover.engine.coordinator.scheduling.targets.ReplicaRules;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.model.VmId;
@@ -49,6 +50,14 @@ public final class Protections {
                         .filter(host -> staysDown(host.record()))
                         .isPresent()
                 && !Replicas.of(view, vm).isEmpty();
+    }
+
+    /** Returns whether a VM cannot run on its host although that is up, and could fail over to its replica instead. */
+    static boolean isRecoverableFromLiveHost(ClusterView view, VmRecord vm) {
+        return ReplicaRules.liveHost(view, vm).isPresent()
+                && !ReplicaRules.needsNoRecovery(view, vm)
+                && ReplicaRules.ofVm(view, vm).isEmpty()
+                && view.settings().featureLevel() >= FeatureLevel.REPLICA_FAILOVER;
     }
 
     /** A host that reboots, or that Drover is about to power on, returns without anybody's help. */

@@ -37,8 +37,7 @@ record ReplicaFailovers(Instant orderedAt, Map<VmId, OperationStep> steps) {
         for (Operation operation : recent) {
             Map<NodeId, Map<VmId, OperationStep>> steps = new HashMap<>();
             operation.steps().stream()
-                    .filter(step ->
-                            step.startedAt().isPresent() || !step.state().isFinal())
+                    .filter(step -> hasFailedOver(step) || !step.state().isFinal())
                     .forEach(step -> steps.computeIfAbsent(
                                     step.source().orElseThrow(),
                                     host -> new TreeMap<>(byHost.getOrDefault(host, NONE).steps))
@@ -46,6 +45,11 @@ record ReplicaFailovers(Instant orderedAt, Map<VmId, OperationStep> steps) {
             steps.forEach((host, own) -> byHost.put(host, new ReplicaFailovers(operation.createdAt(), own)));
         }
         return byHost;
+    }
+
+    /** The only attempt that counts begins once the VM's record names the replica. The wait for a live host does not. */
+    private static boolean hasFailedOver(OperationStep step) {
+        return step.attempts() > step.attemptsPutOff();
     }
 
     boolean isUnderWay(VmId vm) {
@@ -56,7 +60,7 @@ record ReplicaFailovers(Instant orderedAt, Map<VmId, OperationStep> steps) {
     /** Takes the host's VMs for which no failover has been ordered. */
     ReplicaOutcome outcome(List<VmId> undecided, ClusterView view) {
         List<ReplicaOutcome.Loss> losses = steps.values().stream()
-                .filter(step -> step.startedAt().isPresent())
+                .filter(ReplicaFailovers::hasFailedOver)
                 .map(step -> new ReplicaOutcome.Loss(step.vm(), step.safeUntil()))
                 .toList();
         return new ReplicaOutcome(

@@ -49,6 +49,8 @@ final class VmProblems {
 
     private static final Set<VmState> BETWEEN_RUNS = Set.of(VmState.STOPPING, VmState.OFF, VmState.STARTING);
 
+    private static final Set<FaultKind> OF_A_GUEST = Set.of(FaultKind.VM_DOWN, FaultKind.VM_HUNG, FaultKind.VM_PAUSED);
+
     private VmProblems() {}
 
     /** Returns the worst problem of a VM that has been in its state since a time. */
@@ -67,6 +69,9 @@ final class VmProblems {
         }
         return ofRecord(vm, condition, view)
                 .or(() -> ofGuest(vm, condition, since, view))
+                .map(fault -> OF_A_GUEST.contains(fault.kind()) && Protections.isRecoverableFromLiveHost(view, vm)
+                        ? fault.withRemedy(FaultRemedy.REPAIR_OR_FAIL_OVER)
+                        : fault)
                 .or(() -> ofCare(vm))
                 .map(fault -> fault.affecting(hosts(vm, condition), fault.vms()));
     }
