@@ -12,8 +12,8 @@ after(cleanUp);
 test("the preview of a drain is in sight with its button, and advises what works", async () => {
   await open("Hosts");
   await button("Drain node1").click();
-  await shows("dialog .refusal", "plannedFailover=true");
-  assert.doesNotMatch(await page.locator("dialog").innerText(), /with-storage|localFolder/);
+  await shows("dialog .refusal", /set to “Save them”.*plannedFailover=true/);
+  assert.doesNotMatch(await page.locator("dialog").innerText(), /--|localFolder/);
   for (const element of [previewOf("app1"), page.locator("dialog .primary")]) assert.ok(await isOnFirstScreen(element));
   await inspect("replicas-drain");
   await button("Close").click();

@@ -149,13 +149,20 @@ export function withCommand(text) {
 /** A remedy that is only a command shows something, which the page does too. */
 export const advice = (remedy) => (remedy.startsWith("drover ") ? "" : remedy);
 
-/** Names a command's options as a dialog's fields do, and says so if an option is only on the command line. */
+/** Names a command's option, and the word after it if that is one of its choices, as a dialog's fields do. */
+function asField(fields, option, value = "") {
+  const dashed = (name) => words(name).replaceAll(" ", "-");
+  const field = fields.find(({ name }) => dashed(name) === option);
+  if (!field) return `the command-line option --${option}${value}`;
+  const choice = field.choices?.find(([name]) => name && dashed(name) === value.trim());
+  return choice ? `“${field.label}” set to “${choice[1]}”` : `the option “${field.label}”${value}`;
+}
+
+/** Words an advice for a dialog. A command at its end stays as it is. */
 export function inTermsOf(fields, remedy) {
-  if (remedy.includes("drover ")) return withCommand(remedy);
-  const labelOf = (option) => fields.find(({ name }) => words(name).replaceAll(" ", "-") === option)?.label;
-  return plain(remedy).replace(/--([a-z-]+)/g, (all, option) =>
-    labelOf(option) ? `the option “${labelOf(option)}”` : `the command-line option ${all}`,
-  );
+  const at = remedy.indexOf("drover ");
+  const [text, command] = at < 0 ? [remedy, ""] : [remedy.slice(0, at), remedy.slice(at)];
+  return withCommand(text.replace(/--([a-z-]+)( [a-z][a-z-]*)?/g, (all, option, value) => asField(fields, option, value)) + command);
 }
 
 export const refusal = (problem) => html`

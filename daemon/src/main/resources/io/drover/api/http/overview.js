@@ -87,7 +87,7 @@ const lastVote = ({ subject }, { quorum }) =>
 
 const isBrief = () => live.view !== "hosts";
 
-/** Nobody has to act on a normal part of a rolling update. */
+/** Nobody has to act on a normal part of a rolling update or a planned failover. */
 const plannedLine = ({ title }) => html`<li><span>${badge("planned", "busy")} ${title}</span></li>`;
 
 /** The worst problem is the headline. Outside the Hosts view, all but its title and buttons is folded away. */
@@ -137,7 +137,8 @@ function verdict(snapshot) {
   const unplanned = causes.filter(({ isPlanned }) => !isPlanned);
   const count = problems - causes.length + unplanned.length;
   const [worst] = unplanned;
-  if (problems && !count) return ["busy", `A host is being updated. ${protection(snapshot)}`];
+  const work = causes.every(({ cause }) => cause === "planned_failover") ? "A planned failover is in progress" : "A host is being updated";
+  if (problems && !count) return ["busy", `${work}. ${protection(snapshot)}`];
   if (worst?.remedy === "force_quorum_for_replicas") return ["bad", "", worst];
   if (status.health === "NoCoordinator") {
     return [
