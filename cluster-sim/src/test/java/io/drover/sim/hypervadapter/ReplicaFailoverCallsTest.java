@@ -82,6 +82,19 @@ class ReplicaFailoverCallsTest extends ReplicaFixture {
     }
 
     @Test
+    void aSavedOldCopyDoesNotStartWithItsHost() throws IOException {
+        HostReplicas old = site.one.replicas().orElseThrow();
+
+        whileTimePasses(() -> old.saveOldCopy(GUID));
+        old.saveOldCopy(GUID);
+        site.hosts.powerOff("HV1");
+        site.hosts.powerOn("HV1");
+        site.hosts.advance(Duration.ofSeconds(5));
+
+        assertThat(TwoHosts.state(site.one)).contains(GuestState.SAVED);
+    }
+
+    @Test
     void preparingNotesTheFormerStartAction() {
         assertThat(surveyed().startAction()).isEqualTo(StartAction.START);
 

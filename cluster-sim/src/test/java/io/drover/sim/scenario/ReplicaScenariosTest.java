@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.OldCopies;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationState;
+import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.vm.ReplicaRecord;
+import io.drover.model.vm.StartAction;
 import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.ReplicaSide;
@@ -69,6 +72,32 @@ class ReplicaScenariosTest {
                 .map(ReplicaSide::isRunning)
                 .contains(runs);
         assertThat(problems(cluster).contains(FaultKind.CONFLICTING_COPY)).isEqualTo(runs);
+    }
+
+    @Test
+    void thePreviewPromisesNothingIfTheSilentNodesHaveAMajority() {
+        assertThat(oldCopyBeforeTheFailover("last-host-returns-cut-off")).isEqualTo(StartAction.UNKNOWN);
+        assertThat(oldCopyBeforeTheFailover("last-host-without-a-witness-returns-cut-off"))
+                .isEqualTo(StartAction.NOTHING);
+    }
+
+    private static StartAction oldCopyBeforeTheFailover(String name) {
+        Scenario scenario = read(name);
+        Play play = new Play(scenario.withUntil(Duration.ofSeconds(290)), Defects.NONE, 0);
+        var unused = play.run();
+        ClusterView view = view(play.cluster());
+        return OldCopies.atBoot(view, view.vm(DB).orElseThrow());
+    }
+
+    @Test
+    void aVmThatWaitsForItsReplicaSaysHowToStartIt() {
+        ClusterView view = view(play(read("prepared-vm-waits-for-its-replica")));
+
+        assertThat(Diagnosis.of(view, Validation.NONE, vm -> Optional.empty()).problems())
+                .filteredOn(problem -> problem.cause() == Cause.POSSIBLE_OLD_COPY)
+                .singleElement()
+                .asString()
+                .contains("node2", "drover vm start db");
     }
 
     @Test

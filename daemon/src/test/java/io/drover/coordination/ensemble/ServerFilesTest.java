@@ -143,6 +143,24 @@ class ServerFilesTest {
         assertThat(load(files.write(SERVER))).containsKeys("server.1", "server.2", "server.3");
     }
 
+    @Test
+    void theOnlyMemberStillKnowsTheServersThatHaveLeft() throws IOException {
+        ServerFiles files = new ServerFiles(directory.resolve("zookeeper"));
+
+        files.force(new ServerList(0x300000009L, new TreeMap<>(Map.of(2, address(2, 100)))), SERVER);
+
+        assertThat(files.peers(SERVER)).containsOnlyKeys(1, 2, 3);
+    }
+
+    @Test
+    void thePeersThatTheAgentHasNotedReplaceThoseOfTheConfiguration() throws IOException {
+        Path folder = directory.resolve("zookeeper");
+
+        reconfigured(folder).noteOffered(new TreeMap<>(Map.of(2, address(2, 100), 9, address(9, 100))));
+
+        assertThat(new ServerFiles(folder).peers(SERVER)).containsOnlyKeys(2, 9);
+    }
+
     private static ServerFiles reconfigured(Path folder) throws IOException {
         ServerFiles files = new ServerFiles(folder);
         files.force(

@@ -7,12 +7,16 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.ReplicaOrders;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.scheduling.targets.CopyChoices;
 import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Replications;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ReplicationAssessment;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.Replicas;
+import io.drover.engine.coordinator.view.UnheardReplicas;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
@@ -36,12 +40,14 @@ import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationFindingKind;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
 import io.drover.model.vm.StartAction;
+import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
 import java.time.Duration;
@@ -422,6 +428,23 @@ class ReplicaRequestsTest {
                                 .orElseThrow()
                                 .hasPassed()))
                 .containsExactly(true, false);
+    }
+
+    @Test
+    void aRecoveredVmDoesNotWaitForASilentExtendedReplica() {
+        loseHostAndConfirm();
+        ClusterView view = cluster.view();
+        OtherCopy extended = new OtherCopy(new NodeId("hv3"), OtherCopy.State.IDLE, cluster.now())
+                .withClearance(new OtherCopy.Clearance(0, true));
+        VmRecord vm = cluster.vm("db");
+        vm = vm.withSpec(vm.spec().withPrepareReplica(true))
+                .withOtherCopies(List.of(vm.otherCopies().get(0), extended));
+
+        VmRecord recovered =
+                CopyChoices.failedOverTo(view, vm, Replicas.of(view, vm).get(0));
+
+        assertThat(recovered.isReplicated()).isTrue();
+        assertThat(UnheardReplicas.awaited(view, recovered)).isEmpty();
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.CopyStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Replicas;
+import io.drover.engine.coordinator.view.UnheardReplicas;
 import io.drover.model.NodeId;
 import io.drover.model.report.CopyReport;
 import io.drover.model.vm.DesiredState;
@@ -71,9 +72,12 @@ public final class CopyChoices {
                         ? copy.in(OtherCopy.State.OUTDATED, view.now()).savedIfRunning(true)
                         : copy)
                 .toList();
-        return next.withOtherCopies(copies)
-                .withReplica(vm.replica().failingOver())
-                .stopped(target);
+        // The order to fail over is also one to start, even if the host of an extended replica is silent.
+        return UnheardReplicas.overruled(
+                view,
+                next.withOtherCopies(copies)
+                        .withReplica(vm.replica().failingOver())
+                        .stopped(target));
     }
 
     /** Returns what a VM needs when it boots from a replica, which has its own disks and network connections. */
