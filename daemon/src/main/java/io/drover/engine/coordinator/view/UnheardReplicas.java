@@ -92,7 +92,8 @@ public final class UnheardReplicas {
         long present = voters.stream()
                 .filter(node -> NodeStates.isInContact(node, view))
                 .count();
-        return !isMostOf(voters, Math.max(present, view.voters().majority()));
+        return !isMostOf(voters, view.voters().members().size())
+                || !isMostOf(voters, Math.max(present, view.voters().majority()));
     }
 
     /** Returns whether the voters that are out of contact could form a cluster of their own, in which no VM would wait. */
