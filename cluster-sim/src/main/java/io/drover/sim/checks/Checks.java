@@ -95,6 +95,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         if (cluster.world().replication().isUsed()) {
             invariants.add(new ReplicaNeedsPowerOff(cluster, judgements));
             invariants.add(new OneCopyIsStarted(cluster, judgements));
+            invariants.add(new OldCopiesAreSaved(cluster, executions, judgements));
             invariants.add(new ReplicasStartInOrder(cluster, judgements));
             invariants.add(new PlannedFailoversAreSafe(cluster, judgements));
         }

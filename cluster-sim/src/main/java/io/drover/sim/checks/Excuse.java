@@ -50,6 +50,8 @@ public enum Excuse {
     OLD_FEATURE_LEVEL("the feature level is too low to follow a guest that somebody has started or moved"),
     RULES_LIMIT_ROOM("a move takes room that is kept for VMs which rules or possible owners may keep from using it"),
     OLD_COPY_STARTED("Hyper-V has started the old copy of a replicated VM that was not prepared"),
+    REPLICA_UNHEARD("a VM waits for its replica's host, because the cluster had gone on with a single voter"),
+    OLD_MAJORITY("voters that had kept their majority form the old cluster again after a forced quorum"),
     HANGS_UNSEEN("up to ten seconds count as uptime, because the disks of a guest without a heartbeat hang");
 
     private final String meaning;

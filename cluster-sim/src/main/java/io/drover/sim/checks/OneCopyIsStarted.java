@@ -68,6 +68,8 @@ final class OneCopyIsStarted extends Invariant {
 
     @Override
     void touchesCopy(VmId vm, NodeId host, String call) {
-        broken(host + " " + call + " its copy " + vm + ", which is not the VM");
+        if (!excuses(Excuse.OLD_MAJORITY, cluster.world().eras().hasOldMajority(host))) {
+            broken(host + " " + call + " its copy " + vm + ", which is not the VM");
+        }
     }
 }

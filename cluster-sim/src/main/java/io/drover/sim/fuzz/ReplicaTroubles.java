@@ -63,7 +63,9 @@ final class ReplicaTroubles {
         Dice orderly = dice.of("shutdowns");
         if (orderly.chance(0.2)) {
             return shutdowns(orderly);
-        } else if (orderly.chance(0.2)) {
+        } else if (orderly.chance(0.2)
+                && plan.vms().stream().noneMatch(vm -> vm.spec().isProtected())) {
+            // The last host would start its highly available VMs, as the manual warns.
             return new LastHostTroubles(chance, dice.of("last host"), moments).generate();
         }
         long end = loss(first, second, dice.between(8 * SECOND, 20 * SECOND));

@@ -51,7 +51,9 @@ final class SimAvailability implements Checks.Availability {
         Instant before = now;
         now = instant(nanos);
         for (SimAgent agent : cluster.agents()) {
-            if (agent.machine().agent().isResponsive()) {
+            // An ensemble that was left behind takes old copies for the VMs, and the ground truth does not.
+            if (agent.machine().agent().isResponsive()
+                    && !cluster.world().eras().isLeftBehind(agent.machine().id())) {
                 Recorder recorder = recorders.compute(
                         agent.machine().id(),
                         (host, old) -> old != null && old.agent.equals(agent)

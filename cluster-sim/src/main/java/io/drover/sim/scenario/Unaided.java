@@ -17,6 +17,7 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Priority;
+import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.VmRecord;
 import io.drover.sim.checks.Excuse;
 import io.drover.sim.checks.RivalCopies;
@@ -50,6 +51,8 @@ final class Unaided {
     /** The last time that each VM lost its host's power while it ran. */
     private final Map<VmId, Loss> losses = new HashMap<>();
 
+    private boolean hasHadOneVoter;
+
     private record Loss(NodeId host, long incarnation, int executions) {}
 
     Unaided(SimCluster cluster, RivalCopies rivals) {
@@ -71,6 +74,10 @@ final class Unaided {
                         .filter(vm -> cluster.ledger().account(vm).hosts().isEmpty())
                         .forEach(vm ->
                                 addedAtRest.put(vm, cluster.ledger().account(vm).executions())));
+        records.writes()
+                .observe((writer, epoch, changed) -> hasHadOneVoter |= changed.stream()
+                        .anyMatch(change -> change.after() instanceof VoterSet voters
+                                && voters.members().size() == 1));
     }
 
     DeviceObligations devices() {
@@ -120,6 +127,10 @@ final class Unaided {
         if (isStopped) {
             return Optional.of(Excuse.STOPPED_BY_A_PERSON);
         } else if (settings.failover().mode() == FailoverPolicy.Mode.DISARMED && !goesOnWhileDisarmed(vm)) {
+            return Optional.of(Excuse.DISARMED);
+        } else if (settings.failover().mode() == FailoverPolicy.Mode.SAFE_MODE
+                && cluster.world().eras().hasForked()
+                && (vm.spec().prepareReplica() || !hasItsMemory(vm))) {
             return Optional.of(Excuse.DISARMED);
         }
         return Optional.of(Excuse.VOTERS_LOST).filter(unused -> areVotersLost());
@@ -176,6 +187,8 @@ final class Unaided {
             return Optional.of(Excuse.HANDLED_BY_A_PERSON);
         } else if (vm.isBlockedByCopy() && rivals.holdBack(vm)) {
             return Optional.of(Excuse.CONFLICTING_COPY);
+        } else if (hasHadOneVoter && isReplicaOff(vm)) {
+            return Optional.of(Excuse.REPLICA_UNHEARD);
         } else if (awaitsConfirmation(cluster, vm.id())) {
             return Optional.of(Excuse.STRICT_FENCING);
         } else if (vm.failed() && awaitsRetry(vm)) {
@@ -206,6 +219,13 @@ final class Unaided {
                 roomy.stream().anyMatch(host -> host.definitions().hasCopy(vm.id()))
                         ? Excuse.HOST_HAS_A_COPY
                         : Excuse.NO_ROOM);
+    }
+
+    private boolean isReplicaOff(VmRecord vm) {
+        return cluster.world().replication().sides(vm.id()).stream()
+                .filter(side -> side.role() == ReplicationRole.STANDBY
+                        && !vm.phase().node().equals(Optional.of(side.node())))
+                .anyMatch(side -> !cluster.machine(side.node()).isUp());
     }
 
     /** Such a host keeps the VM, because it is powered off only for one that could start elsewhere. */

@@ -1,6 +1,8 @@
 package io.drover.sim.world;
 
+import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
+import io.drover.model.node.VoterSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ public final class Eras {
     private final World world;
     private final Map<NodeId, Ensemble> leftBehind = new TreeMap<>();
     private final Set<NodeId> returned = new HashSet<>();
+    private final Set<NodeId> withMajority = new HashSet<>();
     private boolean hasForked;
 
     Eras(World world) {
@@ -33,6 +36,11 @@ public final class Eras {
 
     public boolean isLeftBehind(NodeId host) {
         return leftBehind.containsKey(host);
+    }
+
+    /** Returns whether a host is left behind with several voters that were a majority when the quorum was forced. */
+    public boolean hasOldMajority(NodeId host) {
+        return withMajority.contains(host);
     }
 
     /** Returns whether there has been more than one era. */
@@ -69,6 +77,7 @@ public final class Eras {
                         other.number() < latest.size() && !left.contains(other.number()) && !isLeftBehind(other.id()))
                 .toList();
         Ensemble former = latest.copy();
+        noteMajority(dropped.stream().map(Machine::id).toList());
         for (Machine other : dropped) {
             leftBehind.put(other.id(), former);
             former.admit(other, latest);
@@ -81,6 +90,16 @@ public final class Eras {
         return dropped;
     }
 
+    private void noteMajority(List<NodeId> dropped) {
+        VoterSet voters = world.ensemble().truth(RecordKey.VOTERS).orElseThrow();
+        // A set that is not known yet does not count.
+        SortedSet<NodeId> counted = voters.known() ? voters.members() : voters.previous();
+        long lost = dropped.stream().filter(counted::contains).count();
+        if (lost > 1 && lost > counted.size() / 2) {
+            withMajority.addAll(dropped);
+        }
+    }
+
     /** Has a host's server ask for a later era, as it does at its start and afterwards. */
     public void ask(Machine host) {
         Ensemble own = leftBehind.get(host.id());
@@ -89,6 +108,7 @@ public final class Eras {
                 && world.ensemble().answers(host)) {
             world.journal().note("zookeeper: " + host.id() + " learns that the quorum was forced without it");
             leftBehind.remove(host.id());
+            withMajority.remove(host.id());
             returned.add(host.id());
             world.ensemble().admit(host, own);
         }

@@ -55,6 +55,10 @@ public final class ReplicaSide {
         return host.self;
     }
 
+    public ReplicationRole role() {
+        return role;
+    }
+
     public StartAction startAction() {
         return startAction;
     }
