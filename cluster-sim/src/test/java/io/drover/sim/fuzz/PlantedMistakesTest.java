@@ -24,6 +24,7 @@ class PlantedMistakesTest {
     private static final String RULE = "engine.coordinator.failover.FencingRule";
     private static final String AFTER_UPDATE = "engine.coordinator.status.HostAfterUpdate";
     private static final String WINDOWS_HOST = "engine.coordinator.view.WindowsHost";
+    private static final String OLD_COPIES = "engine.coordinator.view.OldCopies";
     private static final String COUNT = "ends[known - needed]";
     private static final String STAGES = "engine.coordinator.scheduling.operations.PlannedFailoverStages";
     private static final String EVIDENCE = "engine.coordinator.view.PlannedFailovers";
@@ -38,6 +39,7 @@ class PlantedMistakesTest {
                         mistakesInFiles(),
                         mistakesInOwnership(),
                         mistakesInGuests(),
+                        mistakesInLocalVms(),
                         mistakesInUpdates(),
                         mistakesInPlannedFailovers())
                 .flatMap(Function.identity());
@@ -150,6 +152,38 @@ class PlantedMistakesTest {
                                 + " else if (failure.isPresent())",
                         Profile.PLANNED_FAILOVERS,
                         400));
+    }
+
+    private static Stream<Arguments> mistakesInLocalVms() {
+        return Stream.of(
+                mistake(
+                        "a host's shutdown takes local VMs away from Hyper-V",
+                        "engine.coordinator.scheduling.targets.ShutdownRules",
+                        "report.abilities().hasRegistrations()",
+                        "false",
+                        Profile.REPLICAS,
+                        100),
+                mistake(
+                        "the last host to shut down does not wait for the replica's host",
+                        "engine.coordinator.view.UnheardReplicas",
+                        "copy.clearance().wasAlone() || isAlone(view)",
+                        "false",
+                        Profile.REPLICAS,
+                        100),
+                mistake(
+                        "an old copy keeps running beside the recovered VM",
+                        OLD_COPIES,
+                        "CopyStates.works(view, vm)",
+                        "false",
+                        Profile.REPLICAS,
+                        100),
+                mistake(
+                        "an old copy is saved although the recovered VM is off",
+                        OLD_COPIES,
+                        "CopyStates.works(view, vm)",
+                        "true",
+                        Profile.REPLICAS,
+                        100));
     }
 
     private static Stream<Arguments> mistakesInLimits() {
@@ -531,6 +565,12 @@ class PlantedMistakesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mistakesInPlannedFailovers")
     void aMistakeInPlannedFailoversIsFound(PlantedMistake mistake, String histories) throws Exception {
+        assertFound(mistake, histories);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mistakesInLocalVms")
+    void aMistakeAboutLocalVmsIsFound(PlantedMistake mistake, String histories) throws Exception {
         assertFound(mistake, histories);
     }
 
