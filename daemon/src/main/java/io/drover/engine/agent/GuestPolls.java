@@ -5,6 +5,7 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Severity;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ReplicationRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -89,9 +90,10 @@ final class GuestPolls {
             }
             boolean wasBlind = vm.pollFreshness.state() != PollFreshness.State.CURRENT;
             GuestStatus before = vm.guest();
-            if (vm.identity.see(found.getOrDefault(vm.id, List.of()))) {
+            List<GuestStatus> named = found.getOrDefault(vm.id, List.of());
+            if (vm.identity.see(named)) {
                 core.tell(
-                        Severity.WARNING,
+                        isReplicaOnly(vm, named) ? Severity.INFO : Severity.WARNING,
                         EventKind.VM,
                         vm.id,
                         (vm.identity.hasCopy()
@@ -167,5 +169,13 @@ final class GuestPolls {
         if (!core.now.isBefore(polling.dueAt())) {
             begin();
         }
+    }
+
+    /** A replica is meant to be there, and so is the old copy that a planned failover is about to make one. */
+    private static boolean isReplicaOnly(TrackedVm vm, List<GuestStatus> named) {
+        SeenVm seen = vm.record();
+        return vm.identity.hasCopy()
+                && (named.stream().allMatch(guest -> guest.replicationRole() == ReplicationRole.STANDBY)
+                        || (seen != null && seen.record().replica().underWay().isPresent()));
     }
 }
