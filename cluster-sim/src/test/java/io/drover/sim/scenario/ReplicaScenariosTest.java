@@ -1,6 +1,7 @@
 package io.drover.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Validation;
@@ -109,6 +110,21 @@ class ReplicaScenariosTest {
         assertThat(problems(play(scenario))).isEmpty();
     }
 
+    /** The update ends after about a quarter of an hour. Only the replication of db can be resumed. */
+    @Test
+    void replicationMayCatchUpAfterARollingUpdateBeforeAnybodyIsNotified() {
+        Scenario scenario = read("catching-up-after-an-update");
+
+        assertThat(faults(play(scenario.withUntil(Duration.ofMinutes(20)))))
+                .filteredOn(fault -> fault.kind() == FaultKind.REPLICATION_FAILING)
+                .extracting(Fault::subject, Fault::isPlanned)
+                .containsExactly(tuple("broken", true));
+        assertThat(faults(play(scenario)))
+                .filteredOn(fault -> fault.kind() == FaultKind.REPLICATION_FAILING)
+                .extracting(Fault::subject, Fault::isPlanned)
+                .containsExactly(tuple("broken", false));
+    }
+
     private static Scenario read(String name) {
         return ScenarioFiles.read(Path.of("src/test/resources/scenarios/replicas", name + ".yaml"), warning -> {});
     }
@@ -126,8 +142,11 @@ class ReplicaScenariosTest {
     }
 
     private static List<FaultKind> problems(SimCluster cluster) {
-        return Diagnosis.of(view(cluster), Validation.NONE, vm -> Optional.empty()).problems().stream()
-                .map(Fault::kind)
-                .toList();
+        return faults(cluster).stream().map(Fault::kind).toList();
+    }
+
+    private static List<Fault> faults(SimCluster cluster) {
+        return Diagnosis.of(view(cluster), Validation.NONE, vm -> Optional.empty())
+                .problems();
     }
 }

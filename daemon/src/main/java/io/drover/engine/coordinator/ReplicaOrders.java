@@ -1,8 +1,10 @@
 package io.drover.engine.coordinator;
 
 import io.drover.engine.coordinator.scheduling.operations.OldCopyRelease;
+import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.NodeId;
@@ -12,7 +14,9 @@ import io.drover.model.operation.StepState;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.vm.Phase;
+import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.ReplicationState;
 import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
@@ -29,7 +33,7 @@ public final class ReplicaOrders {
     /**
      * Returns the orders for the node that has sent this report.
      *
-     * @param view asked only during a planned failover
+     * @param view asked only during a planned failover, or if the node's replication has an error
      */
     public static List<ReplicaOrder> due(
             Supplier<ClusterView> view, VmIndex vms, Collection<Operation> operations, NodeReport report) {
@@ -51,6 +55,9 @@ public final class ReplicaOrders {
             }
         }
         StartOrder.sorted(failingOver).forEach(vm -> orders.add(ReplicaOrder.failOver(vm.spec())));
+        if (report.abilities().host().replications().values().stream().anyMatch(ReplicaOrders::hasError)) {
+            orders.addAll(resumptions(view.get(), report));
+        }
         for (Operation operation : operations) {
             orders.addAll(OldCopyRelease.orders(vms, operation, report));
             if (operation.kind() == OperationKind.REPLICA_TEST
@@ -63,6 +70,28 @@ public final class ReplicaOrders {
             }
         }
         return orders;
+    }
+
+    /** A reboot of the replica's host can leave a primary in error, and the next planned failover may be weeks away. */
+    private static List<ReplicaOrder> resumptions(ClusterView view, NodeReport report) {
+        Optional<NodeId> updated = new MaintenanceState(view).catchingUp();
+        return updated.isEmpty()
+                ? List.of()
+                : view.vms().placedOn(report.node()).stream()
+                        .filter(vm -> vm.replica().underWay().isEmpty()
+                                && PlannedFailoverPermission.permittedTarget(view, vm)
+                                        .equals(updated)
+                                && report.abilities()
+                                        .host()
+                                        .replicationOf(vm.spec())
+                                        .filter(ReplicaOrders::hasError)
+                                        .isPresent())
+                        .map(vm -> ReplicaOrder.resume(vm.spec()))
+                        .toList();
+    }
+
+    private static boolean hasError(Replication copy) {
+        return copy.role() == ReplicationRole.PRIMARY && copy.state() == ReplicationState.ERROR;
     }
 
     /** A copy that is neither the VM nor its standby replica is left alone. */

@@ -68,6 +68,11 @@ public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<Ope
         return new ReplicaOrder(Kind.TEST, vm.id(), Replication.keyOf(vm), Optional.of(operation), 0);
     }
 
+    /** Returns a check outside of any planned failover, which resumes a primary that has an error. */
+    public static ReplicaOrder resume(VmSpec vm) {
+        return new ReplicaOrder(Kind.CHECK, vm.id(), Replication.keyOf(vm), Optional.empty(), 0);
+    }
+
     public static ReplicaOrder planned(Kind kind, VmSpec vm, PlannedFailover planned) {
         return new ReplicaOrder(
                 kind, vm.id(), Replication.keyOf(vm), Optional.of(planned.operation()), planned.attempt());

@@ -4,8 +4,11 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Replicas;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Resumes;
 import io.drover.engine.coordinator.view.UpdatedHost;
+import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.HostTurn;
 import io.drover.model.maintenance.Maintenance;
@@ -47,6 +50,28 @@ final class PlannedFaults {
 
     /** Returns the problems in the same order. */
     static List<Fault> marked(List<Fault> problems, ClusterView view) {
+        return withCatchingUp(ofCurrentHost(problems, view), view);
+    }
+
+    /** A host's turn does not wait for the replication of other hosts' VMs to it. */
+    private static List<Fault> withCatchingUp(List<Fault> problems, ClusterView view) {
+        Optional<NodeId> updated = new MaintenanceState(view).catchingUp().filter(node -> Reports.isHeard(view, node));
+        return updated.isEmpty()
+                ? problems
+                : problems.stream()
+                        .map(fault -> isBehind(fault, updated.get(), view) ? fault.planned(true) : fault)
+                        .toList();
+    }
+
+    private static boolean isBehind(Fault fault, NodeId replicaHost, ClusterView view) {
+        return fault.kind() == FaultKind.REPLICATION_FAILING
+                && view.vm(new VmId(fault.subject()))
+                        .flatMap(vm -> Replicas.hostOf(view, vm))
+                        .filter(replicaHost::equals)
+                        .isPresent();
+    }
+
+    private static List<Fault> ofCurrentHost(List<Fault> problems, ClusterView view) {
         MaintenanceState state = new MaintenanceState(view);
         return state.run().pending().stream()
                 .findFirst()

@@ -9,6 +9,7 @@ import io.drover.model.maintenance.MaintenanceWindow;
 import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.operation.Operation;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ import java.util.Optional;
 
 /** How the cluster's maintenance run stands. Pure. */
 public record MaintenanceState(ClusterView view) {
+    private static final Duration CATCHING_UP = Duration.ofMinutes(10);
+
     public Maintenance run() {
         return view.settings().maintenanceRun().orElse(Maintenance.NONE);
     }
@@ -84,6 +87,17 @@ public record MaintenanceState(ClusterView view) {
         return drain != null
                 && run().runner().isEmpty()
                 && run().changedAt().filter(drain.createdAt()::isAfter).isPresent();
+    }
+
+    /**
+     * Returns the host whose turn has just ended. The replicas on it fell behind during its reboot, and Hyper-V takes some
+     * minutes to try again.
+     */
+    public Optional<NodeId> catchingUp() {
+        Maintenance run = run();
+        return run.changedAt()
+                .filter(at -> !run.done().isEmpty() && view.now().isBefore(at.plus(CATCHING_UP)))
+                .map(unused -> run.done().get(run.done().size() - 1));
     }
 
     /** Returns the nodes that rolling updates are meant for: all but the witnesses. */
