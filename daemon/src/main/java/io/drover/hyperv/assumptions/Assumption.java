@@ -327,6 +327,11 @@ public enum Assumption {
             "ReverseReplicationRelationship swaps the roles after a planned failover, without a commit or an initial"
                     + " replication.",
             "The VM runs on the new host without a replica, and cannot return."),
+    PLANNED_TEST_VM(
+            Coverage.PLANNED_FAILOVER,
+            "CreateReplicationRelationship and StartReplication replicate a new VM, its replica's disk is in a folder"
+                    + " named after its GUID, and Win32_Directory deletes a folder with its files.",
+            "The test of a planned failover fails, or leaves a small disk on the replica's host."),
     PLANNED_JOB_STOPS(
             Coverage.REPLICA,
             "A preparation that cannot reach the replica fails, or its job can be terminated.",
