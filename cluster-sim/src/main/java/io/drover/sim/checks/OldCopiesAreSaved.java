@@ -2,7 +2,6 @@ package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.ReplicaSide;
@@ -34,15 +33,10 @@ final class OldCopiesAreSaved extends Invariant {
     @Override
     void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
         for (Ensemble.Changed change : changed) {
-            if (change.before() instanceof VmRecord before
-                    && !before.replica().isFailoverPending()
-                    && change.after() instanceof VmRecord after
-                    && after.replica().isFailoverPending()) {
-                cluster.world()
-                        .replication()
-                        .side(before.id(), before.phase().node().orElseThrow())
-                        .ifPresent(old -> oldCopies.put(before.id(), old));
-            }
+            cluster.world()
+                    .replication()
+                    .failedOverFrom(change)
+                    .ifPresent(old -> oldCopies.put(new VmId(change.key().name()), old));
         }
     }
 

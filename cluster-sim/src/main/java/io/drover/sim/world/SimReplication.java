@@ -66,12 +66,17 @@ public final class SimReplication {
     }
 
     private void follow(Ensemble.Changed change) {
-        if (change.before() instanceof VmRecord before
-                && !before.replica().isFailoverPending()
-                && change.after() instanceof VmRecord after
-                && after.replica().isFailoverPending()) {
-            side(before.id(), before.phase().node().orElseThrow()).ifPresent(ReplicaSide::becomeCopy);
-        }
+        failedOverFrom(change).ifPresent(ReplicaSide::becomeCopy);
+    }
+
+    /** Returns the old copy, if this write chooses the replica for an unplanned failover. */
+    public Optional<ReplicaSide> failedOverFrom(Ensemble.Changed change) {
+        return change.before() instanceof VmRecord before
+                        && !before.replica().isFailoverPending()
+                        && change.after() instanceof VmRecord after
+                        && after.replica().isFailoverPending()
+                ? side(before.id(), before.phase().node().orElseThrow())
+                : Optional.empty();
     }
 
     public boolean isUsed() {
