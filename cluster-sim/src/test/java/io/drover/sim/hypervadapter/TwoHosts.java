@@ -84,10 +84,12 @@ final class TwoHosts implements AutoCloseable {
     /** Makes a call that waits for hosts whose time is advanced by hand, and throws what it throws. */
     void whileTimePasses(Runnable call) {
         CompletableFuture<Void> done = CompletableFuture.runAsync(call, task -> new Thread(task).start());
-        await().atMost(ReplicaFixture.LIMIT).pollInterval(Duration.ofMillis(20)).until(() -> {
-            hosts.advance(Duration.ofMillis(250));
-            return done.isDone();
-        });
+        await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> {
+                    hosts.advance(Duration.ofMillis(250));
+                    return done.isDone();
+                });
         try {
             done.join();
         } catch (CompletionException e) {
