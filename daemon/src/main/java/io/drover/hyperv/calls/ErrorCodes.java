@@ -63,6 +63,7 @@ public final class ErrorCodes {
             entry(0x8007000EL, HypervProblem.NO_RESOURCES),
             entry(0x800705AAL, HypervProblem.NO_RESOURCES),
             entry(0x800705B4L, HypervProblem.TIMEOUT),
+            entry(0xC03A000DL, HypervProblem.STORAGE), // a parent disk is not found
             entry(0xC03A0014L, HypervProblem.ATTACHMENT),
             entry(0xC000A002L, HypervProblem.KEY_MISSING),
             entry(0xC0370027L, HypervProblem.SAVED_STATE),

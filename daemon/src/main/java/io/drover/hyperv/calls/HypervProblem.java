@@ -65,7 +65,7 @@ public enum HypervProblem {
             Kind.STORAGE_UNREACHABLE,
             "an attachment of the virtual machine cannot be opened there",
             "eject its ISO, or put it where both hosts reach it"),
-    /** MessageID 20413 and 40010, 0x80048054, 0x80070002, 0x80070003: unreachable files. */
+    /** MessageID 20413 and 40010, 0x80048054, 0x80070002, 0x80070003, 0xC03A000D: unreachable files. */
     STORAGE(
             Kind.STORAGE_UNREACHABLE,
             "files of the virtual machine cannot be reached",
@@ -84,7 +84,8 @@ public enum HypervProblem {
     SHARE_UNREACHABLE(
             Kind.STORAGE_UNREACHABLE,
             "a network path cannot be reached",
-            "check the file server, the share's name and TCP port 445; for a migration, also the network between the hosts"),
+            "check the file server, the share's name and TCP port 445; for a migration, also the network between the"
+                    + " hosts"),
     /** ReturnValue 32779 from an import, 0x80070020, 0x800700AA: another host has the files open. */
     STORAGE_LOCKED(
             Kind.STORAGE_LOCKED,
@@ -94,7 +95,8 @@ public enum HypervProblem {
     KEY_MISSING(
             Kind.REFUSED,
             "the host lacks the key of the virtual machine's TPM",
-            "copy both certificates of its guardian to this host, with their private keys; never make a new key protector"),
+            "copy both certificates of its guardian to this host, with their private keys; never make a new key"
+                    + " protector"),
     /** Found from the host's release; error 10698 of Virtual Machine Manager. */
     INCOMPATIBLE_VERSION(
             Kind.REFUSED,
@@ -109,7 +111,8 @@ public enum HypervProblem {
     ALREADY_THERE(
             Kind.REFUSED,
             "the host has a registration of this virtual machine already",
-            "look at it with: Get-VM -Id; it may be a replica or a restored copy, and removing it can delete files of the VM itself"),
+            "look at it with: Get-VM -Id; it may be a replica or a restored copy, and removing it can delete files of"
+                    + " the VM itself"),
     /** ReturnValue 32775, 5: not allowed in the current state. */
     INVALID_STATE(
             Kind.REFUSED,

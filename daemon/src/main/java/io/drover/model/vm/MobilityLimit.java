@@ -11,7 +11,8 @@ public enum MobilityLimit {
     SHARED_DISK(ProtectionLevel.PROTECTED, "it shares a disk with other VMs");
 
     /** What to do about {@link #LOCAL_FILES}. */
-    public static final String WITH_FILES = "set hypervisor.localFolder on the hosts, or move it with --with-storage";
+    public static final String WITH_FILES =
+            "set hypervisor.localFolder on the hosts (Install-Drover.ps1 -LocalFolder), or move it with --with-storage";
 
     private final ProtectionLevel bestCare;
     private final String text;

@@ -27,6 +27,7 @@ class ErrorCodesTest {
         "0x8007000E, NO_RESOURCES",
         "0x800705AA, NO_RESOURCES",
         "0x800705B4, TIMEOUT",
+        "0xC03A000D, STORAGE",
         "0xC03A0014, ATTACHMENT",
         "0xC0370027, SAVED_STATE",
         "0xC000A002, KEY_MISSING",
