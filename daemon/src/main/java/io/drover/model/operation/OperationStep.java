@@ -93,6 +93,11 @@ public record OperationStep(
         return OperationStepBuilder.builder(this).target(target).build();
     }
 
+    /** Returns a copy that has a start time, although no attempt has begun. */
+    public OperationStep waitingSince(Instant at) {
+        return OperationStepBuilder.builder(this).startedAt(at).build();
+    }
+
     /** Returns a waiting copy with the given reason. */
     public OperationStep waitingFor(String message, String remedy) {
         return OperationStepBuilder.builder(this)

@@ -139,8 +139,8 @@ public final class ReplicaObstacles {
     }
 
     /** Takes what the VM's host has yet to do, worded to follow "has not". */
-    public static Obstacle notReleased(VmSpec vm, NodeId host, NodeId replicaHost, String what) {
-        return Obstacles.of(ObstacleKind.NOT_CONFIRMED_OFF, "", host + " has not " + what, byHand(vm, replicaHost));
+    public static Obstacle notReleased(NodeId host, String what) {
+        return Obstacles.of(ObstacleKind.NOT_CONFIRMED_OFF, "", host + " has not " + what, "");
     }
 
     /** Takes the host's answer to the attempt to change the start action. */
@@ -187,7 +187,8 @@ public final class ReplicaObstacles {
                 .at(host);
     }
 
-    private static String byHand(VmSpec vm, NodeId host) {
+    /** Words a failover without Drover, to the replica on this host. */
+    public static String byHand(VmSpec vm, NodeId host) {
         return "make sure that the VM is off and stays off, " + run(vm, host, "Start-VMFailover") + "; "
                 + keep(vm, host);
     }

@@ -161,9 +161,7 @@ final class ReplicaRequests {
                 .findFirst()
                 .map(obstacle -> step.ended(StepState.FAILED, now, obstacle.why(), remedy(obstacle), Optional.empty()))
                 .orElseGet(() -> needsRelease
-                        ? step.begun(preview.target().orElseThrow(), now)
-                                .putOff()
-                                .waitingFor("waiting for its host", "")
+                        ? step.to(preview.target().orElseThrow()).waitingSince(now)
                         : step.to(preview.target().orElseThrow()));
     }
 

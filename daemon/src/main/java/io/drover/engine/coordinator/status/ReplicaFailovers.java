@@ -49,7 +49,7 @@ record ReplicaFailovers(Instant orderedAt, Map<VmId, OperationStep> steps) {
 
     /** The only attempt that counts begins once the VM's record names the replica. The wait for a live host does not. */
     private static boolean hasFailedOver(OperationStep step) {
-        return step.attempts() > step.attemptsPutOff();
+        return step.attempts() > 0;
     }
 
     boolean isUnderWay(VmId vm) {

@@ -351,6 +351,18 @@ class ReplicaRequestsTest {
     }
 
     @Test
+    void aFailoverByHandIsAdvisedOnlyOnceTheLiveHostIsGivenUp() {
+        OperationId operation = stopAndFailOver(APP);
+        assertThat(cluster.step(operation, "app").remedy()).isEmpty();
+        assertThat(cluster.step(operation, "app").attempts()).isZero();
+
+        cluster.until(() -> cluster.operation(operation).state().isFinal(), Duration.ofMinutes(13));
+
+        assertThat(cluster.step(operation, "app").state()).isEqualTo(StepState.FAILED);
+        assertThat(cluster.step(operation, "app").remedy()).contains("Start-VMFailover");
+    }
+
+    @Test
     void anOldCopyWhoseStartActionCannotBeClearedDoesNotFailOver() {
         OperationId operation = stopAndFailOver(DB);
         assertThat(orders("hv1")).containsExactly(ReplicaOrder.prepare(DB));

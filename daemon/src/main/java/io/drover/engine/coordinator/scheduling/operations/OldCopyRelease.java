@@ -47,9 +47,8 @@ public final class OldCopyRelease {
     private OldCopyRelease() {}
 
     /** Takes the next step, and returns what is still awaited. Empty means that the copy is released. */
-    static Optional<Obstacle> advance(Round round, Operation operation, VmRecord vm, NodeView host, NodeId target) {
-        return awaited(round, operation, vm, host)
-                .map(what -> ReplicaObstacles.notReleased(vm.spec(), host.id(), target, what));
+    static Optional<Obstacle> advance(Round round, Operation operation, VmRecord vm, NodeView host) {
+        return awaited(round, operation, vm, host).map(what -> ReplicaObstacles.notReleased(host.id(), what));
     }
 
     private static Optional<String> awaited(Round round, Operation operation, VmRecord vm, NodeView host) {

@@ -70,17 +70,35 @@ final class ReplicaFailoverSteps {
                         ? OldCopyRelease.refusal(view, vm, source, target)
                         : ReplicaRules.ofPrimary(view, vm, target));
         if (obstacle.isPresent()) {
-            return waitFor(round, operation, step, obstacle.get(), WAIT_LIMIT);
+            return waitFor(
+                    round,
+                    operation,
+                    step,
+                    obstacle.get(),
+                    WAIT_LIMIT,
+                    obstacle.get().remedy());
         }
-        return liveHost.flatMap(host -> OldCopyRelease.advance(round, operation, vm, host, target))
-                .map(awaited -> waitFor(round, operation, step, awaited, OldCopyRelease.LIMIT))
+        return liveHost.flatMap(host -> OldCopyRelease.advance(round, operation, vm, host))
+                .map(awaited -> waitFor(
+                        round,
+                        operation,
+                        step,
+                        awaited,
+                        OldCopyRelease.LIMIT,
+                        ReplicaObstacles.byHand(vm.spec(), target)))
                 .orElseGet(() -> choose(round, operation, step, vm, replica.orElseThrow()));
     }
 
+    /** Takes the advice for a step that has waited in vain. Followed any earlier, it could race with the failover. */
     private static OperationStep waitFor(
-            Round round, Operation operation, OperationStep step, Obstacle obstacle, Duration limit) {
+            Round round,
+            Operation operation,
+            OperationStep step,
+            Obstacle obstacle,
+            Duration limit,
+            String lastResort) {
         return hasLasted(limit, operation.createdAt(), round.view())
-                ? step.ended(StepState.FAILED, round.view().now(), obstacle.why(), obstacle.remedy(), Optional.empty())
+                ? step.ended(StepState.FAILED, round.view().now(), obstacle.why(), lastResort, Optional.empty())
                 : round.holdUp(operation, step, obstacle);
     }
 
