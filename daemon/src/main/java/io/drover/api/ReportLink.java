@@ -43,6 +43,7 @@ public final class ReportLink implements ReportLine, AutoCloseable {
             stream = new Stream(orders);
             ReportServiceGrpc.newStub(channel).withWaitForReady().report(stream);
         }
+        stream.orders = orders;
         stream.send(ReportCodec.toProto(report));
     }
 
@@ -66,7 +67,9 @@ public final class ReportLink implements ReportLine, AutoCloseable {
     }
 
     private final class Stream implements ClientResponseObserver<ReportRequest, ReportResponse> {
-        private final Consumer<NodeOrders> orders;
+        /** The listener of the latest report. */
+        private volatile Consumer<NodeOrders> orders;
+
         private @Nullable ClientCallStreamObserver<ReportRequest> out;
         private @Nullable ReportRequest latest;
 

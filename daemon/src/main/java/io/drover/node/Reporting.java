@@ -310,9 +310,12 @@ final class Reporting {
         }
     }
 
-    /** An answer that a later one has overtaken could bring back an order that was withdrawn. */
+    /**
+     * An answer that a later one has overtaken could bring back an order that was withdrawn. A stream gives its answers in
+     * order to the listener of its latest report, so several may have the same number.
+     */
     private void obeyUnlessOutdated(long reportNumber, NodeOrders orders) {
-        if (reportNumber > lastAnswered) {
+        if (reportNumber >= lastAnswered) {
             lastAnswered = reportNumber;
             obey(orders);
         }
