@@ -10,9 +10,8 @@ import io.drover.sim.kernel.Program;
 import io.drover.sim.world.SimHypervisor.Done;
 import io.drover.sim.world.SimPlannedFailovers;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -26,8 +25,9 @@ record AgentPlannedFailovers(
         implements PlannedFailoverCalls {
     @Override
     public CompletionStage<ReplicatedCopy> read(String guid) {
-        AtomicReference<ReplicatedCopy> found = new AtomicReference<>();
-        return worker.apply(done -> host.read(program, guid, found::set, done)).thenApply(done -> found.get());
+        CompletableFuture<ReplicatedCopy> found = new CompletableFuture<>();
+        return worker.apply(done -> host.read(program, guid, found::complete, done))
+                .thenCompose(done -> found);
     }
 
     @Override
@@ -42,9 +42,9 @@ record AgentPlannedFailovers(
 
     @Override
     public CompletionStage<Integer> prepareFailover(String guid, long attempt) {
-        AtomicInteger percent = new AtomicInteger();
-        return worker.apply(done -> host.prepareFailover(program, guid, attempt, percent::set, done))
-                .thenApply(done -> percent.get());
+        CompletableFuture<Integer> percent = new CompletableFuture<>();
+        return worker.apply(done -> host.prepareFailover(program, guid, attempt, percent::complete, done))
+                .thenCompose(done -> percent);
     }
 
     @Override
