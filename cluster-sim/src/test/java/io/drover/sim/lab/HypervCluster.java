@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
@@ -335,6 +336,18 @@ final class HypervCluster implements AutoCloseable {
     void crash(String node) throws IOException, InterruptedException {
         killAgent(node);
         orphans.remove(node).forEach(ProcessHandle::destroyForcibly);
+        switchHost("power-off", node);
+    }
+
+    /** Shuts a host down as Windows does: its agent has five seconds after the shutdown script. */
+    void shutDown(String node) throws IOException, InterruptedException {
+        succeeds("node", "leave", "--config", configOf(node).toString(), "--limit", "2m");
+        ProcessHandle agent = agent(node);
+        List<ProcessHandle> processes = processes(node);
+        agent.destroy();
+        agent.onExit().completeOnTimeout(agent, 5, TimeUnit.SECONDS).join();
+        agent.destroyForcibly();
+        processes.forEach(ProcessHandle::destroyForcibly);
         switchHost("power-off", node);
     }
 

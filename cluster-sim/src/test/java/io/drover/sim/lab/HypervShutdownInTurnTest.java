@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Three hosts shut down in turn, and each ends five seconds after its shutdown script, as on Windows. */
@@ -27,10 +26,10 @@ class HypervShutdownInTurnTest {
         cluster.add("web", "node2", "");
         cluster.awaitAllUp();
 
-        shutDown(cluster, "node3");
+        cluster.shutDown("node3");
         // A drained host has no migrations that would give the vote time to move.
         cluster.run("node drain node2 --wait --yes");
-        shutDown(cluster, "node2");
+        cluster.shutDown("node2");
 
         Instant renewedAlone = cluster.leaseEnd("node1").plusSeconds(5);
         cluster.until(() -> assertThat(cluster.leaseEnd("node1")).isAfter(renewedAlone));
@@ -43,7 +42,7 @@ class HypervShutdownInTurnTest {
                     .noneMatch(call -> call.startsWith("CALLER RequestStateChange"));
         }
 
-        shutDown(cluster, "node1");
+        cluster.shutDown("node1");
         cluster.revive("node1");
 
         for (String vm : VMS) {
@@ -62,15 +61,5 @@ class HypervShutdownInTurnTest {
         cluster.until(() -> assertThat(LabNode.hasExited(agent)).isTrue());
         cluster.startAgent(node);
         cluster.awaitAllUp();
-    }
-
-    private static void shutDown(HypervCluster cluster, String node) throws IOException, InterruptedException {
-        cluster.succeeds("node", "leave", "--config", cluster.configOf(node).toString(), "--limit", "2m");
-        ProcessHandle agent = cluster.agent(node);
-        List<ProcessHandle> processes = cluster.processes(node);
-        agent.destroy();
-        agent.onExit().completeOnTimeout(agent, 5, TimeUnit.SECONDS).join();
-        cluster.crash(node);
-        processes.forEach(ProcessHandle::destroyForcibly);
     }
 }
