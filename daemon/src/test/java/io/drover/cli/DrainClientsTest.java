@@ -24,9 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each client offers every field of a drain's request. The scripts are only read, so that this needs no other program. */
 class DrainClientsTest {
-    /** Only a rolling update marks a drain as its own. */
+    /** Only a rolling update marks a drain as its own, or drains a second time for the reboot. */
     private static final List<FieldDescriptor> FIELDS = DrainNodeRequest.getDescriptor().getFields().stream()
             .filter(field -> field.getNumber() != DrainNodeRequest.FOR_UPDATE_FIELD_NUMBER)
+            .filter(field -> field.getNumber() != DrainNodeRequest.DEFER_PLANNED_FAILOVERS_FIELD_NUMBER)
             .toList();
 
     /** Every client adds the context to all its requests. */
