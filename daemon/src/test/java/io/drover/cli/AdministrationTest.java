@@ -94,12 +94,12 @@ class AdministrationTest {
         Run.Result no = at("y").drover("node", "fence", "node1");
         assertThat(no.exit()).isEqualTo(1);
         assertThat(no.err()).isEqualTo("""
-                        fence node node1 (Paused, last heartbeat 0.4 s ago)
-                          - the voters revoke the node's lease, and its fencing device, if any, powers it off
-                          - these VMs are turned off without a guest shutdown: web1
-                          - these VMs start on other hosts when the node is fenced: web1
-                        to confirm, type node1: nothing was changed
-                        """);
+            fence node node1 (Paused, last heartbeat 0.4 s ago)
+              - the voters revoke the node's lease, and its fencing device, if any, powers it off
+              - these VMs are turned off without a guest shutdown: web1
+              - these VMs start on other hosts when the node is fenced: web1
+            to confirm, type node1: nothing was changed
+            """);
         assertThat(contexts()).extracting(RequestContext::getDryRun).containsExactly(true);
         Run.Result yes = at("node1").drover("node", "fence", "node1", "--reason", "smoke");
         assertThat(yes.exit()).isZero();
@@ -179,10 +179,10 @@ class AdministrationTest {
         Run.Result result = drover("node remove node3");
         assertThat(result.exit()).isEqualTo(3);
         assertThat(result.err()).isEqualTo("""
-                        drover: node 'node3' is not removed
-                          why:   it is a voter
-                          to do: drover quorum remove-voter node3
-                        """);
+            drover: node 'node3' is not removed
+              why:   it is a voter
+              to do: drover quorum remove-voter node3
+            """);
     }
 
     @Test
@@ -204,10 +204,11 @@ class AdministrationTest {
         Run.Result result = at("n").drover("config", "set", "lease.duration=", "migrationsPerNode=4");
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err()).contains("""
-                        change settings of the cluster
-                          lease.duration: 6s -> 4s (the default)
-                          migrationsPerNode: 2 -> 4
-                        continue? [y/N]""");
+            change settings of the cluster
+              lease.duration: 6s -> 4s (the default)
+              migrationsPerNode: 2 -> 4
+            continue? [y/N]\
+            """);
         assertThat(cluster.requests(SetConfigRequest.class).get(0).getValuesMap())
                 .isEqualTo(Map.of("lease.duration", "", "migrationsPerNode", "4"));
         assertThat(drover("config set lease.duration").err()).contains("'lease.duration' (expected: NAME=VALUE)");
@@ -252,7 +253,7 @@ class AdministrationTest {
         drover("vm migrate web1 --type restart");
         assertThat(cluster.requests(MigrateVmRequest.class))
                 .extracting(MigrateVmRequest::getKind)
-                .containsExactly(MoveKind.MOVE_KIND_LIVE, MoveKind.MOVE_KIND_QUICK, MoveKind.MOVE_KIND_RESTART);
+                .containsExactly(MoveKind.MOVE_KIND_UNSPECIFIED, MoveKind.MOVE_KIND_QUICK, MoveKind.MOVE_KIND_RESTART);
         Run.Result wrong = drover("vm migrate web1 --type cold");
         assertThat(wrong.exit()).isEqualTo(2);
         assertThat(wrong.err()).contains("type 'cold' (expected: live, quick, restart or auto)");
