@@ -47,6 +47,7 @@ public final class StoreClient implements RecordStore {
     private final Program program;
     private final Dice dice;
     final StoreLink link;
+    private long epochSession;
     final StoreWatches watches;
     private final List<Lost> lost = new ArrayList<>();
     private final List<Deferred> deferred = new ArrayList<>();
@@ -110,8 +111,8 @@ public final class StoreClient implements RecordStore {
                     Optional<Versioned<T>> found =
                             stamp == null ? Optional.empty() : Optional.of(versioned(key, stamp));
                     return Optional.of(found)
-                            .filter(record ->
-                                    record.isEmpty() || !link.ensemble().writes().isUnreadable(key));
+                            .filter(record -> record.isEmpty()
+                                    || !link.ensemble().writes().isUnreadable(key));
                 })
                 .thenApply(found -> found.orElseThrow(() -> unreadable(key)));
     }
@@ -230,7 +231,7 @@ public final class StoreClient implements RecordStore {
     public CompletionStage<CommitOutcome> commit(Transaction transaction, Optional<Long> asCoordinator) {
         List<Write> writes = StoreWrites.of(transaction);
         int checks = transaction.epoch().isPresent() ? 1 : 0;
-        return write(asCoordinator, writes)
+        return write(asCoordinator, writes, checks == 1 && epochSession != 0 && epochSession != link.session)
                 .thenCompose(result -> {
                     if (result instanceof WritePipeline.Result.Refused refused && refused.index() < checks) {
                         return staleEpoch(transaction.epoch().orElse(0L) + 1);
@@ -244,6 +245,11 @@ public final class StoreClient implements RecordStore {
                     String why = String.valueOf(Failures.cause(failure).getMessage());
                     return why.startsWith("not") ? new CommitOutcome.Conflict(why) : new CommitOutcome.Unknown(why);
                 });
+    }
+
+    /** Notes that this node writes an epoch, which holds only in the current session. */
+    void claimsEpoch() {
+        epochSession = link.session;
     }
 
     /** Returns the outcome that a transaction would have if it were stored. */
@@ -269,10 +275,14 @@ public final class StoreClient implements RecordStore {
                 .handle((result, failure) -> failure == null && result instanceof WritePipeline.Result.Applied);
     }
 
-    /** Sends writes as one transaction. */
     private CompletionStage<WritePipeline.Result> write(Optional<Long> epoch, List<Write> writes) {
+        return write(epoch, writes, false);
+    }
+
+    /** Sends writes as one transaction, unless their epoch is that of an earlier session. */
+    private CompletionStage<WritePipeline.Result> write(Optional<Long> epoch, List<Write> writes, boolean isOutdated) {
         CompletableFuture<WritePipeline.Result> answer = new CompletableFuture<>();
-        if (!link.isConnected()) {
+        if (!link.isConnected() || isOutdated) {
             program.after(
                     MILLI,
                     () -> answer.completeExceptionally(
@@ -319,7 +329,8 @@ public final class StoreClient implements RecordStore {
             long id = link.beginCall(() -> lost.add(write));
             int of = link.server;
             int mine = link.connection;
-            link.send(() -> link.ensemble().writes()
+            link.send(() -> link.ensemble()
+                    .writes()
                     .propose(
                             of,
                             mine,

@@ -241,6 +241,7 @@ final class StoreElection implements Election {
             writes.add(Write.create(RecordKey.EPOCH, next, 0));
             writes.add(Write.update(RecordKey.EPOCH, 0, next));
         }
+        client.claimsEpoch();
         var unused = client.isStored(writes).thenAccept(stored -> {
             if (mine != turn) {
                 return;

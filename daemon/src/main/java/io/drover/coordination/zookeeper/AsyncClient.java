@@ -40,6 +40,7 @@ final class AsyncClient {
     private final AdapterThread thread;
     private final Access access;
     private final Duration sessionTimeout;
+    private Optional<SessionHandle> epochSession = Optional.empty();
     private final Map<Long, CompletableFuture<?>> pending = new ConcurrentHashMap<>();
     private final AtomicLong requests = new AtomicLong();
     private final List<Consumer<Connection>> listeners = new CopyOnWriteArrayList<>();
@@ -83,6 +84,19 @@ final class AsyncClient {
             listener.accept(connection);
         });
         return () -> listeners.remove(listener);
+    }
+
+    /** Notes that this node writes an epoch in the current session. */
+    void claimsEpoch() {
+        epochSession = session();
+    }
+
+    /**
+     * Returns whether the session has ended in which this node last wrote an epoch. The epoch's number alone does not show
+     * that: the next session may be with a forced ensemble, whose own epoch has the same number.
+     */
+    boolean hasLeftSessionOfEpoch() {
+        return epochSession.isPresent() && !epochSession.equals(session());
     }
 
     /** Returns the current session, or empty if none is available. */

@@ -175,6 +175,9 @@ final class Commit {
                     + largest.bytes().length + " bytes (expected: at most " + BYTES_MOST + ")"));
         }
         AsyncClient client = committer.client();
+        if (epoch.isPresent() && client.hasLeftSessionOfEpoch()) {
+            return Committer.conflict("not sent: the coordinator's session has ended");
+        }
         PathLayout layout = committer.layout();
         List<Op> operations = new ArrayList<>();
         epoch.ifPresent(number -> operations.add(Op.check(layout.path(RecordKey.EPOCH), Math.toIntExact(number))));

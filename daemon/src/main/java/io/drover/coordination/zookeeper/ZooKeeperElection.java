@@ -222,6 +222,7 @@ final class ZooKeeperElection implements Election {
             write = PlannedWrite.update(made.result().orElseThrow(), next, provenance);
         }
         operations.add(write.operation(client, layout));
+        client.claimsEpoch();
         return client.multi(operations)
                 .thenApply(result -> result instanceof MultiResult.Applied ? Optional.of(next) : Optional.empty());
     }
