@@ -186,8 +186,17 @@ final class SelfFencing {
         return vm.is(GuestState.PAUSED) && vm.suspension.isPausedByDrover(isUnderMark(vm));
     }
 
+    /** Returns whether a guest is paused or saved for the lease, and has to run again before anything else. */
+    boolean hasStopped(TrackedVm vm, SeenVm seen) {
+        return isToBeReleased(vm, seen) || isSavedByMistake(vm, seen.record());
+    }
+
+    boolean isToBeReleased(TrackedVm vm, SeenVm seen) {
+        return isHeldHere(vm) && !(seen.record().spec().isWatched() && clustered.isOfOthers(vm));
+    }
+
     /** Returns whether a guest was saved for the lease, although its VM is only watched by now. Drover undoes that. */
-    boolean isSavedByMistake(TrackedVm vm, VmRecord record) {
+    private boolean isSavedByMistake(TrackedVm vm, VmRecord record) {
         boolean isWantedHere = record.phase().nodes().contains(core.self) && Duties.isToRun(record);
         boolean isByOthers = vm.suspension.isSavedByOthers() || record.has(OutsideAct.Kind.SAVED);
         return vm.is(GuestState.SAVED)

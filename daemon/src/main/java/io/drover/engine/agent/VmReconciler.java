@@ -10,6 +10,7 @@ import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Compares each changed VM's record with its guest, and begins the next duty. */
@@ -39,6 +40,8 @@ final class VmReconciler {
     private final CopyCheck copies;
     private final Surveys surveys;
     private final UnhealthyGuests ailing;
+    private final List<VmRule> guestRules;
+    private final List<VmRule> recordRules;
 
     VmReconciler(
             CoreState core,
@@ -69,6 +72,23 @@ final class VmReconciler {
         this.copies = new CopyCheck(core);
         this.surveys = surveys;
         this.ailing = ailing;
+        this.guestRules = List.of(
+                (vm, seen) -> Answer.of(clustered.duty(vm, seen, selfFencing.hasStopped(vm, seen))),
+                (vm, seen) -> Answer.of(lostDefinitions.duty(vm, seen)),
+                (vm, seen) -> Answer.of(retirements.duty(vm, seen)),
+                (vm, seen) -> Answer.of(hostRestart.duty(vm, seen)),
+                (vm, seen) -> Answer.of(outsideActs.duty(vm, seen, selfFencing.hasStopped(vm, seen))),
+                (vm, seen) ->
+                        Answer.of(selfFencing.isToBeReleased(vm, seen) ? selfFencing.duty(vm, seen) : Optional.empty()),
+                (vm, seen) -> Answer.of(ailing.duty(vm, seen)),
+                (vm, seen) -> Answer.of(savedStates.duty(vm, seen)),
+                (vm, seen) -> Answer.of(resumeOnRequest(vm, seen)),
+                (vm, seen) -> Answer.of(handOver(vm, seen)),
+                (vm, seen) -> Answer.of(byRecord(vm, seen.record())));
+        this.recordRules = List.of(
+                (vm, seen) -> Answer.of(pendingShutdown(vm, seen)),
+                (vm, seen) -> Answer.of(closing.clearReopening(vm, seen)),
+                (vm, seen) -> Answer.of(description(vm, seen)));
     }
 
     /** Until this time, a guest that looks off or saved may still be starting, so its VM is not released. */
@@ -205,24 +225,26 @@ final class VmReconciler {
     }
 
     private Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
-        boolean isHeld = selfFencing.isHeldHere(vm) && !isWatchedAndUnlisted(vm, seen);
-        boolean isStopped = isHeld || selfFencing.isSavedByMistake(vm, seen.record());
-        Optional<Duty> next = clustered
-                .duty(vm, seen, isStopped)
-                .or(() -> lostDefinitions.duty(vm, seen))
-                .or(() -> retirements.duty(vm, seen))
-                .or(() -> hostRestart.duty(vm, seen))
-                .or(() -> outsideActs.duty(vm, seen, isStopped))
-                .or(() -> isHeld ? selfFencing.duty(vm, seen) : Optional.empty())
-                .or(() -> ailing.duty(vm, seen))
-                .or(() -> savedStates.duty(vm, seen))
-                .or(() -> resumeOnRequest(vm, seen))
-                .or(() -> handOver(vm, seen))
-                .or(() -> byRecord(vm, seen.record()));
-        return next.filter(duty -> !(duty instanceof Duty.LeaveAlone))
-                .or(() -> pendingShutdown(vm, seen))
-                .or(() -> closing.clearReopening(vm, seen))
-                .or(() -> description(vm, seen));
+        guestRules.forEach(rule -> rule.observe(vm, seen));
+        recordRules.forEach(rule -> rule.observe(vm, seen));
+        Answer answer = firstAnswer(guestRules, vm, seen).orWhileWaiting(() -> firstAnswer(recordRules, vm, seen));
+        answer.waits().forEach(wait -> await(vm, wait));
+        return answer.duty();
+    }
+
+    private static Answer firstAnswer(List<VmRule> rules, TrackedVm vm, SeenVm seen) {
+        Answer answer = Answer.NONE;
+        for (VmRule rule : rules) {
+            answer = answer.or(() -> rule.decide(vm, seen));
+        }
+        return answer;
+    }
+
+    /** Sees to it that a wait ends. */
+    private void await(TrackedVm vm, Wait wait) {
+        if (wait.until().isAfter(core.now)) {
+            vm.evaluateBy(wait.until());
+        }
     }
 
     private Optional<Duty> pendingShutdown(TrackedVm vm, SeenVm seen) {
@@ -277,10 +299,6 @@ final class VmReconciler {
                 ? vm.suspension.isResumeOrdered(core.now)
                 : Duties.isToBeShutDown(seen.record()) && !vm.ownership().isResumedToShutDown;
         return mayRun && isWanted ? Optional.of(GuestCall.of(GuestCall.Kind.RESUME_ON_REQUEST)) : Optional.empty();
-    }
-
-    private boolean isWatchedAndUnlisted(TrackedVm vm, SeenVm seen) {
-        return seen.record().spec().isWatched() && clustered.isOfOthers(vm);
     }
 
     /** A guest that goes off while its host shuts down was not turned off by a person. */
