@@ -56,7 +56,7 @@ final class Actions {
     /** Stops waiting for a guest that was asked to shut down, so that another call can be made. */
     void abandonShutdownCall(TrackedVm vm) {
         PendingCall pending = vm.pending.call();
-        if (pending != null && pending.call().kind() == GuestCall.Kind.SHUT_DOWN) {
+        if (pending != null && vm.pending.awaitsShutdown()) {
             core.decide(new NodeDecision.CallOff(pending.id()));
             vm.pending.endCall(pending.id());
             vm.shutdown.mayHaveAccepted();

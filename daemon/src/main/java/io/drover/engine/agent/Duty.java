@@ -10,7 +10,14 @@ import io.drover.model.vm.VmRecord;
  * action is derived only from a record that allows it.
  */
 public sealed interface Duty
-        permits GuestCall, Duty.Store, Duty.LeaveAlone, Duty.Unlist, Duty.Send, Duty.MoveStorage, Duty.Recover {
+        permits GuestCall,
+                Duty.Store,
+                Duty.SelfFence,
+                Duty.LeaveAlone,
+                Duty.Unlist,
+                Duty.Send,
+                Duty.MoveStorage,
+                Duty.Recover {
     /** Returns what must hold before the duty begins. There is no default, so that each new duty has to decide. */
     Precondition precondition();
 
@@ -30,6 +37,14 @@ public sealed interface Duty
 
     /** Do nothing, whatever the other rules say: the guest is in other hands. */
     record LeaveAlone() implements Duty {
+        @Override
+        public Precondition precondition() {
+            return Precondition.NONE;
+        }
+    }
+
+    /** Stop waiting for the shutdown of a guest that has no lease, and take these steps against it. */
+    record SelfFence(boolean turnsOff, boolean pauses) implements Duty {
         @Override
         public Precondition precondition() {
             return Precondition.NONE;

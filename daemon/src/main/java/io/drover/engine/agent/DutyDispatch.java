@@ -10,19 +10,27 @@ final class DutyDispatch {
     private final RecordReads reads;
     private final Actions actions;
     private final Recoveries recoveries;
+    private final SelfFencing selfFencing;
 
-    DutyDispatch(CoreState core, ClusteredGuests clustered, RecordReads reads, Actions actions, Recoveries recoveries) {
+    DutyDispatch(
+            CoreState core,
+            ClusteredGuests clustered,
+            RecordReads reads,
+            Actions actions,
+            Recoveries recoveries,
+            SelfFencing selfFencing) {
         this.core = core;
         this.clustered = clustered;
         this.reads = reads;
         this.actions = actions;
         this.recoveries = recoveries;
+        this.selfFencing = selfFencing;
     }
 
     /** Begins a duty if its precondition holds. If a new read of the record may satisfy it, begins that instead. */
-    void perform(TrackedVm vm, SeenVm seen, Duty duty) {
+    void perform(TrackedVm vm, Duty duty) {
         boolean needsLease = duty.precondition().needsLease();
-        if ((needsLease || isClaimOrFailure(seen, duty)) && !core.lease.mayBegin()) {
+        if ((needsLease || isClaimOrFailure(vm, duty)) && !core.lease.mayBegin()) {
             return;
         }
         if (needsLease && (!core.lease.isFresh(vm.known.request()) || vm.known.mayBeOutdatedByOwnWrite())) {
@@ -31,25 +39,28 @@ final class DutyDispatch {
             vm.confirmation.ask(duty);
             reads.read(vm);
         } else {
-            begin(vm, seen, duty);
+            begin(vm, duty);
         }
     }
 
-    private boolean isClaimOrFailure(SeenVm seen, Duty duty) {
-        return duty instanceof Duty.Store store && (Actions.isCounted(seen, store) || core.isClaim(seen, store.next()));
+    private boolean isClaimOrFailure(TrackedVm vm, Duty duty) {
+        return duty instanceof Duty.Store store
+                && (Actions.isCounted(vm.seenRecord(), store) || core.isClaim(vm.seenRecord(), store.next()));
     }
 
-    private void begin(TrackedVm vm, SeenVm seen, Duty duty) {
+    private void begin(TrackedVm vm, Duty duty) {
         if (duty instanceof GuestCall call) {
             actions.call(vm, call);
+        } else if (duty instanceof Duty.SelfFence fence) {
+            selfFencing.begin(vm, fence);
         } else if (duty instanceof Duty.Store store) {
-            actions.store(vm, seen, store, store.why());
+            actions.store(vm, vm.seenRecord(), store, store.why());
         } else if (duty instanceof Duty.Send send) {
-            recoveries.send(vm, seen, send.migration());
+            recoveries.send(vm, vm.seenRecord(), send.migration());
         } else if (duty instanceof Duty.MoveStorage) {
-            core.decide(new NodeDecision.MoveStorage(seen));
+            core.decide(new NodeDecision.MoveStorage(vm.seenRecord()));
         } else if (duty instanceof Duty.Recover) {
-            recoveries.recover(vm, seen);
+            recoveries.recover(vm, vm.seenRecord());
         } else if (duty instanceof Duty.Unlist) {
             if (vm.is(GuestState.RUNNING) && vm.suspension.mayBeLatePause()) {
                 // Without the list entry, the next agent would attribute a late pause to a person.

@@ -2,7 +2,16 @@ package io.drover.engine.agent;
 
 import java.time.Instant;
 
-/** How far self-fencing has come with pausing a guest. It begins anew when the guest stands still, or may run. */
+/**
+ * How far self-fencing has come with pausing a guest.
+ *
+ * <pre>
+ * NONE, STANDING  to PAUSING       when a pause begins
+ * PAUSING         to PAUSE_FAILED  when it fails
+ * any             to STANDING      when the guest does not run, and the lease has ended
+ * any             to NONE          when the guest may run, or does not run while the lease is about to end
+ * </pre>
+ */
 final class Escalation {
     enum State {
         /** No pause has been tried. */

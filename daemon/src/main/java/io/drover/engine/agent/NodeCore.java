@@ -104,7 +104,7 @@ public final class NodeCore {
         selfFencing = new SelfFencing(core, clustered, actions);
         surveys = new Surveys(core);
         ailing = new UnhealthyGuests(core, clustered);
-        DutyDispatch dispatch = new DutyDispatch(core, clustered, reads, actions, recoveries);
+        DutyDispatch dispatch = new DutyDispatch(core, clustered, reads, actions, recoveries, selfFencing);
         RemovedGuests removed = new RemovedGuests(core, clustered, selfFencing, reads, actions);
         reconciler = new VmReconciler(
                 core, clustered, dispatch, results, selfFencing, removed, closing, imports, starts, surveys, ailing);

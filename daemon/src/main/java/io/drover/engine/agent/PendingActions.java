@@ -72,6 +72,10 @@ final class PendingActions {
         return call != null && call.call().isStop();
     }
 
+    boolean awaitsShutdown() {
+        return call != null && call.call().kind() == GuestCall.Kind.SHUT_DOWN;
+    }
+
     boolean isStarting() {
         return call != null && call.call().isStart();
     }

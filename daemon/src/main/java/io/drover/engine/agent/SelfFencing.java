@@ -10,8 +10,6 @@ import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
 
 /**
  * Enforces the lease on a node's guests, regardless of their records.
@@ -52,29 +50,42 @@ final class SelfFencing {
         this.actions = actions;
     }
 
-    /** Self-fences a guest if necessary. Returns true if nothing else may be done to it now. */
-    boolean apply(TrackedVm vm) {
+    /** Updates what is known of the guest's pause. This needs neither its record nor a current poll. */
+    void observe(TrackedVm vm) {
         vm.suspension.observeSavable(vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED), core.now);
         noteLatePause(vm);
-        if (clustered.isOfOthers(vm) || core.lease.mayExecute(core.now)) {
+        if (mayRun(vm)) {
             vm.escalation.end();
-            return false;
+        } else if (!vm.is(GuestState.RUNNING) && !isPausedByMigration(vm)) {
+            if (core.lease.hasEnded(core.now)) {
+                vm.escalation.stands();
+            } else {
+                vm.escalation.end();
+            }
         }
-        if (vm.is(GuestState.RUNNING)) {
-            stopExecuting(vm);
-            return true;
+    }
+
+    /** Returns what the lease requires. A final answer comes before all other rules. Changes nothing. */
+    Answer decide(TrackedVm vm) {
+        if (mayRun(vm)) {
+            return Answer.NONE;
+        } else if (vm.is(GuestState.RUNNING)) {
+            return stopExecuting(vm);
+        } else if (isPausedByMigration(vm)) {
+            return pause(vm, false, vm.pending.isCalling());
         }
-        if (vm.is(GuestState.PAUSED) && vm.guest() != null && vm.guest().isSending()) {
-            // Paused for the migration's final copy, the guest would resume by itself if that failed.
-            pause(vm);
-            return true;
-        }
-        if (core.lease.hasEnded(core.now)) {
-            vm.escalation.stands();
-        } else {
-            vm.escalation.end();
-        }
-        return vm.is(GuestState.PAUSED) && core.lease.hasGivenUp(core.now) && !core.hasReturnedLate && save(vm);
+        return vm.is(GuestState.PAUSED) && core.lease.hasGivenUp(core.now) && !core.hasReturnedLate
+                ? save(vm)
+                : Answer.NONE;
+    }
+
+    private boolean mayRun(TrackedVm vm) {
+        return clustered.isOfOthers(vm) || core.lease.mayExecute(core.now);
+    }
+
+    /** Paused for a migration's final copy, the guest would resume by itself if that failed. */
+    private static boolean isPausedByMigration(TrackedVm vm) {
+        return vm.is(GuestState.PAUSED) && vm.guest() != null && vm.guest().isSending();
     }
 
     /** A call to pause a guest may take effect after its VM's care was lowered. The mark lasts as long as it may. */
@@ -89,36 +100,32 @@ final class SelfFencing {
         }
     }
 
-    /** Begins to save a paused guest, if its memory may still be needed. Returns whether it has. */
-    private boolean save(TrackedVm vm) {
+    /** Saves a paused guest, if its memory may still be needed. */
+    private Answer save(TrackedVm vm) {
         boolean mayBeOwn = vm.record() == null
                 || (vm.record().record().phase() instanceof Phase.Placed placed
                         && placed.owner().equals(core.self));
         if (!mayBeOwn || vm.hasSession || vm.pending.isCalling() || vm.is(Vitals.STALLED) || core.isBlind(vm)) {
-            return false;
+            return Answer.NONE;
         }
-        if (core.now.isBefore(vm.suspension.nextSaveAt())) {
-            vm.evaluateBy(vm.suspension.nextSaveAt());
-            return false;
-        }
-        actions.call(vm, GuestCall.of(GuestCall.Kind.SAVE_FOR_LEASE));
-        return true;
+        return core.now.isBefore(vm.suspension.nextSaveAt())
+                ? Answer.notYet(Wait.Reason.TIME_TO_SAVE, vm.suspension.nextSaveAt())
+                : Answer.of(GuestCall.of(GuestCall.Kind.SAVE_FOR_LEASE));
     }
 
-    private void stopExecuting(TrackedVm vm) {
-        actions.abandonShutdownCall(vm);
-        boolean isOverdue = core.lease.hasEnded(core.now) && hasHadItsTime(vm);
-        if (isOverdue) {
-            vm.evaluateBy(core.in(OVERDUE_EVERY));
-            if (!mayPauseLate(vm)) {
-                core.markHold();
-                core.decide(new NodeDecision.TurnOffForLease(vm.id));
-            }
+    private Answer stopExecuting(TrackedVm vm) {
+        // A call that waits for the guest's shutdown is abandoned.
+        boolean isCalling = vm.pending.isCalling() && !vm.pending.awaitsShutdown();
+        if (!core.lease.hasEnded(core.now)) {
+            return pause(vm, false, isCalling);
+        } else if (hasTimeToPause(vm)) {
+            return Answer.notYet(Wait.Reason.PAUSE, vm.escalation.graceUntil()).or(() -> pause(vm, false, isCalling));
+        } else if (!isCalling && !vm.escalation.hasFailedPause()) {
+            return pause(vm, false, false);
         }
         // A poll that overlaps a call is not believed, so calls without a gap would never show that the guest is off.
-        if (!isOverdue || !core.isBlind(vm)) {
-            pause(vm);
-        }
+        return Answer.notYet(Wait.Reason.PAUSE, core.in(OVERDUE_EVERY))
+                .or(() -> pause(vm, !mayPauseLate(vm), isCalling || core.isBlind(vm)));
     }
 
     private boolean mayPauseLate(TrackedVm vm) {
@@ -131,18 +138,26 @@ final class SelfFencing {
         return !phase.nodes().contains(core.self) || phase instanceof Phase.Assigned;
     }
 
-    /** Returns whether a pause has failed or takes too long, or another call stands in its way. */
-    private boolean hasHadItsTime(TrackedVm vm) {
-        Instant limit = vm.escalation.graceUntil();
-        if (core.now.isBefore(limit) && (core.lease.isYetToCome() || !vm.escalation.hasFailedPause())) {
-            vm.evaluateBy(limit);
-            return false;
-        }
-        return vm.pending.call() != null || vm.escalation.hasFailedPause();
+    private boolean hasTimeToPause(TrackedVm vm) {
+        return core.now.isBefore(vm.escalation.graceUntil())
+                && (core.lease.isYetToCome() || !vm.escalation.hasFailedPause());
     }
 
-    private void pause(TrackedVm vm) {
-        if (!vm.pending.isCalling() && isDue(vm)) {
+    private Answer pause(TrackedVm vm, boolean turnsOff, boolean isHindered) {
+        boolean isEarly = !isHindered && core.now.isBefore(vm.escalation.nextTryAt());
+        Answer wait = isEarly ? Answer.notYet(Wait.Reason.NEXT_ATTEMPT, vm.escalation.nextTryAt()) : Answer.NONE;
+        return wait.or(() -> Answer.of(new Duty.SelfFence(turnsOff, !isHindered && !isEarly)));
+    }
+
+    void begin(TrackedVm vm, Duty.SelfFence duty) {
+        if (vm.is(GuestState.RUNNING)) {
+            actions.abandonShutdownCall(vm);
+        }
+        if (duty.turnsOff()) {
+            core.markHold();
+            core.decide(new NodeDecision.TurnOffForLease(vm.id));
+        }
+        if (duty.pauses()) {
             core.markHold();
             vm.escalation.pauseBegins(core.lease.hasEnded(core.now) ? core.in(graceOf(vm)) : core.now);
             actions.call(vm, GuestCall.of(GuestCall.Kind.PAUSE_FOR_LEASE));
@@ -159,14 +174,6 @@ final class SelfFencing {
         // An agent that has started without quorum may not have read the settings.
         Duration usual = TimeOrder.longer(core.settings.lease().pauseBefore(), core.lease.inheritedTimeToPause());
         return TimeOrder.longer(GuardWatch.SECOND_PAUSE, usual);
-    }
-
-    private boolean isDue(TrackedVm vm) {
-        if (core.now.isBefore(vm.escalation.nextTryAt())) {
-            vm.evaluateBy(vm.escalation.nextTryAt());
-            return false;
-        }
-        return true;
     }
 
     /** Notes a pause or a save for the lease, which the hold mark and this agent's polls may not account for. */
@@ -191,7 +198,7 @@ final class SelfFencing {
         return isToBeReleased(vm, seen) || isSavedByMistake(vm, seen.record());
     }
 
-    boolean isToBeReleased(TrackedVm vm, SeenVm seen) {
+    private boolean isToBeReleased(TrackedVm vm, SeenVm seen) {
         return isHeldHere(vm) && !(seen.record().spec().isWatched() && clustered.isOfOthers(vm));
     }
 
@@ -214,18 +221,20 @@ final class SelfFencing {
         return core.lease.isMarked() && !clustered.isOfOthers(vm);
     }
 
-    /** Returns the duty for a self-fenced guest, or empty if its record requires something else first. */
-    Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
-        if (isElsewhere(seen)) {
-            return Optional.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER));
+    /** The {@link VmRule} for a guest that is paused for the lease. Its record may require something else first. */
+    Answer release(TrackedVm vm, SeenVm seen) {
+        if (!isToBeReleased(vm, seen)) {
+            return Answer.NONE;
+        } else if (isElsewhere(seen)) {
+            return Answer.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER));
         }
         boolean isTurnedOff =
                 seen.record().stopRequest().filter(StopRequest::turnOff).isPresent();
         // Hyper-V refuses to resume a guest whose storage is away.
         boolean waitsForStorage = vm.is(Vitals.STALLED) && core.hasRegistrations;
         return core.isPlacedHere(seen) && !isTurnedOff && !vm.hasSession && !waitsForStorage
-                ? Optional.of(GuestCall.of(GuestCall.Kind.RESUME))
-                : Optional.empty();
+                ? Answer.of(GuestCall.of(GuestCall.Kind.RESUME))
+                : Answer.NONE;
     }
 
     /** Clears the hold mark once no guest remains paused under it. */

@@ -78,8 +78,7 @@ final class VmReconciler {
                 (vm, seen) -> Answer.of(retirements.duty(vm, seen)),
                 (vm, seen) -> Answer.of(hostRestart.duty(vm, seen)),
                 (vm, seen) -> Answer.of(outsideActs.duty(vm, seen, selfFencing.hasStopped(vm, seen))),
-                (vm, seen) ->
-                        Answer.of(selfFencing.isToBeReleased(vm, seen) ? selfFencing.duty(vm, seen) : Optional.empty()),
+                selfFencing::release,
                 (vm, seen) -> Answer.of(ailing.duty(vm, seen)),
                 (vm, seen) -> Answer.of(savedStates.duty(vm, seen)),
                 (vm, seen) -> Answer.of(resumeOnRequest(vm, seen)),
@@ -118,7 +117,11 @@ final class VmReconciler {
         if (vm.record() != null) {
             clustered.follow(vm);
         }
-        if (selfFencing.apply(vm)) {
+        selfFencing.observe(vm);
+        Answer forLease = selfFencing.decide(vm);
+        forLease.waits().forEach(wait -> await(vm, wait));
+        forLease.duty().ifPresent(duty -> dispatch.perform(vm, duty));
+        if (forLease.isFinal()) {
             return;
         }
         if (vm.known.isRemoved()) {
@@ -148,7 +151,7 @@ final class VmReconciler {
         // That must not wait for the next attempt to start, because the VM may have another owner by then.
         Optional<Duty> reopening = closing.recordReopening(vm, seen);
         if (reopening.isPresent()) {
-            dispatch.perform(vm, seen, reopening.get());
+            dispatch.perform(vm, reopening.get());
             return;
         }
         Instant notBefore = vm.memory.notBefore().orElse(Instant.MIN);
@@ -195,7 +198,7 @@ final class VmReconciler {
                     if (isStart(due)) {
                         vm.warmUp.starts();
                     }
-                    dispatch.perform(vm, seen, due);
+                    dispatch.perform(vm, due);
                 });
     }
 
