@@ -15,47 +15,50 @@ import org.jspecify.annotations.Nullable;
  * The old host's side of a failover: it turns off what is left of the guest, and removes its registration. Whether that
  * removal is safe is for the hypervisor's adapter to find out, so it is simply tried again and again.
  */
-final class Retirements {
+final class Retirements implements VmRule {
     private final CoreState core;
 
     Retirements(CoreState core) {
         this.core = core;
     }
 
-    /** Returns the duty that follows from a registration of another definition, or empty if the usual rules apply. */
-    Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
+    @Override
+    public void observe(TrackedVm vm, SeenVm seen) {
         vm.retirementAlarm.observe(vm.identity.hasRetired(), core.now);
         if (!vm.identity.hasRetired()) {
             vm.retirement.reset();
         }
+    }
+
+    @Override
+    public Answer decide(TrackedVm vm, SeenVm seen) {
         // Restored records may name a definition that has been replaced since.
         if (!core.copiesDefinitions()
                 || core.settings.failover().mode() == FailoverPolicy.Mode.SAFE_MODE
                 || vm.hasSession) {
-            return Optional.empty();
+            return Answer.NONE;
         }
         VmRecord record = seen.record();
         boolean isOwner =
                 record.phase() instanceof Phase.Placed placed && placed.owner().equals(core.self);
         if (isOwner && hasMovedUnrecorded(vm, record)) {
-            return vm.guest() == null && core.isPlacedHere(seen) ? recordMove(vm, record) : Optional.empty();
+            return vm.guest() == null && core.isPlacedHere(seen) ? recordMove(vm, record) : Answer.NONE;
         }
         if (isLeftInMemory(vm.guest(), record) && !core.isPlacedHere(seen)) {
-            return Optional.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER));
+            return Answer.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER));
         }
         if (!vm.identity.hasRetired()
                 || (record.phase() instanceof Phase.Migrating
                         && record.phase().nodes().contains(core.self))) {
-            return Optional.empty();
+            return Answer.NONE;
         }
         if (core.now.isBefore(vm.retirement.dueAt())) {
-            vm.evaluateBy(vm.retirement.dueAt());
-            return Optional.empty();
+            return Answer.notYet(Wait.Reason.NEXT_ATTEMPT, vm.retirement.dueAt());
         }
         if (waitsForAHost(record) && core.vms.values().stream().noneMatch(Retirements::needsTheService)) {
-            return Optional.of(GuestCall.of(GuestCall.Kind.RETIRE_URGENTLY));
+            return Answer.of(GuestCall.of(GuestCall.Kind.RETIRE_URGENTLY));
         }
-        return Optional.of(GuestCall.of(isHostNeeded(record) ? GuestCall.Kind.RETIRE_TO_START : GuestCall.Kind.RETIRE));
+        return Answer.of(GuestCall.of(isHostNeeded(record) ? GuestCall.Kind.RETIRE_TO_START : GuestCall.Kind.RETIRE));
     }
 
     /** Returns whether the VM is down, and nothing in its record keeps it from starting here. */
@@ -96,14 +99,15 @@ final class Retirements {
     }
 
     /** Once the move is on record, the next poll takes the registration for the VM. */
-    private static Optional<Duty> recordMove(TrackedVm vm, VmRecord record) {
+    private static Answer recordMove(TrackedVm vm, VmRecord record) {
         return vm.identity
                 .movedDefinition()
                 .map(moved -> DefinitionPath.isEarlier(record.spec().definition(), moved)
-                        ? new Duty.Store(
+                        ? Answer.of(new Duty.Store(
                                 record.withSpec(record.spec().withDefinition(moved)),
-                                "has its configuration at " + moved)
-                        : new Duty.LeaveAlone());
+                                "has its configuration at " + moved))
+                        : Answer.waitFor(Wait.Reason.CURRENT_STATE))
+                .orElse(Answer.NONE);
     }
 
     private static boolean isLeftInMemory(@Nullable GuestStatus guest, VmRecord record) {

@@ -33,7 +33,6 @@ final class VmReconciler {
     private final DefinitionImports imports;
     private final SavedStates savedStates;
     private final LostDefinitions lostDefinitions;
-    private final Retirements retirements;
     private final StartQueue starts;
     private final OutsideActs outsideActs;
     private final HostRestart hostRestart;
@@ -65,7 +64,6 @@ final class VmReconciler {
         this.imports = imports;
         this.savedStates = new SavedStates(core);
         this.lostDefinitions = new LostDefinitions(core);
-        this.retirements = new Retirements(core);
         this.starts = starts;
         this.outsideActs = new OutsideActs(core, selfFencing);
         this.hostRestart = new HostRestart(core);
@@ -75,7 +73,7 @@ final class VmReconciler {
         this.guestRules = List.of(
                 (vm, seen) -> Answer.of(clustered.duty(vm, seen, selfFencing.hasStopped(vm, seen))),
                 (vm, seen) -> Answer.of(lostDefinitions.duty(vm, seen)),
-                (vm, seen) -> Answer.of(retirements.duty(vm, seen)),
+                new Retirements(core),
                 (vm, seen) -> Answer.of(hostRestart.duty(vm, seen)),
                 (vm, seen) -> Answer.of(outsideActs.duty(vm, seen, selfFencing.hasStopped(vm, seen))),
                 selfFencing::release,
