@@ -91,7 +91,7 @@ final class ActionResults {
     void takenOver(TrackedVm vm, long id, DefinitionImport.Result result) {
         PendingCall pending = ended(vm, id);
         if (pending != null && pending.call().kind() == GuestCall.Kind.LOCATE) {
-            LostDefinitions.located(vm, result.definition());
+            vm.ownership().search.located(result.definition());
         } else if (pending != null) {
             imports.done(vm, result);
         }
@@ -144,7 +144,7 @@ final class ActionResults {
         } else if (pending.call().isRetirement()) {
             vm.retirement.tried(core.now);
         } else if (pending.call().kind() == GuestCall.Kind.LOCATE) {
-            vm.ownership().searches.tried(core.now);
+            vm.ownership().search.ended(core.now);
         }
         return pending;
     }

@@ -42,6 +42,8 @@ final class Actions {
             case HAND_OVER -> vm.handOver.begins(core.now);
             case COPY_DEFINITION ->
                 vm.ownership().requestedImport = call.definitionImport().orElseThrow();
+            case LOCATE ->
+                vm.ownership().search.begins(record.orElseThrow().spec().definition());
             case PREPARE_IMPORT -> vm.ownership().isPreparationTried = true;
             default -> {}
         }

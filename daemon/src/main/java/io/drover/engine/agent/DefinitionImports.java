@@ -91,7 +91,7 @@ final class DefinitionImports {
      * For a VM that is off, {@link LostDefinitions} searches for the definition instead.
      */
     void separate(TrackedVm vm) {
-        vm.ownership().isSearchWanted = !vm.is(GuestState.RUNNING);
+        vm.ownership().search.request(!vm.is(GuestState.RUNNING));
         Repetition tries = vm.ownership().separations;
         if (isSettledHere(vm) && !vm.seenRecord().record().spec().isWatched() && !core.now.isBefore(tries.dueAt())) {
             tries.tried(core.now);

@@ -6,6 +6,7 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Shares;
 import io.drover.model.vm.VmRecord;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -14,34 +15,41 @@ import java.util.Optional;
  * registration. A host without a registration notices that when it imports the VM. These rules are for the VM's last
  * owner, which has a registration and may be the only host.
  */
-final class LostDefinitions {
+final class LostDefinitions implements VmRule {
     private final CoreState core;
 
     LostDefinitions(CoreState core) {
         this.core = core;
     }
 
-    /** Returns the search for the definition or the write of its result, or empty if the usual rules apply. */
-    Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
+    @Override
+    public void observe(TrackedVm vm, SeenVm seen) {
         if (!isInDoubt(vm, seen)) {
-            vm.ownership().foundDefinition = "";
-            return Optional.empty();
+            vm.ownership().search.forgetResult();
+        }
+    }
+
+    @Override
+    public Answer decide(TrackedVm vm, SeenVm seen) {
+        if (!isInDoubt(vm, seen)) {
+            return Answer.NONE;
         }
         VmRecord record = seen.record();
         String recorded = record.spec().definition();
-        String found = vm.ownership().foundDefinition;
-        if (!found.isEmpty() && vm.ownership().searchedDefinition.equals(recorded)) {
+        DefinitionSearch search = vm.ownership().search;
+        Optional<String> found = search.replacementOf(recorded);
+        if (found.isPresent()) {
             // An owner's registration is now stale, so the VM has to be placed again.
             VmRecord released = core.isPlacedHere(seen) ? record.stopped(core.self) : record;
-            return Optional.of(new Duty.Store(
-                    released.withSpec(record.spec().withDefinition(found)),
-                    "uses the configuration " + found + ", because " + recorded + " no longer exists or was replaced"));
-        } else if (core.now.isBefore(vm.ownership().searches.dueAt())) {
-            return Optional.empty();
+            return Answer.of(new Duty.Store(
+                    released.withSpec(record.spec().withDefinition(found.get())),
+                    "uses the configuration " + found.get() + ", because " + recorded
+                            + " no longer exists or was replaced"));
         }
-        vm.ownership().searchedDefinition = recorded;
-        vm.ownership().foundDefinition = "";
-        return Optional.of(GuestCall.of(GuestCall.Kind.LOCATE));
+        // The periodic evaluation of all VMs is soon enough for the next search.
+        return core.now.isBefore(search.nextTryAt())
+                ? Answer.notYet(Wait.Reason.NEXT_ATTEMPT, Instant.MAX)
+                : Answer.of(GuestCall.of(GuestCall.Kind.LOCATE));
     }
 
     /** Returns whether this node may write the record, and has another definition or cannot start the recorded one. */
@@ -52,7 +60,9 @@ final class LostDefinitions {
         boolean hasFailedToStart = isLastOwner
                 ? record.failed()
                 : core.isPlacedHere(seen) && !vm.ownership().trouble.isEmpty();
-        return ((isLastOwner && (vm.identity.hasRetired() || vm.ownership().isSearchWanted))
+        return ((isLastOwner
+                                && (vm.identity.hasRetired()
+                                        || vm.ownership().search.isRequested()))
                         || (isRegistered && hasFailedToStart))
                 && core.copiesDefinitions()
                 && core.lease.mayBegin()
@@ -60,12 +70,5 @@ final class LostDefinitions {
                 && !vm.hasSession
                 && Shares.isShared(record.spec().definition())
                 && DefinitionPath.of(record.spec().definition()).isPresent();
-    }
-
-    /** Notes the result of a search. */
-    static void located(TrackedVm vm, String definition) {
-        vm.ownership().foundDefinition =
-                definition.equalsIgnoreCase(vm.ownership().searchedDefinition) ? "" : definition;
-        vm.ownership().isSearchWanted &= !vm.ownership().foundDefinition.isEmpty();
     }
 }

@@ -31,16 +31,8 @@ final class OwnershipState {
 
     final StartRetry startRetry = new StartRetry();
 
-    /** The definition on record when it was last searched for; empty if it never was. */
-    String searchedDefinition = "";
+    final DefinitionSearch search = new DefinitionSearch();
 
-    /** The definition that exists instead of that one; empty if the search found no other. */
-    String foundDefinition = "";
-
-    /** Another host cannot remove its stale registration, and no search has confirmed the record since. */
-    boolean isSearchWanted;
-
-    final Repetition searches = new Repetition(new BackOff(Duration.ofSeconds(5), Duration.ofSeconds(30)));
     final Repetition separations = new Repetition(new BackOff(Duration.ofMinutes(1), Duration.ofHours(6)));
     final Repetition tidying = new Repetition(new BackOff(Duration.ofSeconds(20), Duration.ofHours(6)));
 

@@ -32,7 +32,6 @@ final class VmReconciler {
     private final HandleClosing closing;
     private final DefinitionImports imports;
     private final SavedStates savedStates;
-    private final LostDefinitions lostDefinitions;
     private final StartQueue starts;
     private final OutsideActs outsideActs;
     private final HostRestart hostRestart;
@@ -63,7 +62,6 @@ final class VmReconciler {
         this.closing = closing;
         this.imports = imports;
         this.savedStates = new SavedStates(core);
-        this.lostDefinitions = new LostDefinitions(core);
         this.starts = starts;
         this.outsideActs = new OutsideActs(core, selfFencing);
         this.hostRestart = new HostRestart(core);
@@ -72,7 +70,7 @@ final class VmReconciler {
         this.ailing = ailing;
         this.guestRules = List.of(
                 (vm, seen) -> Answer.of(clustered.duty(vm, seen, selfFencing.hasStopped(vm, seen))),
-                (vm, seen) -> Answer.of(lostDefinitions.duty(vm, seen)),
+                new LostDefinitions(core),
                 new Retirements(core),
                 (vm, seen) -> Answer.of(hostRestart.duty(vm, seen)),
                 (vm, seen) -> Answer.of(outsideActs.duty(vm, seen, selfFencing.hasStopped(vm, seen))),
