@@ -12,35 +12,34 @@ import java.util.Optional;
  * agent, and that looks like the work of a person. So such an act keeps its time in the record for {@link
  * OutsideAct#RECENT}. If the host is still up then, a person has done it. If the host has booted, the VM runs again.
  */
-final class HostRestart {
+final class HostRestart implements VmRule {
     private final CoreState core;
 
     HostRestart(CoreState core) {
         this.core = core;
     }
 
-    /** Returns the duty that settles a recent act, if it can be settled now. */
-    Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
+    @Override
+    public Answer decide(TrackedVm vm, SeenVm seen) {
         VmRecord record = seen.record();
         boolean isOwn = core.isPlacedHere(seen) || record.phase() instanceof Phase.Stopped;
         Optional<Instant> actedAt = record.outsideAct()
                 .filter(act -> isOwn && act.node().equals(core.self))
                 .flatMap(OutsideAct::at);
         if (actedAt.isEmpty()) {
-            return Optional.empty();
+            return Answer.NONE;
         } else if (core.bootedAt.isAfter(actedAt.get())) {
-            return Optional.of(new Duty.Store(
+            return Answer.of(new Duty.Store(
                     record.wentDownWith(core.self), "went down with " + core.self + ", and will be restarted"));
         } else if (core.isHostLeaving) {
             // The shutdown began in time, but its drain can take longer.
-            return Optional.empty();
+            return Answer.NONE;
         }
         Instant settledAt = actedAt.get().plus(OutsideAct.RECENT);
         if (core.now.isBefore(settledAt)) {
-            vm.evaluateBy(settledAt);
-            return Optional.empty();
+            return Answer.notYet(Wait.Reason.CAUSE_OF_STOP, settledAt);
         }
-        return Optional.of(new Duty.Store(
+        return Answer.of(new Duty.Store(
                 record.has(Kind.SAVED) ? record.withOutsideAct(Kind.SAVED, core.self) : record.withoutOutsideAct(),
                 ""));
     }

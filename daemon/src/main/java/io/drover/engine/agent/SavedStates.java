@@ -7,7 +7,6 @@ import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.SavedState;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
-import java.util.Optional;
 
 /**
  * Records who saved a VM, and handles a saved state that this host cannot restore.
@@ -16,7 +15,7 @@ import java.util.Optional;
  * refused it only if no other is available, so a second refusal discards the state. Any other saved state stays on its
  * host, because a change of owner can lose it.
  */
-final class SavedStates {
+final class SavedStates implements VmRule {
     private final CoreState core;
 
     SavedStates(CoreState core) {
@@ -27,23 +26,23 @@ final class SavedStates {
         return core.settings.featureLevel() >= FeatureLevel.SAVED_STATES;
     }
 
-    /** Returns an update of the record or the discard, or empty if the usual rules apply. */
-    Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
+    @Override
+    public Answer decide(TrackedVm vm, SeenVm seen) {
         VmRecord record = seen.record();
         if (!areRecorded() || !core.isPlacedHere(seen) || vm.hasSession || record.has(OutsideAct.Kind.SAVED)) {
-            return Optional.empty();
+            return Answer.NONE;
         }
         SavedState known = record.savedState();
         if (vm.is(GuestState.RUNNING) || vm.is(GuestState.PAUSED)) {
             // This is written before the save, so that it survives a crash of the agent.
             SavedState next = Duties.isToBeSaved(record) ? SavedState.BY_DROVER : SavedState.UNKNOWN;
-            return next.equals(known) ? Optional.empty() : Optional.of(new Duty.Store(record.withSavedState(next), ""));
+            return next.equals(known) ? Answer.NONE : Answer.of(new Duty.Store(record.withSavedState(next), ""));
         }
         boolean isUnusable =
                 vm.is(GuestState.SAVED) && vm.ownership().startRetry.isRefused(record, core.self);
         return isUnusable && known.isByDrover() && Duties.isToRun(record) && isArmed()
-                ? Optional.of(GuestCall.of(GuestCall.Kind.DISCARD_SAVED_STATE, Grounds.SAVED_STATE_UNUSABLE))
-                : Optional.empty();
+                ? Answer.of(GuestCall.of(GuestCall.Kind.DISCARD_SAVED_STATE, Grounds.SAVED_STATE_UNUSABLE))
+                : Answer.NONE;
     }
 
     /** Records that this host cannot restore the saved state. No restart limit counts that. */

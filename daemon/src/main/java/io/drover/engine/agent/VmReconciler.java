@@ -31,10 +31,8 @@ final class VmReconciler {
     private final RemovedGuests removed;
     private final HandleClosing closing;
     private final DefinitionImports imports;
-    private final SavedStates savedStates;
     private final StartQueue starts;
     private final OutsideActs outsideActs;
-    private final HostRestart hostRestart;
     private final CopyCheck copies;
     private final Surveys surveys;
     private final UnhealthyGuests ailing;
@@ -61,10 +59,8 @@ final class VmReconciler {
         this.removed = removed;
         this.closing = closing;
         this.imports = imports;
-        this.savedStates = new SavedStates(core);
         this.starts = starts;
         this.outsideActs = new OutsideActs(core, selfFencing);
-        this.hostRestart = new HostRestart(core);
         this.copies = new CopyCheck(core);
         this.surveys = surveys;
         this.ailing = ailing;
@@ -72,11 +68,11 @@ final class VmReconciler {
                 (vm, seen) -> Answer.of(clustered.duty(vm, seen, selfFencing.hasStopped(vm, seen))),
                 new LostDefinitions(core),
                 new Retirements(core),
-                (vm, seen) -> Answer.of(hostRestart.duty(vm, seen)),
+                new HostRestart(core),
                 (vm, seen) -> Answer.of(outsideActs.duty(vm, seen, selfFencing.hasStopped(vm, seen))),
                 selfFencing::release,
                 (vm, seen) -> Answer.of(ailing.duty(vm, seen)),
-                (vm, seen) -> Answer.of(savedStates.duty(vm, seen)),
+                new SavedStates(core),
                 (vm, seen) -> Answer.of(resumeOnRequest(vm, seen)),
                 (vm, seen) -> Answer.of(handOver(vm, seen)),
                 (vm, seen) -> Answer.of(byRecord(vm, seen.record())));
