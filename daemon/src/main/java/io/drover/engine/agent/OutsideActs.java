@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  * guest too. Only then is the stray turned off. If it has files of its own, {@link GuestMatch} takes it for a
  * copy instead.
  */
-final class OutsideActs {
-    private static final Optional<Duty> LEAVE_ALONE = Optional.of(new Duty.LeaveAlone());
+final class OutsideActs implements VmRule {
+    private static final Answer LEAVE_ALONE = Answer.waitFor(Wait.Reason.OTHERS);
 
     /** How often a stray's record is read. No assignment tells this node of a change. */
-    private static final Duration READ_EVERY = Duration.ofSeconds(1);
+    static final Duration READ_EVERY = Duration.ofSeconds(1);
 
     /** How long an owner may take to miss a guest and to store that. */
     private static final Duration MISSED_WITHIN = Duration.ofSeconds(5);
@@ -188,12 +188,8 @@ final class OutsideActs {
                 && (isHeld || hasDied);
     }
 
-    /**
-     * Returns the duty that follows from others' acts, or empty if the usual rules apply.
-     *
-     * @param isHeld whether the guest was stopped for the lease
-     */
-    Optional<Duty> duty(TrackedVm vm, SeenVm seen, boolean isHeld) {
+    @Override
+    public void observe(TrackedVm vm, SeenVm seen) {
         VmRecord record = seen.record();
         Phase phase = record.phase();
         boolean isReceived =
@@ -204,26 +200,39 @@ final class OutsideActs {
         if (phase.nodes().contains(core.self) && !(phase instanceof Phase.Placed)) {
             vm.presence.expected();
         }
+        if (core.isPlacedHere(seen) && !vm.hasSession && !selfFencing.hasStopped(vm, seen)) {
+            ReportedCrashes.observe(core, vm, record);
+            observeJob(vm, record);
+            if (record.has(Kind.SAVED) && vm.suspension.isSavedByOthers()) {
+                // The record says so from now on.
+                vm.suspension.forgetWhoSaved();
+            }
+        }
+    }
+
+    @Override
+    public Answer decide(TrackedVm vm, SeenVm seen) {
+        VmRecord record = seen.record();
+        Phase phase = record.phase();
         if (vm.hasSession || (phase instanceof Phase.Migrating && phase.nodes().contains(core.self))) {
-            return Optional.empty();
+            return Answer.NONE;
         } else if (core.isPlacedHere(seen)) {
-            return asOwner(vm, record, isHeld);
+            return asOwner(vm, record, selfFencing.hasStopped(vm, seen));
         } else if (isStray(vm)) {
             return asFinder(vm, record);
         } else if (phase.nodes().contains(core.self)) {
             return phase instanceof Phase.Assigned && record.spec().isWatched()
                     ? store(record.stopped(core.self), "is not started, because it is only monitored")
-                    : Optional.empty();
+                    : Answer.NONE;
         } else if (phase instanceof Phase.Placed && mayHaveCrashedOnArrival(core, vm)) {
             // If it were handed back, its owner could not tell it from a VM that a backup has restored.
-            vm.reading.plan(core.in(READ_EVERY));
-            return LEAVE_ALONE;
+            return Answer.waitFor(Wait.Reason.OWNER);
         }
         boolean isBusy = vm.isOff() && vm.waitsFor().isWaiting();
         boolean hasGivenWay = vm.is(Vitals.STALLED) && phase instanceof Phase.Stopped && Duties.isToRun(record);
         return record.spec().isWatched() || record.has(Kind.TAKEN_AWAY) || isBusy || hasGivenWay
                 ? LEAVE_ALONE
-                : Optional.empty();
+                : Answer.NONE;
     }
 
     /** Has the record read again if it is too old to make the guest this node's own. */
@@ -238,16 +247,16 @@ final class OutsideActs {
         }
     }
 
-    private Optional<Duty> asFinder(TrackedVm vm, VmRecord record) {
-        vm.reading.plan(core.in(READ_EVERY));
+    private Answer asFinder(TrackedVm vm, VmRecord record) {
         return record.isDoubledOn(core.self)
                         && !vm.is(GuestState.SAVED)
                         && !record.spec().isWatched()
-                ? Optional.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OWNER_HAS_IT))
-                : LEAVE_ALONE;
+                ? Answer.notYet(Wait.Reason.OWNER, Instant.MAX)
+                        .or(() -> Answer.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OWNER_HAS_IT)))
+                : Answer.waitFor(Wait.Reason.OWNER);
     }
 
-    private Optional<Duty> asOwner(TrackedVm vm, VmRecord record, boolean isHeld) {
+    private Answer asOwner(TrackedVm vm, VmRecord record, boolean isHeld) {
         if (vm.presence.hasVanished() && core.followsOthers()) {
             return store(
                     record.takenAwayFrom(core.self, vm.presence.wentWhileOff()),
@@ -260,34 +269,35 @@ final class OutsideActs {
             return answerFinder(vm, record);
         }
         if (vm.identity.hasCopy() && vm.guest() == null && core.followsOthers()) {
-            return Optional.of(new Duty.Store(
+            return Answer.of(new Duty.Store(
                     record.stopped(core.self),
                     EventKind.VM_GIVEN_BACK,
                     "is given back, because " + core.self + " has another copy of it"));
         }
-        if (isHeld) {
-            return Optional.empty();
-        }
-        Optional<Duty> afterCrash = ReportedCrashes.duty(core, vm, record);
-        if (afterCrash.isPresent()) {
-            return afterCrash;
-        }
+        return isHeld ? Answer.NONE : ReportedCrashes.decide(core, vm, record).or(() -> ofOwnGuest(vm, record));
+    }
+
+    private Answer ofOwnGuest(TrackedVm vm, VmRecord record) {
         if (record.has(Kind.SAVED) && !vm.is(GuestState.SAVED)) {
             return store(record.withoutOutsideAct(), "is no longer saved");
+        }
+        return awaitJob(vm, record).or(() -> record.spec().isWatched() ? watch(vm, record) : saved(vm, record));
+    }
+
+    private Answer awaitJob(TrackedVm vm, VmRecord record) {
+        Instant crashIsSureAt = vm.ownership().crashIsSureAt;
+        if (!vm.isBusyOnHost() || !core.now.isBefore(crashIsSureAt)) {
+            return Answer.NONE;
         }
         boolean isUrgent = record.stopRequest()
                 .filter(request -> request.isUrgent() || core.isHostLeaving)
                 .isPresent();
-        if (!hasCrashedDuringJob(vm, record)
-                && vm.isBusyOnHost()
-                && !isUrgent
-                && record.storageMove().isEmpty()) {
-            return LEAVE_ALONE;
-        }
-        return record.spec().isWatched() ? watch(vm, record) : saved(vm, record);
+        return isUrgent || record.storageMove().isPresent()
+                ? Answer.notYet(Wait.Reason.HOST_JOB, crashIsSureAt)
+                : Answer.waitFor(Wait.Reason.HOST_JOB, crashIsSureAt);
     }
 
-    private Optional<Duty> answerFinder(TrackedVm vm, VmRecord record) {
+    private Answer answerFinder(TrackedVm vm, VmRecord record) {
         NodeId finder = record.outsideAct().orElseThrow().node();
         GuestStatus guest = vm.guest();
         // A guest that stands still has older memory than the one that somebody has started in its place.
@@ -296,26 +306,21 @@ final class OutsideActs {
         }
         // The finder compares its guest's files with the record, so the answer waits until the record names those here.
         return guest.hasUnrelatedFilesTo(record.spec())
-                ? Optional.empty()
+                ? Answer.NONE
                 : store(record.withOutsideAct(Kind.DOUBLED, finder), "is on " + core.self + " and on " + finder);
     }
 
     /** A backup may go on for hours after its guest has crashed. Only a start shows whether Hyper-V allows one. */
-    private boolean hasCrashedDuringJob(TrackedVm vm, VmRecord record) {
+    private void observeJob(TrackedVm vm, VmRecord record) {
         OwnershipState state = vm.ownership();
         if (!vm.isBusyOnHost() || !vm.is(GuestState.OFF) || vm.local().isShutDown() || !Duties.isToRun(record)) {
             state.crashIsSureAt = Instant.MAX;
         } else if (!vm.memory.startable()) {
             state.crashIsSureAt = TimeOrder.earlier(state.crashIsSureAt, core.in(LEAVES_WITHIN));
         }
-        if (core.now.isBefore(state.crashIsSureAt)) {
-            vm.evaluateBy(state.crashIsSureAt);
-            return false;
-        }
-        return true;
     }
 
-    private Optional<Duty> watch(TrackedVm vm, VmRecord record) {
+    private Answer watch(TrackedVm vm, VmRecord record) {
         if (vm.isOff()) {
             return store(record.withDesired(DesiredState.OFF).stopped(core.self), "is off, and is only monitored");
         }
@@ -326,21 +331,20 @@ final class OutsideActs {
                         "is not stopped, because it is only monitored");
     }
 
-    private Optional<Duty> saved(TrackedVm vm, VmRecord record) {
+    private Answer saved(TrackedVm vm, VmRecord record) {
         if (record.has(Kind.SAVED) && vm.suspension.isSavedForLease()) {
             return store(record.withoutOutsideAct(), "was saved by self-fencing, and will be restored");
         } else if (record.has(Kind.SAVED)) {
-            vm.suspension.forgetWhoSaved();
-            return Duties.isToRun(record) ? LEAVE_ALONE : Optional.empty();
+            return Duties.isToRun(record) ? LEAVE_ALONE : Answer.NONE;
         }
         return vm.suspension.isSavedByOthers() && core.followsOthers() && Duties.isToRun(record)
                 ? store(
                         record.withOutsideAct(Kind.SAVED, core.self, core.now),
                         "was saved outside Drover, and stays saved")
-                : Optional.empty();
+                : Answer.NONE;
     }
 
-    private static Optional<Duty> store(VmRecord next, String why) {
-        return Optional.of(new Duty.Store(next, why));
+    private static Answer store(VmRecord next, String why) {
+        return Answer.of(new Duty.Store(next, why));
     }
 }

@@ -9,7 +9,6 @@ import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 
 /**
  * Records the crashes that {@link Duties} do not: those after which the hypervisor has restarted the guest, and those of
@@ -29,29 +28,44 @@ final class ReportedCrashes {
         vm.lastCrash = guest.lastCrash();
     }
 
-    /** Returns the owner's duty after a crash, or empty if the usual rules apply. */
-    static Optional<Duty> duty(CoreState core, TrackedVm vm, VmRecord record) {
+    /** Forgets a crash once it is on record, and the hypervisor has restarted the guest or has had its time for that. */
+    static void observe(CoreState core, TrackedVm vm, VmRecord record) {
         Instant at = vm.ownership().crashedAt;
-        if (at == null) {
-            return Optional.empty();
+        if (at == null || !isRecorded(core, record, at) || awaitsRestart(core, vm, record, at)) {
+            return;
         }
-        boolean runs = vm.is(GuestState.RUNNING);
-        if (record.failures().stream()
-                .noneMatch(failure ->
-                        failure.node().equals(core.self) && !failure.at().isBefore(at))) {
-            VmFailure crash =
-                    new VmFailure(at, core.self, "its worker process has quit unexpectedly", record.generation());
-            return runs || record.spec().isWatched()
-                    ? Optional.of(new Duty.Store(
-                            record.withFailure(crash), EventKind.VM_CRASHED, "has crashed: " + crash.reason()))
-                    : Optional.empty();
-        } else if (runs) {
+        if (vm.is(GuestState.RUNNING)) {
             core.tell(Severity.INFO, EventKind.VM_STARTED, vm.id, "was restarted by Hyper-V on " + core.self);
-        } else if (record.spec().isWatched() && core.now.isBefore(at.plus(RESTARTS_WITHIN))) {
-            vm.evaluateBy(at.plus(RESTARTS_WITHIN));
-            return Optional.of(new Duty.LeaveAlone());
         }
         vm.ownership().crashedAt = null;
-        return Optional.empty();
+    }
+
+    /** Returns what the owner does after a crash. */
+    static Answer decide(CoreState core, TrackedVm vm, VmRecord record) {
+        Instant at = vm.ownership().crashedAt;
+        if (at == null) {
+            return Answer.NONE;
+        } else if (isRecorded(core, record, at)) {
+            return awaitsRestart(core, vm, record, at)
+                    ? Answer.waitFor(Wait.Reason.HYPERVISOR, at.plus(RESTARTS_WITHIN))
+                    : Answer.NONE;
+        }
+        VmFailure crash = new VmFailure(at, core.self, "its worker process has quit unexpectedly", record.generation());
+        return vm.is(GuestState.RUNNING) || record.spec().isWatched()
+                ? Answer.of(new Duty.Store(
+                        record.withFailure(crash), EventKind.VM_CRASHED, "has crashed: " + crash.reason()))
+                : Answer.NONE;
+    }
+
+    private static boolean isRecorded(CoreState core, VmRecord record, Instant crashedAt) {
+        return record.failures().stream()
+                .anyMatch(failure ->
+                        failure.node().equals(core.self) && !failure.at().isBefore(crashedAt));
+    }
+
+    private static boolean awaitsRestart(CoreState core, TrackedVm vm, VmRecord record, Instant crashedAt) {
+        return !vm.is(GuestState.RUNNING)
+                && record.spec().isWatched()
+                && core.now.isBefore(crashedAt.plus(RESTARTS_WITHIN));
     }
 }

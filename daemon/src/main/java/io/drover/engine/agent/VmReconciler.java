@@ -69,7 +69,7 @@ final class VmReconciler {
                 new LostDefinitions(core),
                 new Retirements(core),
                 new HostRestart(core),
-                (vm, seen) -> Answer.of(outsideActs.duty(vm, seen, selfFencing.hasStopped(vm, seen))),
+                outsideActs,
                 selfFencing::release,
                 (vm, seen) -> Answer.of(ailing.duty(vm, seen)),
                 new SavedStates(core),
@@ -239,6 +239,10 @@ final class VmReconciler {
     private void await(TrackedVm vm, Wait wait) {
         if (wait.until().isAfter(core.now)) {
             vm.evaluateBy(wait.until());
+        }
+        switch (wait.reason()) {
+            case OWNER -> vm.reading.plan(core.in(OutsideActs.READ_EVERY));
+            default -> {}
         }
     }
 
