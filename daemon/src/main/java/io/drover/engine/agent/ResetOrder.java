@@ -1,21 +1,40 @@
 package io.drover.engine.agent;
 
-/** The reset of an unresponsive guest. The coordinator repeats its order, so each one is considered only once. */
+/**
+ * The reset of an unresponsive guest. The coordinator repeats its order, so each one is considered only once.
+ *
+ * <pre>
+ * any      to ORDERED  with each order
+ * ORDERED  to DUE      at the next evaluation
+ * DUE      to NONE     at the one after that
+ * any      to NONE     when the reset begins, or the order no longer applies
+ * </pre>
+ */
 final class ResetOrder {
-    private boolean isOrdered;
+    private enum State {
+        NONE,
+        ORDERED,
+        DUE
+    }
+
+    private State state = State.NONE;
     private boolean isBegun;
 
     void order() {
-        isOrdered = true;
+        state = State.ORDERED;
     }
 
-    /** Drops the order, because it has been considered or no longer applies. */
+    /** Notes that an evaluation begins. */
+    void consider() {
+        state = state == State.ORDERED ? State.DUE : State.NONE;
+    }
+
     void drop() {
-        isOrdered = false;
+        state = State.NONE;
     }
 
     void begin() {
-        isOrdered = false;
+        state = State.NONE;
         isBegun = true;
     }
 
@@ -23,8 +42,8 @@ final class ResetOrder {
         isBegun = false;
     }
 
-    boolean isOrdered() {
-        return isOrdered;
+    boolean isDue() {
+        return state == State.DUE;
     }
 
     /** Returns whether Drover has begun to turn the guest off, and has not seen it run since. */

@@ -4,10 +4,9 @@ import io.drover.model.event.Grounds;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
-import java.util.Optional;
 
 /** What a node does about its own guests that are unresponsive or Paused-Critical. */
-final class UnhealthyGuests {
+final class UnhealthyGuests implements VmRule {
 
     private final CoreState core;
     private final ClusteredGuests clustered;
@@ -27,27 +26,30 @@ final class UnhealthyGuests {
         core.changed(vm);
     }
 
-    Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
-        boolean isOrdered = vm.reset.isOrdered();
-        vm.reset.drop();
+    @Override
+    public void observe(TrackedVm vm, SeenVm seen) {
+        vm.reset.consider();
+    }
+
+    @Override
+    public Answer decide(TrackedVm vm, SeenVm seen) {
         if (vm.hasSession || seen.record().spec().isWatched()) {
-            return Optional.empty();
+            return Answer.NONE;
         }
         boolean isWanted = core.isPlacedHere(seen) && Duties.isToRun(seen.record());
-        if (isOrdered && isWanted && vm.is(Vitals.SILENT) && core.lease.mayBegin()) {
-            return Optional.of(GuestCall.of(GuestCall.Kind.RESET, Grounds.SILENT));
+        if (vm.reset.isDue() && isWanted && vm.is(Vitals.SILENT) && core.lease.mayBegin()) {
+            return Answer.of(GuestCall.of(GuestCall.Kind.RESET, Grounds.SILENT));
         }
         // Hyper-V resumes its guests by itself when their disks are back.
         if (!vm.is(Vitals.STALLED) || !vm.is(GuestState.PAUSED) || core.hasRegistrations) {
-            return Optional.empty();
+            return Answer.NONE;
         }
         if (seen.record().phase() instanceof Phase.Assigned && !clustered.isOfOthers(vm)) {
-            return Optional.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER));
+            return Answer.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER));
         }
         if (isWanted && core.now.isBefore(vm.retries.diskTryAt())) {
-            vm.evaluateBy(vm.retries.diskTryAt());
-            return Optional.empty();
+            return Answer.notYet(Wait.Reason.NEXT_ATTEMPT, vm.retries.diskTryAt());
         }
-        return isWanted ? Optional.of(GuestCall.of(GuestCall.Kind.TRY_DISKS)) : Optional.empty();
+        return isWanted ? Answer.of(GuestCall.of(GuestCall.Kind.TRY_DISKS)) : Answer.NONE;
     }
 }

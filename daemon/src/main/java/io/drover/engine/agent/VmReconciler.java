@@ -35,7 +35,6 @@ final class VmReconciler {
     private final OutsideActs outsideActs;
     private final CopyCheck copies;
     private final Surveys surveys;
-    private final UnhealthyGuests ailing;
     private final List<VmRule> guestRules;
     private final List<VmRule> recordRules;
 
@@ -63,7 +62,6 @@ final class VmReconciler {
         this.outsideActs = new OutsideActs(core, selfFencing);
         this.copies = new CopyCheck(core);
         this.surveys = surveys;
-        this.ailing = ailing;
         this.guestRules = List.of(
                 (vm, seen) -> Answer.of(clustered.duty(vm, seen, selfFencing.hasStopped(vm, seen))),
                 new LostDefinitions(core),
@@ -71,7 +69,7 @@ final class VmReconciler {
                 new HostRestart(core),
                 outsideActs,
                 selfFencing::release,
-                (vm, seen) -> Answer.of(ailing.duty(vm, seen)),
+                ailing,
                 new SavedStates(core),
                 (vm, seen) -> Answer.of(resumeOnRequest(vm, seen)),
                 (vm, seen) -> Answer.of(handOver(vm, seen)),

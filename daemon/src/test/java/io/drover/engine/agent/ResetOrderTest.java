@@ -13,11 +13,14 @@ class ResetOrderTest {
         reset.order();
         reset.drop();
         assertThat(reset.isBegun()).isTrue();
-        assertThat(reset.isOrdered()).isFalse();
+        assertThat(reset.isDue()).isFalse();
 
         reset.order();
         reset.guestRuns();
         assertThat(reset.isBegun()).isFalse();
-        assertThat(reset.isOrdered()).isTrue();
+        reset.consider();
+        assertThat(reset.isDue()).isTrue();
+        reset.consider();
+        assertThat(reset.isDue()).isFalse();
     }
 }
