@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * Keeps the host's list of {@link ProtectedGuests}, by which the guard and an agent without records tell them from
@@ -102,17 +103,31 @@ final class ClusteredGuests {
     }
 
     /**
-     * Returns the duty that brings the list and the record in line with the VM's degree of care.
+     * Returns the rule that brings the list and the record in line with the VM's protection level.
      *
-     * @param isHeld whether the guest was stopped for the lease, and has to run again first
+     * @param isHeld whether a guest was stopped for the lease, and has to run again first
      */
-    Optional<Duty> duty(TrackedVm vm, SeenVm seen, boolean isHeld) {
+    VmRule rule(BiPredicate<TrackedVm, SeenVm> isHeld) {
+        return new VmRule() {
+            @Override
+            public void observe(TrackedVm vm, SeenVm seen) {
+                if (isOneOfSeveral(vm, seen.record())) {
+                    vm.ownership().trouble =
+                            "several VMs have this name; remove it from the cluster, and add it with --hypervisor-id";
+                }
+            }
+
+            @Override
+            public Answer decide(TrackedVm vm, SeenVm seen) {
+                return isOneOfSeveral(vm, seen.record())
+                        ? Answer.waitFor(Wait.Reason.IDENTITY)
+                        : Answer.of(update(vm, seen, isHeld.test(vm, seen)));
+            }
+        };
+    }
+
+    private Optional<Duty> update(TrackedVm vm, SeenVm seen, boolean isHeld) {
         VmRecord record = seen.record();
-        if (isOneOfSeveral(vm, record)) {
-            vm.ownership().trouble =
-                    "several VMs have this name; remove it from the cluster, and add it with --hypervisor-id";
-            return Optional.of(new Duty.LeaveAlone());
-        }
         if (!core.lease.mayBegin() || !core.lease.isFresh(vm.known.request()) || vm.hasSession) {
             return Optional.empty();
         }

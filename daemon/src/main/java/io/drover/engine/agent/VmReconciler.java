@@ -63,7 +63,7 @@ final class VmReconciler {
         this.copies = new CopyCheck(core);
         this.surveys = surveys;
         this.guestRules = List.of(
-                (vm, seen) -> Answer.of(clustered.duty(vm, seen, selfFencing.hasStopped(vm, seen))),
+                clustered.rule(selfFencing::hasStopped),
                 new LostDefinitions(core),
                 new Retirements(core),
                 new HostRestart(core),
