@@ -1,6 +1,7 @@
 package io.drover.engine.agent;
 
 import io.drover.engine.migration.Recovery;
+import io.drover.model.event.Grounds;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import java.util.Optional;
@@ -37,6 +38,11 @@ final class Actions {
             case START -> vm.ownership().crashedAt = null;
             case TRY_DISKS -> vm.retries.triesDisks(core.now);
             case SHUT_DOWN -> vm.shutdown.asks(record.orElseThrow(), core.isHostLeaving, core.now);
+            case TURN_OFF -> {
+                if (call.grounds().equals(Optional.of(Grounds.SHUTDOWN_OVERDUE))) {
+                    vm.shutdown.turnsOff();
+                }
+            }
             case RESET -> vm.reset.begin();
             case SAVE, SAVE_FOR_LEASE -> vm.suspension.saveRequestedAt(core.now);
             case HAND_OVER -> vm.handOver.begins(core.now);

@@ -22,8 +22,7 @@ record Answer(Optional<Duty> duty, List<Wait> waits, boolean isFinal) {
     }
 
     static Answer of(Optional<Duty> duty) {
-        return duty.map(due -> due instanceof Duty.LeaveAlone ? waitFor(Wait.Reason.OTHERS) : of(due))
-                .orElse(NONE);
+        return duty.map(Answer::of).orElse(NONE);
     }
 
     /** No later rule may act until an event has changed something. */

@@ -10,14 +10,8 @@ import io.drover.model.vm.VmRecord;
  * action is derived only from a record that allows it.
  */
 public sealed interface Duty
-        permits GuestCall,
-                Duty.Store,
-                Duty.SelfFence,
-                Duty.LeaveAlone,
-                Duty.Unlist,
-                Duty.Send,
-                Duty.MoveStorage,
-                Duty.Recover {
+        permits GuestCall, Duty.Store, Duty.SelfFence, Duty.Unlist, Duty.Send, Duty.MoveStorage, Duty.Recover {
+
     /** Returns what must hold before the duty begins. There is no default, so that each new duty has to decide. */
     Precondition precondition();
 
@@ -29,14 +23,6 @@ public sealed interface Duty
         }
 
         /** A claim or a counted failure still waits for the lease. That depends on the record it replaces. */
-        @Override
-        public Precondition precondition() {
-            return Precondition.NONE;
-        }
-    }
-
-    /** Do nothing, whatever the other rules say: the guest is in other hands. */
-    record LeaveAlone() implements Duty {
         @Override
         public Precondition precondition() {
             return Precondition.NONE;

@@ -11,11 +11,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 
 /**
  * Decides how long a guest may take to shut down. The request is repeated, and each answer tells whether the guest has
  * used its disks. No call is pending in between, so the guest can be paused or turned off at any time.
+ *
+ * <pre>
+ * NONE            to ASKED    with the first request
+ * ASKED, OVERDUE  to WAITING  when a request is answered, and the guest is still in memory
+ * WAITING         to OVERDUE  when its time is used up, and it is turned off
+ * any             to NONE     when the VM is stopped, changes owners or is to run again
+ * </pre>
  */
 final class ShutdownWait {
     /** How long the first call waits for the guest. Most small guests are off by then. */
@@ -82,13 +88,17 @@ final class ShutdownWait {
         answeredAt = now;
     }
 
-    /** Returns the next duty for a guest that has not shut down at the first request. A wait tells when it ends. */
-    Duty next(VmRecord record, ClusterSettings settings, boolean isHostLeaving, Instant now, Consumer<Instant> wakeAt) {
+    /** Notes why a guest is stopped that has not shut down at the first request. */
+    void observe(VmRecord record, boolean isHostLeaving, Instant now) {
         Order latest = orderOf(record, isHostLeaving);
-        if (!latest.equals(order)) {
+        if (hasAnswer() && !latest.equals(order)) {
             order = latest;
             orderedAt = now;
         }
+    }
+
+    /** Returns what to do about such a guest. */
+    Answer decide(VmRecord record, ClusterSettings settings, boolean isHostLeaving, Instant now) {
         Duration timeout = settings.shutdownTimeout();
         boolean isExtended = isAccepted
                 && settings.extendsShutdowns()
@@ -98,15 +108,17 @@ final class ShutdownWait {
         Instant idleLimit = isExtended ? activeAt.plus(timeout) : limit;
         // Only an answer shows that the disks are still idle.
         if (!now.isBefore(limit) || !answeredAt.isBefore(idleLimit)) {
-            state = State.OVERDUE;
-            return GuestCall.of(GuestCall.Kind.TURN_OFF, Grounds.SHUTDOWN_OVERDUE);
+            return Answer.of(GuestCall.of(GuestCall.Kind.TURN_OFF, Grounds.SHUTDOWN_OVERDUE));
         }
         Instant askAt = TimeOrder.earlier(answeredAt.plus(ASK_EVERY), idleLimit);
-        if (now.isBefore(askAt)) {
-            wakeAt.accept(TimeOrder.earlier(askAt, limit));
-            return new Duty.LeaveAlone();
-        }
-        return GuestCall.of(GuestCall.Kind.SHUT_DOWN);
+        return now.isBefore(askAt)
+                ? Answer.waitFor(Wait.Reason.SHUTDOWN, TimeOrder.earlier(askAt, limit))
+                : Answer.of(GuestCall.of(GuestCall.Kind.SHUT_DOWN));
+    }
+
+    /** Notes that the guest is turned off, because it has used up its time. */
+    void turnsOff() {
+        state = State.OVERDUE;
     }
 
     void end() {

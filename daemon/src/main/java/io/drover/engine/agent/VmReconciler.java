@@ -1,12 +1,9 @@
 package io.drover.engine.agent;
 
-import io.drover.model.operation.LeftToHypervisor;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Phase;
-import io.drover.model.vm.StopRequest;
-import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,9 +68,7 @@ final class VmReconciler {
                 selfFencing::release,
                 ailing,
                 new SavedStates(core),
-                (vm, seen) -> Answer.of(resumeOnRequest(vm, seen)),
-                (vm, seen) -> Answer.of(handOver(vm, seen)),
-                (vm, seen) -> Answer.of(byRecord(vm, seen.record())));
+                new DesiredStates(core));
         this.recordRules = List.of(
                 (vm, seen) -> Answer.of(pendingShutdown(vm, seen)),
                 (vm, seen) -> Answer.of(closing.clearReopening(vm, seen)),
@@ -258,60 +253,6 @@ final class VmReconciler {
                 && (vm.shutdown.isBegun() || (vm.pending.isShuttingDown() && core.isPlacedHere(seen)))) {
             results.callOff(vm);
         }
-    }
-
-    private Optional<Duty> byRecord(TrackedVm vm, VmRecord record) {
-        if (vm.awaitsEnding(record.spec()) && core.isPlacedHere(vm.seenRecord()) && Duties.isToRun(record)) {
-            return Optional.empty();
-        }
-        if (isStoppedByHypervisor(vm, record)) {
-            return Optional.empty();
-        }
-        Optional<Duty> duty = core.duties.next(
-                vm.shutdown.isOverdue() ? record.withStopForced() : record, local(vm), core.settings, core.now);
-        // A guest that stalls in the middle of its shutdown keeps its time too.
-        boolean waits = vm.shutdown.hasAnswer()
-                && record.stopRequest().filter(StopRequest::turnOff).isEmpty()
-                && duty.orElse(null) instanceof GuestCall call
-                && (call.kind() == GuestCall.Kind.SHUT_DOWN || call.kind() == GuestCall.Kind.TURN_OFF);
-        return waits
-                ? Optional.of(vm.shutdown.next(record, core.settings, core.isHostLeaving, core.now, vm::evaluateBy))
-                : duty;
-    }
-
-    /** Hyper-V applies its automatic stop actions while the agent still runs. The agent must not undo them. */
-    private boolean isStoppedByHypervisor(TrackedVm vm, VmRecord record) {
-        return core.isHostLeaving
-                && core.hasRegistrations
-                && core.isPlacedHere(vm.seenRecord())
-                && LeftToHypervisor.suits(record)
-                && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED));
-    }
-
-    /** A paused guest does not hear a request to shut down. If one resume does not help, it is turned off. */
-    private Optional<Duty> resumeOnRequest(TrackedVm vm, SeenVm seen) {
-        boolean mayRun =
-                vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED) && core.isPlacedHere(seen) && !vm.hasSession;
-        boolean isWanted = Duties.isToRun(seen.record())
-                ? vm.suspension.isResumeOrdered(core.now)
-                : Duties.isToBeShutDown(seen.record()) && !vm.ownership().isResumedToShutDown;
-        return mayRun && isWanted ? Optional.of(GuestCall.of(GuestCall.Kind.RESUME_ON_REQUEST)) : Optional.empty();
-    }
-
-    /** A guest that goes off while its host shuts down was not turned off by a person. */
-    private LocalGuest local(TrackedVm vm) {
-        LocalGuest guest = vm.local().lostWithHost(core.lease.isFirstOfBoot() && !vm.hasRun);
-        return core.isHostLeaving ? guest.shutDown(false) : guest;
-    }
-
-    private Optional<Duty> handOver(TrackedVm vm, SeenVm seen) {
-        Optional<Duty> handOver =
-                core.hasRegistrations ? core.duties.handOver(seen.record(), vm.local()) : Optional.empty();
-        if (handOver.isPresent() && core.now.isBefore(vm.handOver.nextTryAt())) {
-            vm.evaluateBy(vm.handOver.nextTryAt());
-            return Optional.of(new Duty.LeaveAlone());
-        }
-        return handOver;
     }
 
     /** The last owner also describes a VM that is off, because people change VMs most often then. */
