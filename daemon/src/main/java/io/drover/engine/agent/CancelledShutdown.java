@@ -5,7 +5,6 @@ import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Knows whether a guest may still act on a shutdown request that was cancelled. A request cannot be taken back, so
@@ -40,14 +39,17 @@ final class CancelledShutdown {
     }
 
     /**
-     * Returns the write that brings the record of a running guest up to date, and tells when the next one is due. A slow
-     * shutdown is recorded at once, because it may be cancelled while this host has no agent.
+     * Returns the write that brings the record of a running guest up to date. A slow shutdown is recorded at once, because it
+     * may be cancelled while this host has no agent.
      */
-    Optional<Duty> duty(VmRecord record, boolean isShuttingDown, Instant now, Consumer<Instant> wakeAt) {
-        possibleUntil.filter(now::isBefore).ifPresent(wakeAt);
+    Answer decide(VmRecord record, boolean isShuttingDown, Instant now) {
         boolean isPending = Duties.isToRun(record) ? isPossible(now) : isShuttingDown || record.isShutdownPending();
-        return isPending == record.isShutdownPending()
-                ? Optional.empty()
-                : Optional.of(new Duty.Store(record.withShutdownPending(isPending), ""));
+        return possibleUntil
+                .filter(now::isBefore)
+                .map(until -> Answer.notYet(Wait.Reason.SHUTDOWN, until))
+                .orElse(Answer.NONE)
+                .or(() -> isPending == record.isShutdownPending()
+                        ? Answer.NONE
+                        : Answer.of(new Duty.Store(record.withShutdownPending(isPending), "")));
     }
 }

@@ -93,20 +93,24 @@ final class Surveys {
         });
     }
 
-    /** Returns a guest's definition if it is current.
-     *
-     * @param mayHurry whether the next survey comes sooner if it is not. One after a batch of starts serves them all
-     */
-    Optional<HostedVm> of(TrackedVm vm, boolean mayHurry) {
-        if (vm.pollFreshness.trustsSurvey(answered)) {
-            return Optional.ofNullable(vm.definition)
-                    .filter(found -> vm.guest() != null
-                            && found.definition().equalsIgnoreCase(vm.guest().definition()));
-        }
-        if (mayHurry && asked == 0 && answered != 0) {
+    /** Returns whether a survey has begun and been answered since the guest last changed. */
+    boolean isCurrent(TrackedVm vm) {
+        return vm.pollFreshness.trustsSurvey(answered);
+    }
+
+    /** Returns a guest's definition if it is current. */
+    Optional<HostedVm> of(TrackedVm vm) {
+        return Optional.ofNullable(vm.definition)
+                .filter(found -> isCurrent(vm)
+                        && vm.guest() != null
+                        && found.definition().equalsIgnoreCase(vm.guest().definition()));
+    }
+
+    /** Has the next survey come sooner. */
+    void hurry() {
+        if (asked == 0 && answered != 0) {
             dueAt = TimeOrder.earlier(dueAt, TimeOrder.later(core.now, lastAt.plus(SOON)));
         }
-        return Optional.empty();
     }
 
     HostAbilities abilities() {

@@ -2,7 +2,6 @@ package io.drover.engine.agent;
 
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
-import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
@@ -69,10 +68,7 @@ final class VmReconciler {
                 ailing,
                 new SavedStates(core),
                 new DesiredStates(core));
-        this.recordRules = List.of(
-                (vm, seen) -> Answer.of(pendingShutdown(vm, seen)),
-                (vm, seen) -> Answer.of(closing.clearReopening(vm, seen)),
-                (vm, seen) -> Answer.of(description(vm, seen)));
+        this.recordRules = List.of(new RecordUpdates(core, closing, surveys));
     }
 
     /** Until this time, a guest that looks off or saved may still be starting, so its VM is not released. */
@@ -235,14 +231,14 @@ final class VmReconciler {
         }
         switch (wait.reason()) {
             case OWNER -> vm.reading.plan(core.in(OutsideActs.READ_EVERY));
+            case SURVEY -> {
+                // One survey after a batch of imports serves them all.
+                if (!starts.isImporting()) {
+                    surveys.hurry();
+                }
+            }
             default -> {}
         }
-    }
-
-    private Optional<Duty> pendingShutdown(TrackedVm vm, SeenVm seen) {
-        return vm.is(GuestState.RUNNING) && core.isPlacedHere(seen)
-                ? vm.cancelledShutdown.duty(seen.record(), vm.shutdown.isUnderWay(), core.now, vm::evaluateBy)
-                : Optional.empty();
     }
 
     /** Forgets a shutdown that is over, and calls off a stop that is no longer wanted. */
@@ -253,29 +249,6 @@ final class VmReconciler {
                 && (vm.shutdown.isBegun() || (vm.pending.isShuttingDown() && core.isPlacedHere(seen)))) {
             results.callOff(vm);
         }
-    }
-
-    /** The last owner also describes a VM that is off, because people change VMs most often then. */
-    private Optional<Duty> description(TrackedVm vm, SeenVm seen) {
-        GuestStatus guest = vm.guest();
-        if (guest == null || vm.identity.isAmbiguous() || !guest.busyWith().isEmpty()) {
-            return Optional.empty();
-        }
-        VmRecord record = seen.record();
-        boolean restsHere = core.followsOthers()
-                && record.phase().equals(new Phase.Stopped(Optional.of(core.self)))
-                && record.desired() == DesiredState.OFF
-                && guest.state() == GuestState.OFF;
-        boolean isOwned = core.isPlacedHere(seen)
-                && (guest.state() == GuestState.RUNNING || (core.followsOthers() && !vm.isOff()));
-        return isOwned || restsHere
-                ? Descriptions.duty(
-                        record,
-                        guest,
-                        surveys.of(vm, !starts.isImporting()),
-                        core.settings,
-                        surveys.abilities().withLocalFolder(core.localFolder))
-                : Optional.empty();
     }
 
     /** See {@link OutsideActs#isStray}. */
