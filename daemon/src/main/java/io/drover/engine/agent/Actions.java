@@ -53,6 +53,9 @@ final class Actions {
             case PREPARE_IMPORT -> vm.ownership().isPreparationTried = true;
             default -> {}
         }
+        if (vm.known.isRemoved() && call.precondition().needsLease()) {
+            vm.known.letGo();
+        }
         long id = core.nextId();
         if (!call.isBackground()) {
             long memory = record.map(known -> known.spec().memory()).orElse(0L);

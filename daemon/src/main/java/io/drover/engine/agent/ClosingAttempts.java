@@ -22,11 +22,7 @@ final class ClosingAttempts {
 
     Instant nextAt = Instant.MIN;
 
-    /** When the start stops waiting for the file server; null before it has begun to wait. */
-    @Nullable
-    Instant startBy;
-
-    boolean isStartReleased;
+    final StartDelay startDelay = new StartDelay();
 
     boolean hasClosedAny;
 

@@ -36,31 +36,48 @@ final class CopyCheck {
                 && !core.lease.isFresh(vm.lastActiveId);
     }
 
-    /** Returns whether a duty may begin. If the coordinator has to be asked, the node's reports do so from now on. */
-    boolean allows(TrackedVm vm, VmRecord record, Duty duty) {
-        if (!(duty instanceof GuestCall call)) {
-            return true;
+    /** Returns what a duty has to wait for, if anything. */
+    Answer decide(TrackedVm vm, VmRecord record, Duty duty) {
+        if (!(duty instanceof GuestCall call) || !makesItRun(call, record)) {
+            return Answer.NONE;
+        } else if (isBlocked(call, record)) {
+            return Answer.waitFor(Wait.Reason.OTHER_COPY);
         }
-        boolean continues = call.kind() == GuestCall.Kind.RESTORE || (call.isResume() && Duties.isToRun(record));
-        if (!call.isStart() && !continues) {
-            return true;
-        }
-        if (record.otherCopies().stream().anyMatch(continues ? OtherCopy::blocksResume : OtherCopy::blocksStart)) {
-            vm.gate.close();
-            return false;
-        }
-        boolean mustAsk = !record.conflictingHosts().isEmpty()
-                || mayBeOldCopy(vm, record)
-                || (call.isStart()
-                        && core.hasRegistrations
-                        && core.settings.featureLevel() >= FeatureLevel.OTHER_COPIES
-                        && !core.lease.isFresh(vm.lastActiveId));
-        if (mustAsk && core.lease.mayBegin()) {
-            if (!vm.gate.pass()) {
-                return false;
-            }
+        return mustAsk(vm, record, call) && !vm.gate.isCleared()
+                ? Answer.waitFor(Wait.Reason.COORDINATOR)
+                : Answer.NONE;
+    }
+
+    /** Notes if the coordinator has cleared this duty, so that it is not asked again under the same lease. */
+    void noteClearance(TrackedVm vm, VmRecord record, Duty duty) {
+        if (duty instanceof GuestCall call
+                && makesItRun(call, record)
+                && !isBlocked(call, record)
+                && mustAsk(vm, record, call)
+                && vm.gate.isCleared()) {
             vm.lastActiveId = core.lastId();
         }
-        return true;
+    }
+
+    private static boolean makesItRun(GuestCall call, VmRecord record) {
+        return call.isStart() || continues(call, record);
+    }
+
+    private static boolean continues(GuestCall call, VmRecord record) {
+        return call.kind() == GuestCall.Kind.RESTORE || (call.isResume() && Duties.isToRun(record));
+    }
+
+    private static boolean isBlocked(GuestCall call, VmRecord record) {
+        return record.otherCopies().stream()
+                .anyMatch(continues(call, record) ? OtherCopy::blocksResume : OtherCopy::blocksStart);
+    }
+
+    private boolean mustAsk(TrackedVm vm, VmRecord record, GuestCall call) {
+        boolean isFirstStart = call.isStart()
+                && core.hasRegistrations
+                && core.settings.featureLevel() >= FeatureLevel.OTHER_COPIES
+                && !core.lease.isFresh(vm.lastActiveId);
+        return core.lease.mayBegin()
+                && (!record.conflictingHosts().isEmpty() || mayBeOldCopy(vm, record) || isFirstStart);
     }
 }

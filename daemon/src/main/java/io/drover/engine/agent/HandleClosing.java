@@ -27,9 +27,6 @@ final class HandleClosing {
     /** The coordinator repeats its confirmation in the reply to each report, so at least once a second. */
     private static final Duration CONFIRMED_FOR = Duration.ofSeconds(3);
 
-    /** How long a start waits for the confirmation and the file server together. */
-    private static final Duration START_DELAY = Duration.ofSeconds(2);
-
     /** After one start has waited in vain, others do not wait for this long, or until a call succeeds. */
     private static final Duration NO_DELAY_FOR = Duration.ofMinutes(1);
 
@@ -65,30 +62,35 @@ final class HandleClosing {
         }
         attempts.confirmedUntil = core.in(CONFIRMED_FOR);
         review(vm);
-        if (attempts.startBy != null || vm.startWait.isWaiting()) {
+        if (attempts.startDelay.hasBegun() || vm.startWait.isWaiting()) {
             closeIfDue(vm);
         }
     }
 
-    /** Returns whether a start may open the VM's files now. If not, the VM is evaluated again when it may. */
-    boolean mayOpen(TrackedVm vm, VmRecord record) {
-        ClosingAttempts attempts = vm.ownership().closing;
-        if (attempts.isStartReleased || !closesFirst(record)) {
-            return true;
+    /** Returns how long a start waits before it opens the VM's files. Even one that goes ahead may ask for the closing. */
+    Answer beforeStart(TrackedVm vm, VmRecord record) {
+        StartDelay delay = vm.ownership().closing.startDelay;
+        if (delay.isOver() || !closesFirst(record)) {
+            return Answer.NONE;
         }
-        if (attempts.startBy == null) {
-            attempts.startBy = core.in(START_DELAY);
-        }
+        return holdsStart(delay)
+                ? Answer.waitFor(Wait.Reason.HANDLES, delay.endsAt(core.now))
+                : Answer.notYet(Wait.Reason.HANDLES, core.now);
+    }
+
+    private boolean holdsStart(StartDelay delay) {
+        return !core.now.isBefore(noDelayUntil) && core.now.isBefore(delay.endsAt(core.now));
+    }
+
+    /** Has the handles closed for a start that is due. */
+    void startIsDue(TrackedVm vm) {
+        StartDelay delay = vm.ownership().closing.startDelay;
+        delay.begin(core.now);
         closeIfDue(vm);
-        if (!core.now.isBefore(noDelayUntil)) {
-            if (core.now.isBefore(attempts.startBy)) {
-                vm.evaluateBy(attempts.startBy);
-                return false;
-            }
-            noDelayUntil = core.in(NO_DELAY_FOR);
+        if (!holdsStart(delay)) {
+            noDelayUntil = core.now.isBefore(noDelayUntil) ? noDelayUntil : core.in(NO_DELAY_FOR);
+            delay.end();
         }
-        attempts.isStartReleased = true;
-        return true;
     }
 
     private boolean closesFirst(VmRecord record) {
@@ -163,7 +165,7 @@ final class HandleClosing {
         attempts.isUnlisted = !attempts.hasClosedAny
                 && result.obstacle().isEmpty()
                 && call.order().running().isEmpty();
-        attempts.isStartReleased = true;
+        attempts.startDelay.end();
         attempts.nextAt = call.begunAt().plus(RETRY);
         if (result.hasSucceeded()) {
             // Even if another node of the file server has failed: a handle that appears from now on is a sign of life.
@@ -190,10 +192,13 @@ final class HandleClosing {
         }
     }
 
+    void guestRuns(TrackedVm vm) {
+        vm.ownership().closing.isLockedAgain = false;
+    }
+
     /** Returns the write that keeps a later owner, or the next agent here, from closing the same hosts' handles again. */
     Optional<Duty> recordReopening(TrackedVm vm, SeenVm seen) {
         ClosingAttempts attempts = vm.ownership().closing;
-        attempts.isLockedAgain &= !vm.is(GuestState.RUNNING);
         if (!attempts.isLockedAgain
                 || !core.isPlacedHere(seen)
                 || core.settings.featureLevel() < FeatureLevel.REOPENED_FILES

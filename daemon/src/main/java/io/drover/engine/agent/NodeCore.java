@@ -105,7 +105,7 @@ public final class NodeCore {
         surveys = new Surveys(core);
         ailing = new UnhealthyGuests(core, clustered);
         DutyDispatch dispatch = new DutyDispatch(core, clustered, reads, actions, recoveries, selfFencing);
-        RemovedGuests removed = new RemovedGuests(core, clustered, selfFencing, reads, actions);
+        RemovedGuests removed = new RemovedGuests(clustered, selfFencing);
         reconciler = new VmReconciler(
                 core, clustered, dispatch, results, selfFencing, removed, closing, imports, starts, surveys, ailing);
     }

@@ -9,35 +9,28 @@ import io.drover.model.vm.GuestState;
  * by its own write or by being proved gone. So if it gets its lease back, no other host has had the VM.
  */
 final class RemovedGuests {
-    private final CoreState core;
     private final ClusteredGuests clustered;
     private final SelfFencing selfFencing;
-    private final RecordReads reads;
-    private final Actions actions;
 
-    RemovedGuests(
-            CoreState core, ClusteredGuests clustered, SelfFencing selfFencing, RecordReads reads, Actions actions) {
-        this.core = core;
+    RemovedGuests(ClusteredGuests clustered, SelfFencing selfFencing) {
         this.clustered = clustered;
         this.selfFencing = selfFencing;
-        this.reads = reads;
-        this.actions = actions;
     }
 
-    /** Resumes or restores the guest, once, as soon as the lease allows it. After that call it is unmanaged. */
-    void letGo(TrackedVm vm) {
-        if (vm.pending.isBusy() || vm.reading.isUnderWay() || core.isBlind(vm)) {
-            return;
-        }
-        boolean isSaved = vm.is(GuestState.SAVED) && !vm.suspension.isSavedByOthers() && !clustered.isOfOthers(vm);
-        if (vm.known.isLetGo() || !(isSaved || selfFencing.isHeldHere(vm))) {
+    /** Takes a guest for unmanaged once it needs no call, or has had its one. */
+    void observe(TrackedVm vm) {
+        if (vm.known.isLetGo() || !(isSaved(vm) || selfFencing.isHeldHere(vm))) {
             clustered.hasNoRecord(vm);
-        } else if (core.lease.mayBegin() && !core.lease.isFresh(vm.known.request())) {
-            reads.read(vm);
-        } else if (core.lease.mayBegin()) {
-            vm.known.letGo();
-            GuestCall call = GuestCall.of(isSaved ? GuestCall.Kind.RESTORE : GuestCall.Kind.RESUME);
-            actions.call(vm, call.reportedAs("is no longer in the cluster, and keeps running"));
         }
+    }
+
+    /** Returns the call that resumes or restores the guest. */
+    Answer decide(TrackedVm vm) {
+        GuestCall call = GuestCall.of(isSaved(vm) ? GuestCall.Kind.RESTORE : GuestCall.Kind.RESUME);
+        return Answer.of(call.reportedAs("is no longer in the cluster, and keeps running"));
+    }
+
+    private boolean isSaved(TrackedVm vm) {
+        return vm.is(GuestState.SAVED) && !vm.suspension.isSavedByOthers() && !clustered.isOfOthers(vm);
     }
 }

@@ -1,6 +1,16 @@
 package io.drover.engine.agent;
 
-/** Whether a start keeps the start order, and passes the {@link CopyCheck}. Only the coordinator knows, and its word holds for one try. */
+/**
+ * Whether a start keeps the start order, and passes the {@link CopyCheck}. Only the coordinator knows, and its word holds for one try.
+ *
+ * <pre>
+ * CLOSED    to WAITING   when a start needs the word
+ * WAITING   to ANSWERED  when it comes
+ * ANSWERED  to OPEN      at the next evaluation, as does any state of a VM that is assigned here
+ * WAITING   to CLOSED    at the next evaluation, which may ask again
+ * OPEN      to CLOSED    when the start has come about or has to wait; ANSWERED then goes back to WAITING
+ * </pre>
+ */
 final class StartGate {
     private enum State {
         /** A VM with dependencies has to ask before it starts. */
@@ -15,12 +25,11 @@ final class StartGate {
 
     private State state = State.CLOSED;
 
-    /** Returns whether a VM with dependencies may start. If not, it waits. */
-    boolean pass() {
+    /** Has the node's reports ask for the coordinator's word. */
+    void ask() {
         if (state == State.CLOSED) {
             state = State.WAITING;
         }
-        return isCleared();
     }
 
     /** Notes the coordinator's word. One that nobody waits for answers an earlier start. */
@@ -44,7 +53,7 @@ final class StartGate {
         return state == State.WAITING || state == State.ANSWERED;
     }
 
-    private boolean isCleared() {
+    boolean isCleared() {
         return state == State.ANSWERED || state == State.OPEN;
     }
 }

@@ -51,13 +51,14 @@ final class StartQueue {
         this.core = core;
     }
 
-    /** Returns whether a VM has a slot to be claimed and started. If not, it is reevaluated once it has one. */
+    /** Returns whether a VM has a slot to be claimed and started. */
     boolean hasSlot(TrackedVm vm) {
-        boolean has = starting.containsKey(vm);
-        if (!has) {
-            waiting.add(vm);
-        }
-        return has;
+        return starting.containsKey(vm);
+    }
+
+    /** Has a VM evaluated again once it has a slot. */
+    void enqueue(TrackedVm vm) {
+        waiting.add(vm);
     }
 
     /** Returns whether a VM is next in line. It may be claimed and prepared, but not started. */
@@ -72,7 +73,9 @@ final class StartQueue {
 
     /** Returns whether a VM's start keeps the start order. Only the coordinator knows, so it may have to be asked. */
     boolean isInOrder(TrackedVm vm, VmSpec spec) {
-        return spec.startAfter().isEmpty() || core.settings.featureLevel() < FeatureLevel.START_ORDER || vm.gate.pass();
+        return spec.startAfter().isEmpty()
+                || core.settings.featureLevel() < FeatureLevel.START_ORDER
+                || vm.gate.isCleared();
     }
 
     void clear(TrackedVm vm) {

@@ -9,27 +9,32 @@ class StartGateTest {
 
     @Test
     void theCoordinatorsWordHoldsUntilTheGuestRuns() {
-        assertThat(gate.pass()).isFalse();
+        assertThat(pass()).isFalse();
         assertThat(gate.isAsking()).isTrue();
 
         gate.clear();
         gate.reconsider(false);
-        assertThat(gate.pass()).isTrue();
+        assertThat(pass()).isTrue();
         assertThat(gate.isAsking()).isFalse();
 
         gate.close();
-        assertThat(gate.pass()).isFalse();
+        assertThat(pass()).isFalse();
     }
 
     @Test
     void aWordThatNobodyWaitsForIsIgnored() {
         gate.clear();
-        assertThat(gate.pass()).isFalse();
+        assertThat(pass()).isFalse();
     }
 
     @Test
     void anAssignmentCountsAsTheWord() {
         gate.reconsider(true);
-        assertThat(gate.pass()).isTrue();
+        assertThat(pass()).isTrue();
+    }
+
+    private boolean pass() {
+        gate.ask();
+        return gate.isCleared();
     }
 }
