@@ -55,14 +55,14 @@ public final class NodeCore {
     /** How often the records of guests without an assignment are reread. */
     private static final Duration STRANGERS = Duration.ofSeconds(10);
 
-    private final CoreState core;
+    final CoreState core;
     private final ClusteredGuests clustered;
     private final WatchedRecords watched;
     private final RecordReads reads;
     private final GuestPolls polls;
-    private final VmReconciler reconciler;
+    final VmReconciler reconciler;
     private final ActionResults results;
-    private final SelfFencing selfFencing;
+    final SelfFencing selfFencing;
     private final StartQueue starts;
     private final Surveys surveys;
     private final HandleClosing closing;
@@ -552,6 +552,14 @@ public final class NodeCore {
     /** Returns the newest record of a VM known to this node. */
     public Optional<SeenVm> record(VmId vm) {
         return known(vm).map(TrackedVm::record);
+    }
+
+    /** Says what the rules waited for when they were last asked about a VM, for diagnosis. */
+    public List<String> waits(VmId vm) {
+        return known(vm).stream()
+                .flatMap(found -> found.waits().stream())
+                .map(wait -> wait.reason().label())
+                .toList();
     }
 
     /** Returns the VM's current problem on this node, or an empty string. */

@@ -192,10 +192,10 @@ final class OutsideActs implements VmRule {
     public void observe(TrackedVm vm, SeenVm seen) {
         VmRecord record = seen.record();
         Phase phase = record.phase();
-        boolean isReceived =
-                phase instanceof Phase.Migrating move && move.target().equals(core.self);
-        if (vm.guest() != null && (core.isPlacedHere(seen) || isReceived)) {
-            acknowledge(vm, isReceived);
+        if (vm.guest() != null && isReceived(phase)) {
+            vm.presence.receive(vm.known.request());
+        } else if (vm.guest() != null && core.isPlacedHere(seen)) {
+            vm.presence.acknowledge(vm.known.request());
         }
         if (phase.nodes().contains(core.self) && !(phase instanceof Phase.Placed)) {
             vm.presence.expected();
@@ -212,6 +212,16 @@ final class OutsideActs implements VmRule {
 
     @Override
     public Answer decide(TrackedVm vm, SeenVm seen) {
+        // A record from before the guest appeared does not make it this node's own.
+        boolean isRecordTooOld = vm.guest() != null
+                && (core.isPlacedHere(seen) || isReceived(seen.record().phase()))
+                && !vm.presence.isOwn()
+                && core.followsOthers();
+        return (isRecordTooOld ? Answer.notYet(Wait.Reason.OWNER, Instant.MAX) : Answer.NONE)
+                .or(() -> byPhase(vm, seen));
+    }
+
+    private Answer byPhase(TrackedVm vm, SeenVm seen) {
         VmRecord record = seen.record();
         Phase phase = record.phase();
         if (vm.hasSession || (phase instanceof Phase.Migrating && phase.nodes().contains(core.self))) {
@@ -235,16 +245,8 @@ final class OutsideActs implements VmRule {
                 : Answer.NONE;
     }
 
-    /** Has the record read again if it is too old to make the guest this node's own. */
-    private void acknowledge(TrackedVm vm, boolean isReceived) {
-        if (isReceived) {
-            vm.presence.receive(vm.known.request());
-        } else {
-            vm.presence.acknowledge(vm.known.request());
-        }
-        if (!vm.presence.isOwn() && core.followsOthers()) {
-            vm.reading.plan(core.in(READ_EVERY));
-        }
+    private boolean isReceived(Phase phase) {
+        return phase instanceof Phase.Migrating move && move.target().equals(core.self);
     }
 
     private Answer asFinder(TrackedVm vm, VmRecord record) {

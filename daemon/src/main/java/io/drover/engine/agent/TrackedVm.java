@@ -15,6 +15,8 @@ import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,8 @@ final class TrackedVm {
 
     /** When the VM must be evaluated again. */
     private Instant evaluateAt = Instant.MAX;
+
+    private final List<Wait> waits = new ArrayList<>();
 
     /** A recovery is waiting, so even a poll that shows no change has the VM evaluated. */
     boolean isEvaluatedAtEachPoll;
@@ -224,9 +228,22 @@ final class TrackedVm {
                 && reading.isIdle();
     }
 
-    /** Clears the evaluation deadline. Each rule that still waits sets it again with {@link #evaluateBy}. */
+    /** Clears the evaluation deadline. Each rule that still waits sets it again through {@link #await}. */
     void beginEvaluation() {
         evaluateAt = Instant.MAX;
+        waits.clear();
+    }
+
+    void await(Wait wait, Instant now) {
+        waits.add(wait);
+        if (wait.until().isAfter(now)) {
+            evaluateBy(wait.until());
+        }
+    }
+
+    /** Returns the waits of the last evaluation. */
+    List<Wait> waits() {
+        return waits;
     }
 
     /** Has the VM evaluated again no later than this. One rule cannot postpone the deadline of another. */

@@ -261,9 +261,7 @@ final class VmReconciler {
 
     /** Sees to it that a wait ends. */
     private void await(TrackedVm vm, Wait wait) {
-        if (wait.until().isAfter(core.now)) {
-            vm.evaluateBy(wait.until());
-        }
+        vm.await(wait, core.now);
         switch (wait.reason()) {
             case OWNER -> vm.reading.plan(core.in(OutsideActs.READ_EVERY));
             case START_SLOT -> starts.enqueue(vm);

@@ -27,7 +27,7 @@ record Wait(Reason reason, Instant until) {
         OTHERS,
         /** A backup or another job of the host works on the guest. */
         HOST_JOB,
-        /** The guest is not where its record places it, so the record is read again and again. */
+        /** The record does not account for the guest's presence here, so it is read again and again. */
         OWNER,
         /** It is not known yet whether the guest has crashed, was stopped by a person, or goes with its host. */
         CAUSE_OF_STOP,
