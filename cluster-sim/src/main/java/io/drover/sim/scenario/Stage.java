@@ -1,6 +1,5 @@
 package io.drover.sim.scenario;
 
-import io.drover.sim.shell.QuorumRescue;
 import io.drover.api.AdoptionCodec;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
@@ -17,6 +16,7 @@ import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.RequestContext;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.HostTroubles;
+import io.drover.sim.shell.QuorumRescue;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.FaultRates;
@@ -192,6 +192,8 @@ public final class Stage {
             outsider.rename(act.vm());
         } else if (act instanceof Act.NameAlike) {
             outsider.bystanders().addNamesake(act.vm());
+        } else {
+            throw new AssertionError("unhandled act: " + act);
         }
     }
 

@@ -14,12 +14,14 @@ import io.drover.model.text.NearMiss;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmSpecBuilder;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,75 +30,47 @@ import java.util.stream.Stream;
  * to be refused or noted by whoever decides the request.
  */
 public final class References {
+    /** A domain is not ignored where the wrong node would cost VMs: hv1.other.example may be another host than hv1. */
+    private static final Set<Class<? extends Request>> WITH_DOMAIN = Set.of(
+            Request.KeepVm.class, Request.FailOverReplicas.class, Request.Fence.class, Request.ConfirmDead.class);
+
     private References() {}
 
-    /** Returns the request with its nodes and VMs resolved. Settings and rules are resolved where they are parsed. */
+    /**
+     * Returns the request with its nodes and VMs resolved. It goes by the types of the request's components, so that no
+     * request can be forgotten. Settings and rules are resolved where they are parsed.
+     */
     public static Request resolve(ClusterView view, Request request) {
-        Request.Context context = request.context();
-        if (request instanceof Request.AddVm add) {
-            return new Request.AddVm(
-                    context, spec(view, add.spec()), node(view, add.node()), add.desired(), add.isConfirmedOff());
-        } else if (request instanceof Request.RemoveVm remove) {
-            return new Request.RemoveVm(context, vm(view, remove.vm()));
-        } else if (request instanceof Request.StartVm start) {
-            return new Request.StartVm(context, vm(view, start.vm()));
-        } else if (request instanceof Request.RestartVm restart) {
-            return new Request.RestartVm(context, vm(view, restart.vm()));
-        } else if (request instanceof Request.StopVm stop) {
-            return new Request.StopVm(context, vm(view, stop.vm()), stop.turnOff());
-        } else if (request instanceof Request.KeepVm keep) {
-            return new Request.KeepVm(context, vm(view, keep.vm()), nodeInAnyCase(view, keep.node()));
-        } else if (request instanceof Request.FailOverReplicas replicas) {
-            return new Request.FailOverReplicas(
-                    context,
-                    vms(view, replicas.vms()),
-                    replicas.node().map(name -> nodeInAnyCase(view, name)),
-                    replicas.isTest());
-        } else if (request instanceof Request.MigrateVm move) {
-            return new Request.MigrateVm(
-                    context,
-                    vm(view, move.vm()),
-                    node(view, move.target()),
-                    move.kind(),
-                    move.isKindGiven(),
-                    move.storage());
-        } else if (request instanceof Request.SetVm set) {
-            return new Request.SetVm(context, vm(view, set.vm()), set.values());
-        } else if (request instanceof Request.CancelVm cancel) {
-            return new Request.CancelVm(context, vm(view, cancel.vm()));
+        UnaryOperator<NodeId> nodes =
+                WITH_DOMAIN.contains(request.getClass()) ? name -> nodeInAnyCase(view, name) : name -> node(view, name);
+        RecordComponent[] components = request.getClass().getRecordComponents();
+        Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
+        Object[] values = new Object[components.length];
+        try {
+            for (int i = 0; i < values.length; i++) {
+                values[i] = resolve(view, components[i].getAccessor().invoke(request), nodes);
+            }
+            return request.getClass().getConstructor(types).newInstance(values);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot copy " + request, e);
         }
-        return aboutNode(view, request, context);
     }
 
-    private static Request aboutNode(ClusterView view, Request request, Request.Context context) {
-        if (request instanceof Request.Drain drain) {
-            return new Request.Drain(
-                    context,
-                    node(view, drain.node()),
-                    node(view, drain.target()),
-                    drain.deadline(),
-                    drain.policy(),
-                    drain.isForUpdate());
-        } else if (request instanceof Request.Resume resume) {
-            return new Request.Resume(context, node(view, resume.node()), resume.failback());
-        } else if (request instanceof Request.Evacuate evacuate) {
-            return new Request.Evacuate(context, node(view, evacuate.node()));
-        } else if (request instanceof Request.Fence fence) {
-            return new Request.Fence(context, nodeInAnyCase(view, fence.node()));
-        } else if (request instanceof Request.ConfirmDead confirm) {
-            return new Request.ConfirmDead(context, nodeInAnyCase(view, confirm.node()), confirm.force());
-        } else if (request instanceof Request.ClearQuarantine clear) {
-            return new Request.ClearQuarantine(context, node(view, clear.node()));
-        } else if (request instanceof Request.ClearFaults clear) {
-            return new Request.ClearFaults(context, node(view, clear.node()));
-        } else if (request instanceof Request.RemoveNode remove) {
-            return new Request.RemoveNode(context, node(view, remove.node()), remove.force());
-        } else if (request instanceof Request.AddVoter add) {
-            return new Request.AddVoter(context, node(view, add.node()));
-        } else if (request instanceof Request.RemoveVoter remove) {
-            return new Request.RemoveVoter(context, node(view, remove.node()), remove.force());
+    private static Object resolve(ClusterView view, Object value, UnaryOperator<NodeId> nodes) {
+        if (value instanceof NodeId name) {
+            return nodes.apply(name);
+        } else if (value instanceof VmId name) {
+            return vm(view, name);
+        } else if (value instanceof VmSpec spec) {
+            return spec(view, spec);
+        } else if (value instanceof Optional<?> optional) {
+            return optional.map(present -> resolve(view, present, nodes));
+        } else if (value instanceof List<?> list) {
+            return list.stream().allMatch(VmId.class::isInstance)
+                    ? vms(view, list.stream().map(VmId.class::cast).toList())
+                    : list.stream().map(each -> resolve(view, each, nodes)).toList();
         }
-        return request;
+        return value;
     }
 
     /** Returns the clustered VM that a name refers to, or else the name. */
@@ -122,7 +96,6 @@ public final class References {
         return node(view, typed, NameMatch::ofNode);
     }
 
-    /** A domain is not ignored where the wrong node would cost VMs: hv1.other.example may be another host than hv1. */
     private static NodeId nodeInAnyCase(ClusterView view, NodeId typed) {
         return node(view, typed, NameMatch::of);
     }
@@ -132,10 +105,6 @@ public final class References {
         return view.nodes().containsKey(typed) || view.isUnreadable(typed)
                 ? typed
                 : match.apply(typed.value(), nodeNames(view)).map(NodeId::new).orElse(typed);
-    }
-
-    private static Optional<NodeId> node(ClusterView view, Optional<NodeId> typed) {
-        return typed.map(name -> node(view, name));
     }
 
     /** Resolves a list of owners. Two spellings of one node become one entry. */

@@ -16,6 +16,7 @@ import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +49,32 @@ class ReferencesTest {
         cluster.end(cluster.begin(Requests.migrateTo("sql server 01", "HV3.example.com")));
 
         assertThat(cluster.nodeOf(SQL)).isEqualTo("hv3");
+    }
+
+    @Test
+    void namesInListsAreResolvedToo() {
+        Request typed = new Request.DismissMissedUpdates(
+                Requests.ADMIN, List.of(new NodeId("HV1"), new NodeId("hv2.example.com")));
+
+        assertThat(References.resolve(cluster.view(), typed))
+                .isEqualTo(new Request.DismissMissedUpdates(
+                        Requests.ADMIN, List.of(new NodeId("hv1"), new NodeId("hv2"))));
+    }
+
+    @Test
+    void aRollingUpdateTakesHostsInAnySpelling() {
+        Request typed = new Request.StartMaintenance(
+                Requests.DRY_RUN,
+                List.of(new NodeId("HV1.example.com")),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                Optional.empty());
+
+        assertThat(((Request.StartMaintenance) References.resolve(cluster.view(), typed)).nodes())
+                .containsExactly(new NodeId("hv1"));
     }
 
     @Test
