@@ -95,7 +95,7 @@ final class Agent implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
 
-    private final Closing closing = new Closing();
+    final Closing closing = new Closing();
     private final StopDeadline stopDeadline = new StopDeadline(StopDeadline.LIMIT);
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
 

@@ -2,6 +2,7 @@ package io.drover.runtime.process;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +18,11 @@ public final class Closing implements AutoCloseable {
     public synchronized <T extends AutoCloseable> T add(String name, T what) {
         steps.push(new Step(name, what));
         return what;
+    }
+
+    /** Returns the names of the resources, in the order in which they will be closed. */
+    public synchronized List<String> names() {
+        return steps.stream().map(Step::name).toList();
     }
 
     @Override
