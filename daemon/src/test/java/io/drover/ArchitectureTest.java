@@ -22,6 +22,8 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.VmRecord;
+import io.drover.platform.polling.Poll;
+import io.drover.runtime.guard.GuardProcess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -30,6 +32,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -189,7 +193,7 @@ class ArchitectureTest {
     @ParameterizedTest(name = "{0} imports only {1}")
     @MethodSource("packages")
     void aPackageImportsOnlyWhatItMay(String name, List<String> allowed) {
-        String[] known = Stream.concat(Stream.of(name), allowed.stream())
+        String[] known = Stream.concat(Stream.of(name, "platform.polling"), allowed.stream())
                 .map(ArchitectureTest::inDrover)
                 .toArray(String[]::new);
         classes()
@@ -352,9 +356,23 @@ class ArchitectureTest {
 
     @Test
     void nothingSleepsInsteadOfWaitingForACondition() {
+        // The watchdog process goes on whatever happens to its threads.
         noClasses()
+                .that()
+                .doNotBelongToAnyOf(Poll.class, GuardProcess.class)
                 .should()
-                .accessTargetWhere(describe("Thread.sleep", access -> is(access, Thread.class, "sleep")))
+                .accessTargetWhere(describe(
+                        "a sleep",
+                        access -> is(access, Thread.class, "sleep")
+                                || is(access, TimeUnit.class, "sleep")
+                                || is(access, LockSupport.class, "parkNanos")))
+                .check(PRODUCTION);
+        noClasses()
+                .that()
+                .resideInAnyPackage("io.drover.model..", "io.drover.engine..", NODE)
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(Poll.class)
                 .check(PRODUCTION);
     }
 

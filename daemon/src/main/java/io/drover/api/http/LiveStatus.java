@@ -1,6 +1,7 @@
 package io.drover.api.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.platform.polling.Poll;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -37,7 +37,7 @@ final class LiveStatus {
     /** Sends the selection until the server's time limit. The browser then connects again by itself. */
     void stream(Selection selection, Visitor visitor, String scheme, Page.Events events) throws IOException {
         long end = nanoTime.getAsLong() + PageServer.ANSWER_LIMIT.toNanos();
-        while (nanoTime.getAsLong() - end < 0 && !Thread.currentThread().isInterrupted()) {
+        do {
             GetStatusResponse status = status();
             ObjectNode tree = selection
                     .of(status)
@@ -47,8 +47,7 @@ final class LiveStatus {
                     .put("hasLogin", visitor.hasLogin());
             others(status, scheme).forEach(tree.putArray("others")::add);
             events.send("message", tree);
-            LockSupport.parkNanos(EVERY.toNanos());
-        }
+        } while (Poll.pause(EVERY) && nanoTime.getAsLong() - end < 0);
     }
 
     synchronized GetStatusResponse status() {

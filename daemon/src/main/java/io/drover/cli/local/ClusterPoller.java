@@ -2,11 +2,10 @@ package io.drover.cli.local;
 
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.platform.polling.Poll;
 import io.drover.proto.v1.GetStatusResponse;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -72,13 +71,7 @@ public final class ClusterPoller {
 
     /** Like {@link #pause()}, for another interval. */
     public static void pause(Duration interval) {
-        try {
-            // The latch is never released; this is an interruptible sleep.
-            if (new CountDownLatch(1).await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("a latch that nobody holds was released");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!Poll.pause(interval)) {
             throw CommandException.of(ExitCode.FAILED, "the command was interrupted", "");
         }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.platform.polling.Poll;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** Runs emulated Hyper-V hosts in a separate {@code drover-sim hyperv-hosts} process. */
@@ -29,7 +29,7 @@ final class HypervHosts {
 
     private static final String PROGRAM_PROPERTY = "drover.command";
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
-    private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(100).toNanos();
+    private static final Duration POLL_EVERY = Duration.ofMillis(100);
 
     /** An emulated host, with the sections of these names for its agent's configuration. Each may be missing. */
     record Host(String address, JsonNode mounts, JsonNode smbServers, Optional<KerberosFiles> kerberos) {
@@ -97,12 +97,11 @@ final class HypervHosts {
     /** Waits for the emulator to report its hosts' addresses. */
     static Map<String, Host> addresses(Path directory, Process process, Optional<Path> keytab) throws IOException {
         long end = System.nanoTime() + START_TIMEOUT.toNanos();
-        while (System.nanoTime() < end && process.isAlive()) {
+        while (System.nanoTime() < end && process.isAlive() && Poll.pause(POLL_EVERY)) {
             String text = Files.readString(addressFile(directory));
             if (text.strip().endsWith("}")) {
                 return read(new ObjectMapper().readTree(text), keytab);
             }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
         }
         throw CommandException.of(
                 ExitCode.FAILED,

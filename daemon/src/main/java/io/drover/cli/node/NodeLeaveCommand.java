@@ -8,14 +8,13 @@ import io.drover.cli.command.RequiredPath;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
+import io.drover.platform.polling.Poll;
 import io.drover.proto.v1.HostServiceGrpc;
 import io.drover.proto.v1.LeaveRequest;
 import io.drover.proto.v1.LeaveResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -148,11 +147,7 @@ final class NodeLeaveCommand extends BaseCommand {
     }
 
     private static void pause() {
-        try {
-            // Only the timeout ends this wait.
-            boolean unused = new CountDownLatch(1).await(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!Poll.pause(ASK_EVERY)) {
             throw CommandException.of(ExitCode.FAILED, "interrupted; the node keeps draining", "");
         }
     }

@@ -8,11 +8,10 @@ import io.drover.cli.output.StatusView;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
+import io.drover.platform.polling.Poll;
 import io.drover.proto.v1.GetStatusResponse;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -72,21 +71,11 @@ public final class StatusCommand extends BaseCommand.Client {
                 verdict = e.code();
                 program().note(e.text());
             }
-            if (!pause(interval)) {
+            if (!Poll.pause(interval)) {
                 return verdict;
             }
         }
         return verdict;
-    }
-
-    /** Waits; false if the thread was interrupted. */
-    private static boolean pause(Duration interval) {
-        try {
-            return !new CountDownLatch(1).await(interval.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 
     private static ExitCode verdict(GetStatusResponse status) {

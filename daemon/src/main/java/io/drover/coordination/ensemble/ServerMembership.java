@@ -4,6 +4,7 @@ import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.EnsembleMembers;
 import io.drover.coordination.zookeeper.ServerList;
+import io.drover.platform.polling.Poll;
 import io.drover.tls.NodeTls;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -20,7 +21,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
@@ -108,10 +108,7 @@ final class ServerMembership {
     /** Leaves if the others would otherwise lose their majority. Blocks until it succeeds or gives up. */
     void leave() {
         stopped.countDown();
-        long end = System.nanoTime() + LEAVING_LIMIT.toNanos();
-        while (!admin.isDone(secret, this::leaveNow) && System.nanoTime() - end < 0) {
-            LockSupport.parkNanos(ASK_AGAIN.toNanos());
-        }
+        boolean unused = Poll.until(() -> admin.isDone(secret, this::leaveNow), LEAVING_LIMIT, ASK_AGAIN);
     }
 
     private boolean leaveNow(ZooKeeperAdmin own) throws KeeperException, InterruptedException {

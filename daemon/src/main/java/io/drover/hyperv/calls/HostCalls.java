@@ -13,6 +13,7 @@ import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.platform.polling.Poll;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -312,7 +312,7 @@ public final class HostCalls {
         long begun = System.nanoTime();
         long end = begun + within.toNanos();
         int percent = 0;
-        LockSupport.parkNanos(pace.firstWait().toNanos());
+        Poll.pause(pace.firstWait());
         while (true) {
             long asked = System.nanoTime();
             JobView view = poll(job);
@@ -364,8 +364,7 @@ public final class HostCalls {
             throw new HypervisorException(
                     Kind.TIMEOUT, text, HypervProblem.TIMEOUT.remedy(), new TimeoutException(text));
         }
-        LockSupport.parkNanos(nanos);
-        if (Thread.currentThread().isInterrupted()) {
+        if (!Poll.pause(Duration.ofNanos(nanos))) {
             throw new HypervisorException(Kind.FAILED, what + ": interrupted", "try again");
         }
     }

@@ -13,6 +13,7 @@ import com.sun.jna.win32.StdCallLibrary;
 import com.sun.jna.win32.W32APIOptions;
 import io.drover.hyperv.files.ShareException.Kind;
 import io.drover.hyperv.files.ShareFiles.Tolerance;
+import io.drover.platform.polling.Poll;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -21,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -270,7 +270,9 @@ final class Win32FileCalls implements FileCalls {
             if (code != WinError.ERROR_ACCESS_DENIED && Win32Errors.kindOf(code) != Kind.LOCKED) {
                 throw failure(target, code);
             }
-            LockSupport.parkNanos(REPLACE_DELAY.toNanos());
+            if (!Poll.pause(REPLACE_DELAY)) {
+                break;
+            }
         }
         // These fail if a permission is really missing, or the target is read-only.
         open(file, WinNT.DELETE, SHARE_ALL).close();

@@ -15,11 +15,11 @@ import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ShutdownProgress;
+import io.drover.platform.polling.Poll;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +39,7 @@ public final class VmPower {
     /** How long a pause or a turn-off may show no effect before it is requested again. */
     static final Duration PROMPT = Duration.ofSeconds(3);
 
-    private static final long SOON_NANOS = Duration.ofMillis(40).toNanos();
+    private static final Duration SOON = Duration.ofMillis(40);
 
     /** How long a save or a restore may go without progress. */
     private static final Duration LONG_CHANGE = Duration.ofMinutes(10);
@@ -119,14 +119,7 @@ public final class VmPower {
     }
 
     private boolean isSoonOff(String guid) {
-        long end = System.nanoTime() + PROMPT.toNanos();
-        while (System.nanoTime() < end) {
-            if (isIn(inventory.one(guid), GuestState.OFF)) {
-                return true;
-            }
-            LockSupport.parkNanos(SOON_NANOS);
-        }
-        return false;
+        return Poll.until(() -> isIn(inventory.one(guid), GuestState.OFF), PROMPT, SOON);
     }
 
     static CimInvocation stateChange(String guid, int requested) {

@@ -18,6 +18,7 @@ import io.drover.hypervisor.LiveMigration;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.operation.MoveProgress;
+import io.drover.platform.polling.Poll;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
     private static final Logger LOG = LoggerFactory.getLogger(HostMove.class);
     private static final Duration CHECK = Duration.ofMinutes(2);
     private static final Duration PREPARATION = Duration.ofMinutes(30);
-    private static final long POLL_NANOS = Duration.ofMillis(250).toNanos();
+    private static final Duration POLL_EVERY = Duration.ofMillis(250);
     private static final int PERCENT = 100;
     private static final String LET_GO = "this agent has stopped tracking the move, which continues on the host";
 
@@ -214,7 +215,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
             if (job.isPresent()) {
                 return follow(job.get());
             }
-            if (isNapDisturbed()) {
+            if (!Poll.pause(POLL_EVERY)) {
                 return unclear(LET_GO);
             }
         }
@@ -255,16 +256,10 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
                     endIfDue(job, view);
                 }
             }
-            if (isNapDisturbed()) {
+            if (!Poll.pause(POLL_EVERY)) {
                 return unclear(LET_GO);
             }
         }
-    }
-
-    /** Sleeps until the next poll. Returns true if the agent is shutting down. */
-    private static boolean isNapDisturbed() {
-        LockSupport.parkNanos(POLL_NANOS);
-        return Thread.currentThread().isInterrupted();
     }
 
     private void warn(List<HostError> warnings) {

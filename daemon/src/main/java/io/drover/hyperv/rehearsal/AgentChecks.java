@@ -12,10 +12,10 @@ import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.guests.VmPower;
 import io.drover.hyperv.rehearsal.AssumptionChecks.Inconclusive;
 import io.drover.model.vm.GuestState;
+import io.drover.platform.polling.Poll;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Checks the installed agent and its guard, with one protected scratch VM. */
@@ -186,7 +186,7 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
     }
 
     private void rest() {
-        LockSupport.parkNanos(POLL.toNanos());
+        Poll.pause(POLL);
         bench.patience.check();
     }
 

@@ -1,6 +1,7 @@
 package io.drover.hyperv.rehearsal;
 
 import io.drover.hypervisor.HypervisorException;
+import io.drover.platform.polling.Poll;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -8,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -33,7 +33,7 @@ record Patience(InstantSource clock, BooleanSupplier isOver) {
             if (tries >= TRIES_MIN && !clock.instant().isBefore(end)) {
                 return false;
             }
-            LockSupport.parkNanos(REST.toNanos());
+            Poll.pause(REST);
             check();
         }
         return true;
@@ -77,7 +77,7 @@ record Patience(InstantSource clock, BooleanSupplier isOver) {
                     throw e;
                 }
             }
-            LockSupport.parkNanos(REST.toNanos());
+            Poll.pause(REST);
             check();
         }
     }

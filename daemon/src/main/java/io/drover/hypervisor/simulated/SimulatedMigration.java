@@ -14,6 +14,7 @@ import io.drover.model.VmId;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,7 +31,7 @@ final class SimulatedMigration implements LiveMigration {
     private static final Pattern ENDPOINT = Pattern.compile("simulated:([A-Za-z0-9._-]{1,63})/([A-Za-z0-9-]{1,63})");
 
     private static final Duration ARRIVAL_DEADLINE = Duration.ofSeconds(30);
-    private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(5).toNanos();
+    private static final Duration POLL_EVERY = Duration.ofMillis(5);
 
     private final SharedFolder folder;
     private final NodeId node;
@@ -159,16 +159,12 @@ final class SimulatedMigration implements LiveMigration {
 
         @Override
         public void resume() {
-            long end = System.nanoTime() + ARRIVAL_DEADLINE.toNanos();
-            while (!letRun()) {
-                if (System.nanoTime() - end > 0) {
-                    throw new HypervisorException(
-                            Kind.TIMEOUT,
-                            "cannot resume VM '" + vm + "': its state is not all here after "
-                                    + ARRIVAL_DEADLINE.toSeconds() + " s",
-                            "discard what is here");
-                }
-                LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+            if (!Poll.until(this::letRun, ARRIVAL_DEADLINE, POLL_EVERY)) {
+                throw new HypervisorException(
+                        Kind.TIMEOUT,
+                        "cannot resume VM '" + vm + "': its state is not all here after " + ARRIVAL_DEADLINE.toSeconds()
+                                + " s",
+                        "discard what is here");
             }
         }
 

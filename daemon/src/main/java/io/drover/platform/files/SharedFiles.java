@@ -1,5 +1,6 @@
 package io.drover.platform.files;
 
+import io.drover.platform.polling.Poll;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
@@ -102,10 +102,10 @@ public final class SharedFiles {
             } catch (NoSuchFileException e) {
                 throw e;
             } catch (FileSystemException e) {
-                if (nanoTime.getAsLong() - end >= 0 || Thread.currentThread().isInterrupted()) {
+                // There is no signal that the file was closed.
+                if (nanoTime.getAsLong() - end >= 0 || !Poll.pause(PAUSE)) {
                     throw e;
                 }
-                LockSupport.parkNanos(PAUSE.toNanos()); // There is no signal that the file was closed.
             }
         }
     }

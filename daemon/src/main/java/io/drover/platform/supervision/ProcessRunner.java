@@ -1,5 +1,6 @@
 package io.drover.platform.supervision;
 
+import io.drover.platform.polling.Poll;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -72,7 +72,9 @@ public final class ProcessRunner {
                 }
                 return bytes.length;
             } catch (IOException e) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+                if (!Poll.pause(Duration.ofMillis(1))) {
+                    break;
+                }
             }
         }
         return 0;

@@ -1,11 +1,11 @@
 package io.drover.platform.supervision;
 
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.polling.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Asks a supervised process to stop. Windows has no signal for that, and a pipe would not outlast the agent. The process
@@ -30,7 +30,9 @@ public final class StopFile {
         Thread thread = new Thread(
                 () -> {
                     while (!Files.exists(requested)) {
-                        LockSupport.parkNanos(POLL_EVERY.toNanos());
+                        if (!Poll.pause(POLL_EVERY)) {
+                            return;
+                        }
                     }
                     stop.run();
                 },

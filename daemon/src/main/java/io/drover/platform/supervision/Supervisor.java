@@ -2,6 +2,7 @@ package io.drover.platform.supervision;
 
 import io.drover.model.TimeOrder;
 import io.drover.platform.files.LogFile;
+import io.drover.platform.polling.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -181,13 +181,7 @@ public final class Supervisor implements AutoCloseable {
 
     /** Polls, because {@link ProcessHandle#onExit} notices the end of an adopted process up to five seconds late. */
     private static boolean hasEnded(ProcessHandle process, Duration limit) {
-        long end = System.nanoTime() + limit.toNanos();
-        while (process.isAlive()
-                && System.nanoTime() - end < 0
-                && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(POLL_EVERY.toNanos());
-        }
-        return !process.isAlive();
+        return Poll.until(() -> !process.isAlive(), limit, POLL_EVERY);
     }
 
     private synchronized void launch() {

@@ -10,6 +10,7 @@ import io.drover.model.event.Severity;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
+import io.drover.platform.polling.Poll;
 import io.drover.proto.v1.ForceEnsembleResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.ServerOffer;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 
 /** Carries out the first half of {@code drover quorum force}. Blocks; not thread-safe. */
 final class EnsembleRescue {
@@ -136,7 +136,7 @@ final class EnsembleRescue {
             try {
                 return store.offers();
             } catch (IOException e) {
-                if (clock.instant().isAfter(end)) {
+                if (clock.instant().isAfter(end) || !Poll.pause(ASK_AGAIN)) {
                     throw new RequestException(RequestError.of(
                             ErrorKind.FAILED,
                             "ZooKeeper is forced, but does not answer yet",
@@ -144,7 +144,6 @@ final class EnsembleRescue {
                             "run the command again",
                             "look at " + process.folder()));
                 }
-                LockSupport.parkNanos(ASK_AGAIN.toNanos());
             }
         }
     }

@@ -8,6 +8,7 @@ import io.drover.model.node.HostEndpoint;
 import io.drover.model.report.DiskUse;
 import io.drover.model.vm.VmSpec;
 import io.drover.node.port.HostProbes;
+import io.drover.platform.polling.Poll;
 import io.drover.runtime.process.Workers;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -47,10 +48,9 @@ public final class NetworkHostProbes implements HostProbes, AutoCloseable {
     public void learnEndpoints(URI winRm, String advertisedHost) {
         network.execute(() -> {
             try {
-                while (true) {
+                do {
                     refresh(winRm, advertisedHost);
-                    TimeUnit.NANOSECONDS.sleep((own.list().isEmpty() ? RETRY_INTERVAL : REFRESH_INTERVAL).toNanos());
-                }
+                } while (Poll.pause(own.list().isEmpty() ? RETRY_INTERVAL : REFRESH_INTERVAL));
             } catch (InterruptedException closed) {
                 Thread.currentThread().interrupt();
             }

@@ -14,11 +14,11 @@ import io.drover.hyperv.guests.WorkerAccess;
 import io.drover.hyperv.guests.WorkerProcess;
 import io.drover.hyperv.rehearsal.LocalMachine;
 import io.drover.hyperv.rehearsal.RehearsalFailure;
+import io.drover.platform.polling.Poll;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -100,18 +100,19 @@ final class WindowsMachine implements LocalMachine {
 
     /** JNA's own methods sleep for up to ten seconds between polls, which would use up the lease. */
     private static boolean change(W32Service service, boolean isRunning) {
-        long end = System.nanoTime() + SERVICE_CHANGE.toNanos();
-        while (System.nanoTime() - end < 0) {
-            int state = service.queryStatus().dwCurrentState;
-            if (state == (isRunning ? Winsvc.SERVICE_RUNNING : Winsvc.SERVICE_STOPPED)) {
-                return true;
-            } else if (state == Winsvc.SERVICE_STOPPED) {
-                Advapi32.INSTANCE.StartService(service.getHandle(), 0, null);
-            } else if (state == Winsvc.SERVICE_RUNNING) {
-                Advapi32.INSTANCE.ControlService(
-                        service.getHandle(), Winsvc.SERVICE_CONTROL_STOP, new Winsvc.SERVICE_STATUS());
-            }
-            LockSupport.parkNanos(POLL.toNanos());
+        return Poll.until(() -> hasChanged(service, isRunning), SERVICE_CHANGE, POLL);
+    }
+
+    /** Asks for the change again unless the service is in the middle of one. */
+    private static boolean hasChanged(W32Service service, boolean isRunning) {
+        int state = service.queryStatus().dwCurrentState;
+        if (state == (isRunning ? Winsvc.SERVICE_RUNNING : Winsvc.SERVICE_STOPPED)) {
+            return true;
+        } else if (state == Winsvc.SERVICE_STOPPED) {
+            Advapi32.INSTANCE.StartService(service.getHandle(), 0, null);
+        } else if (state == Winsvc.SERVICE_RUNNING) {
+            Advapi32.INSTANCE.ControlService(
+                    service.getHandle(), Winsvc.SERVICE_CONTROL_STOP, new Winsvc.SERVICE_STATUS());
         }
         return false;
     }

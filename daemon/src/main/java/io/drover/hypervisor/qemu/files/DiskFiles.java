@@ -5,6 +5,7 @@ import com.sun.nio.file.ExtendedOpenOption;
 import io.drover.hypervisor.qemu.host.HostProgram;
 import io.drover.hypervisor.qemu.qmp.Json;
 import io.drover.model.vm.DiskSpec;
+import io.drover.platform.polling.Poll;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -16,7 +17,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 
 /** Opens, creates and examines the files of disks. */
 public final class DiskFiles {
@@ -144,7 +144,9 @@ public final class DiskFiles {
      */
     private static void awaitTurn(FileChannel file) throws IOException {
         for (int attempt = 0; attempt < TURN_ATTEMPTS && file.tryLock(TURN_BYTE, 1, false) == null; attempt++) {
-            LockSupport.parkNanos(TURN_DELAY.toNanos());
+            if (!Poll.pause(TURN_DELAY)) {
+                return;
+            }
         }
     }
 

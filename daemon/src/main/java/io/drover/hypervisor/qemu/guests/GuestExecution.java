@@ -10,14 +10,14 @@ import io.drover.hypervisor.qemu.qmp.QmpConnection;
 import io.drover.hypervisor.qemu.qmp.RunState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.Poll;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 
 /** Starts, pauses and resumes a guest. */
 public final class GuestExecution {
     private static final Duration CANCEL_DEADLINE = Duration.ofSeconds(10);
-    private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(5).toNanos();
+    private static final Duration POLL_EVERY = Duration.ofMillis(5);
     private static final int HOLD_TRIES_MAX = 5;
 
     /** How often the switches are told where a guest is. The rounds last 3 s, since a new port may take one to open. */
@@ -154,20 +154,22 @@ public final class GuestExecution {
 
     /** Cancels any outgoing migration and waits for it to end. */
     public static void abandonSending(QemuGuest guest) {
-        long end = System.nanoTime() + CANCEL_DEADLINE.toNanos();
-        Optional<RunState> now = guest.observe();
-        while (now.isPresent() && isUnderWay(now.get())) {
-            if (System.nanoTime() - end > 0) {
-                throw new HypervisorException(
-                        Kind.TIMEOUT,
-                        "cannot cancel the migration of VM '" + guest.vm() + "': QEMU is still sending after "
-                                + CANCEL_DEADLINE.toSeconds() + " s",
-                        "look at the guest on both hosts");
-            }
-            guest.ask("migrate_cancel");
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS); // Poll: another process's migration sends no events here.
-            now = guest.observe();
+        // Another process's migration sends no events here.
+        if (!Poll.until(() -> !cancelIfSending(guest), CANCEL_DEADLINE, POLL_EVERY)) {
+            throw new HypervisorException(
+                    Kind.TIMEOUT,
+                    "cannot cancel the migration of VM '" + guest.vm() + "': QEMU is still sending after "
+                            + CANCEL_DEADLINE.toSeconds() + " s",
+                    "look at the guest on both hosts");
         }
+    }
+
+    private static boolean cancelIfSending(QemuGuest guest) {
+        boolean isSending = guest.observe().filter(GuestExecution::isUnderWay).isPresent();
+        if (isSending) {
+            guest.ask("migrate_cancel");
+        }
+        return isSending;
     }
 
     private static boolean isUnderWay(RunState now) {

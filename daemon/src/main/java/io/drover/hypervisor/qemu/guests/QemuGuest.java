@@ -16,6 +16,7 @@ import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmSpecBuilder;
+import io.drover.platform.polling.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -52,7 +52,7 @@ public final class QemuGuest {
     private static final Duration SILENT_AFTER = Duration.ofSeconds(15);
 
     private static final Duration THAW_DEADLINE = Duration.ofSeconds(1);
-    private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
+    private static final Duration POLL_EVERY = Duration.ofMillis(20);
 
     private final VmId vm;
     private final GuestFolder folder;
@@ -349,10 +349,8 @@ public final class QemuGuest {
         }
         isThawing = true;
         processes.get().forEach(ProcessFreezer::thaw);
-        long end = System.nanoTime() + THAW_DEADLINE.toNanos();
-        do {
-            LockSupport.parkNanos(POLL_NANOS);
-        } while (connection().isSilentFor(Duration.ZERO) && System.nanoTime() - end < 0);
+        boolean unused = Poll.pause(POLL_EVERY)
+                && Poll.until(() -> !connection().isSilentFor(Duration.ZERO), THAW_DEADLINE, POLL_EVERY);
     }
 
     private boolean hasNoProcess(QmpConnection asked) {

@@ -4,6 +4,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.qemu.host.OwnProcess;
 import io.drover.hypervisor.qemu.qmp.QemuFailure;
+import io.drover.platform.polling.Poll;
 import io.drover.platform.supervision.ProcessPriority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,14 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** Manages a QEMU process, which runs in the background without a terminal and is not the agent's child. */
 public final class QemuProcess {
     private static final Duration START_DEADLINE = Duration.ofSeconds(20);
     private static final Duration KILL_DEADLINE = Duration.ofSeconds(10);
-    private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(2).toNanos();
+    private static final Duration POLL_EVERY = Duration.ofMillis(2);
     private static final int ERROR_CHARACTERS_MAX = 1000;
 
     private QemuProcess() {}
@@ -92,14 +92,8 @@ public final class QemuProcess {
 
     /** Waits for a process to exit. Returns false on timeout. */
     static boolean awaitEnd(ProcessHandle process, Path pidFile, Duration deadline) {
-        long end = System.nanoTime() + deadline.toNanos();
-        while (isAlive(process, pidFile)) {
-            if (System.nanoTime() - end > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS); // Only child processes have an exit event.
-        }
-        return true;
+        // Only child processes have an exit event.
+        return Poll.until(() -> !isAlive(process, pidFile), deadline, POLL_EVERY);
     }
 
     /** Kills the process and waits for it to exit. */

@@ -12,6 +12,7 @@ import io.drover.model.text.DurationText;
 import io.drover.model.vm.CopyTime;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.Poll;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -22,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 public final class SavedMemory {
     private static final Duration COPY_DEADLINE = Duration.ofMinutes(15);
     private static final Duration FLUSH_DEADLINE = Duration.ofMinutes(5);
-    private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(5).toNanos();
+    private static final Duration POLL_EVERY = Duration.ofMillis(5);
 
     private static final int FIRST_TO_LOCK_LATE = 10;
 
@@ -231,15 +231,9 @@ public final class SavedMemory {
 
     /** QEMU finishes once the shell has read everything, but the save is complete only after the rename. */
     private static void awaitFile(QemuGuest guest, Path memory) {
-        long end = System.nanoTime() + limit(guest, FLUSH_DEADLINE).toNanos();
-        while (!Files.exists(memory)) {
-            if (System.nanoTime() - end > 0) {
-                throw failure(
-                        "save",
-                        guest,
-                        "its memory is not on disk after " + DurationText.format(limit(guest, FLUSH_DEADLINE)));
-            }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+        Duration limit = limit(guest, FLUSH_DEADLINE);
+        if (!Poll.until(() -> Files.exists(memory), limit, POLL_EVERY)) {
+            throw failure("save", guest, "its memory is not on disk after " + DurationText.format(limit));
         }
     }
 

@@ -10,10 +10,10 @@ import io.drover.hypervisor.qemu.guests.QemuGuest;
 import io.drover.hypervisor.qemu.qmp.QmpConnection;
 import io.drover.model.operation.MoveProgress;
 import io.drover.model.vm.DiskSpec;
+import io.drover.platform.polling.Poll;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -26,7 +26,7 @@ final class DiskMirrors {
     /** How long the last writes may take to reach the copies. The guest's disks stand still meanwhile. */
     private static final Duration END_DEADLINE = Duration.ofSeconds(20);
 
-    private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(1).toNanos();
+    private static final Duration POLL_EVERY = Duration.ofMillis(1);
     private static final int PERCENT_MAX = 99;
     private static final String CONCLUDED = "concluded";
     private static final String PENDING = "pending";
@@ -194,12 +194,8 @@ final class DiskMirrors {
     }
 
     private static void await(DiskCopy move, BooleanSupplier condition) {
-        long end = System.nanoTime() + END_DEADLINE.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end > 0) {
-                throw failure(move, "the job has not ended after " + END_DEADLINE.toSeconds() + " s");
-            }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+        if (!Poll.until(condition, END_DEADLINE, POLL_EVERY)) {
+            throw failure(move, "the job has not ended after " + END_DEADLINE.toSeconds() + " s");
         }
     }
 

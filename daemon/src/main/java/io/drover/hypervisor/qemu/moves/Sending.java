@@ -12,13 +12,13 @@ import io.drover.hypervisor.qemu.qmp.RunState;
 import io.drover.model.TimeOrder;
 import io.drover.model.operation.MoveProgress;
 import io.drover.model.vm.GuestState;
+import io.drover.platform.polling.Poll;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +31,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Sending.class);
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(200);
     private static final Duration SETTLE_DEADLINE = Duration.ofSeconds(10);
-    private static final long RECONNECT_NANOS = Duration.ofMillis(50).toNanos();
+    private static final Duration RECONNECT_EVERY = Duration.ofMillis(50);
 
     /** How long to wait for QEMU's statistics before using our own. The guest runs nowhere meanwhile. */
     private static final Duration FIGURES_DEADLINE = Duration.ofMillis(20);
@@ -243,10 +243,9 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
                 }
                 return;
             } catch (HypervisorException e) {
-                if (System.nanoTime() - end > 0) {
+                if (System.nanoTime() - end > 0 || !Poll.pause(RECONNECT_EVERY)) {
                     over(() -> listener.unclear(String.valueOf(e.getMessage())));
                 }
-                LockSupport.parkNanos(RECONNECT_NANOS);
             }
         }
     }
