@@ -8,13 +8,13 @@ import io.drover.disk.DeadlineFile;
 import io.drover.disk.GuardMemory;
 import io.drover.disk.NodeDisk;
 import io.drover.metrics.LeaseMetrics;
+import io.drover.metrics.NodeMeter;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
-import io.drover.node.Folder;
 import io.drover.node.LeaseParts;
 import io.drover.node.guard.GuardPage;
 import io.drover.node.lease.LeaseKeeper;
@@ -22,8 +22,6 @@ import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.VoterAccess;
 import io.drover.node.port.Disk;
 import io.drover.node.port.Failures;
-import io.drover.node.port.Log;
-import io.drover.node.port.NodeObserver;
 import io.drover.node.port.VoterCalls;
 import io.drover.platform.supervision.ProcessMark;
 import io.drover.runtime.guard.CodeInMemory;
@@ -32,7 +30,6 @@ import io.drover.runtime.host.HostNetworks;
 import io.drover.runtime.host.HostTime;
 import io.drover.runtime.process.Closing;
 import io.drover.runtime.process.EventLoop;
-import io.drover.tls.NodeTls;
 import io.drover.transport.Channels;
 import io.drover.transport.lease.LeaseClient;
 import io.drover.transport.lease.LeaseServer;
@@ -40,7 +37,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -48,15 +44,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /** Wires up a node's lease components on a host. */
-final class LeaseWiring {
-    private LeaseWiring() {}
-
+record LeaseWiring(AgentBasics agent, LeaseParts parts, GuardMemory memory, HostNetworks networks, NodeMeter meter) {
     /**
      * Prepares the folder that the agent shares with its guard.
      *
      * @throws RequestException if the data directory cannot be used
      */
-    static GuardMemory guardMemory(AgentConfig config) {
+    private static GuardMemory guardMemory(AgentConfig config) {
         Path folder = GuardProcess.folder(config.dataDirectory());
         try {
             return GuardMemory.prepare(folder);
@@ -74,17 +68,29 @@ final class LeaseWiring {
      *
      * @throws RequestException if the data directory cannot be used
      */
-    static LeaseParts open(
-            AgentConfig config,
-            Folder folder,
-            GuardMemory memory,
-            InstantSource clock,
-            Supplier<Channels> channels,
-            HostNetworks networks,
-            Log log,
-            NodeObserver observer,
-            LeaseMetrics metrics,
-            Closing closing) {
+    static LeaseWiring open(AgentBasics agent) {
+        NodeMeter meter = new NodeMeter(agent.metrics());
+        HostNetworks networks = HostNetworks.find();
+        GuardMemory memory = guardMemory(agent.config());
+        LeaseParts lease = openParts(agent, memory, networks, meter);
+        agent.security()
+                .ifPresent(
+                        own -> own.goBy(() -> lease.keeper().voters().members().size() > 1
+                                ? agent.clock().instant().minus(lease.keeper().clockAhead())
+                                : InstantSource.system().instant()));
+        return new LeaseWiring(agent, lease, memory, networks, meter);
+    }
+
+    boolean isVoter() {
+        return parts.localVoter().voters().members().contains(agent.config().node());
+    }
+
+    private static LeaseParts openParts(AgentBasics agent, GuardMemory memory, HostNetworks networks, NodeMeter meter) {
+        AgentConfig config = agent.config();
+        Closing closing = agent.closing();
+        LeaseMetrics metrics = agent.metrics().lease();
+        Supplier<Channels> channels =
+                () -> agent.security().map(AgentTls::newLeaseChannels).orElseGet(Channels::new);
         Path data = config.dataDirectory();
         try {
             Path deadlines = memory.deadlines();
@@ -100,7 +106,8 @@ final class LeaseWiring {
                     closing.add("lease channels", new LeaseClient(channels, config.cluster(), networks::isNeighbour));
             VoterAccess access = new VoterAccess(config.node(), localVoter, client, kept.addresses());
             EventLoop loop = closing.add(
-                    "lease loop", new EventLoop("drover-lease", clock, time, time.sleep(), Thread.MAX_PRIORITY));
+                    "lease loop",
+                    new EventLoop("drover-lease", agent.clock(), time, time.sleep(), Thread.MAX_PRIORITY));
             LeaseKeeper keeper = new LeaseKeeper(
                     loop,
                     localVoter,
@@ -108,13 +115,13 @@ final class LeaseWiring {
                     page,
                     disk,
                     kept,
-                    log,
-                    observer,
+                    agent.reasons(),
+                    meter,
                     () -> ThreadLocalRandom.current().nextDouble());
             metrics.leftFrom(keeper::left);
             metrics.voterFrom(localVoter::granted, localVoter::refused);
             closing.add("lease", () -> page.setStopped(true));
-            keeper.start(folder.home(config.advertisedGrpc().toString()));
+            keeper.start(agent.folder().home(config.advertisedGrpc().toString()));
             CodeInMemory.ofLease();
             // After the first write of the deadlines, so that the guard does not end this agent for the silence of the
             // last.
@@ -131,19 +138,14 @@ final class LeaseWiring {
     }
 
     /** Serves the voter in the host's further networks, and returns its service for the agent's own port. */
-    static LeaseServer serve(
-            AgentConfig config,
-            LeaseParts lease,
-            HostNetworks networks,
-            Optional<NodeTls> tls,
-            Log log,
-            Closing closing) {
+    LeaseServer serve() {
+        AgentConfig config = agent.config();
         List<String> further = new CopyOnWriteArrayList<>();
         LeaseServer server = new LeaseServer(
-                lease.localVoter(),
+                parts.localVoter(),
                 config.cluster(),
                 () -> new VoterCalls.Sender(
-                        config.node(), further, lease.keeper().furtherPaths()),
+                        config.node(), further, parts.keeper().furtherPaths()),
                 InstantSource.system());
         boolean listensEverywhere = AgentConfig.WILDCARDS.contains(
                 OwnName.listeningFor(config.grpc().host()));
@@ -158,16 +160,17 @@ final class LeaseWiring {
             try {
                 if (!listensEverywhere
                         && !OwnName.addressesOf(config.grpc().host()).contains(host)) {
-                    closing.add("lease port", GrpcPort.open(address, tls, List.of(server)));
+                    agent.closing().add("lease port", GrpcPort.open(address, agent.tls(), List.of(server)));
                 }
                 further.add(address.toString());
             } catch (RequestException e) {
-                log.tell(Reason.of(
-                        Severity.WARNING,
-                        EventKind.NODE,
-                        config.node(),
-                        "renews no leases in a secondary heartbeat network: "
-                                + e.problem().why()));
+                agent.reasons()
+                        .tell(Reason.of(
+                                Severity.WARNING,
+                                EventKind.NODE,
+                                config.node(),
+                                "renews no leases in a secondary heartbeat network: "
+                                        + e.problem().why()));
             }
         }
         return server;
