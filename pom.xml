@@ -38,6 +38,8 @@
     <record-builder.version>52</record-builder.version>
     <!-- The default test tier, as a JUnit tag expression. PIT reads it too, and would split it at spaces. -->
     <test.tags>smoke|!(extended|search|laboratory|release)</test.tags>
+    <!-- What tests log goes to target/surefire-reports, so that the console shows progress and failures. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The default tier ends before the optimizing JIT compiler would pay for the processor time that it takes. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseParallelGC -XX:MetaspaceSize=256m
       -XX:InitialRAMPercentage=4 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
@@ -366,6 +368,7 @@
       </activation>
       <properties>
         <test.tags>any()|none()</test.tags>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <argLine/>
       </properties>
     </profile>
