@@ -8,8 +8,46 @@ permissions:
   contents: read
 
 jobs:
+  parts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      # In a new clone, every part is pending.
+      - id: list
+        shell: bash
+        run: bash deploy/test --all --pending --list | jq -Rnr '"names=" + ([inputs] | tojson)' >>"$GITHUB_OUTPUT"
+
   test:
-    uses: ./.github/workflows/test.yml
+    needs: parts
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    # The parts need Debian's packages, and root for network namespaces, mounts and containers.
+    container:
+      image: debian:12
+      options: --privileged --init
+    steps:
+      - run: apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates curl git procps python3
+      - uses: actions/checkout@v5
+        # The upgrades build earlier releases.
+        with: {persist-credentials: false, fetch-depth: 0}
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
+      # CI=true extends the static checks of the default tier to all files, but would shorten the long parts.
+      - run: CI=${{ matrix.part == 'usual' }} deploy/test ${{ matrix.part }}
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-reports-${{ matrix.part }}
+          path: '*/target/surefire-reports'
 
   # jlink builds the zip's runtime on Linux, from a Windows JDK of its own version.
   windows-jdk:

@@ -4,7 +4,6 @@ on:
   push:
     branches: [main]
   pull_request:
-  workflow_call:
 
 permissions:
   contents: read
@@ -18,8 +17,7 @@ jobs:
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: '17', cache: maven}
       - run: deploy/test
-      - run: deploy/check-shell
-      - run: deploy/check-javascript
+      - run: deploy/test linters
       - if: failure()
         uses: actions/upload-artifact@v6
         with: {name: test-reports, path: '*/target/surefire-reports'}

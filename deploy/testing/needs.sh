@@ -119,7 +119,11 @@ needs_of() { # PART
     has_history_for "$1" || die "$1 needs the history of the repository"
     needs_to_build
     case $1 in
-        fast | usual | search* | regressions | defects | mistakes | seeds | crashes | damage | reproducible) ;;
+        fast | usual | search* | regressions | defects | mistakes | seeds | crashes | rehearsals | damage | reproducible) ;;
+        linters)
+            needs shellcheck shellcheck
+            needs_node
+            ;;
         upgrade-*)
             needs_qemu
             # Releases up to 0.4.0 assemble their demonstration guest.

@@ -7,28 +7,30 @@ is_ci() { [[ ${CI:-} == true ]]; }
 
 # Prints what the full tier adds to the default tier, whose part is called "usual". One part a line.
 full_parts() {
-    printf '%s\n' extended extended-slow search search-slow clusters samba samba-slow page situations replicas \
-        login scripts procedures-hosts procedures-vms quickstart quickstart-hyperv quickstart-windows-cluster
+    printf '%s\n' linters extended extended-slow search search-slow clusters samba samba-slow page situations \
+        replicas login scripts procedures-hosts procedures-vms quickstart quickstart-hyperv quickstart-windows-cluster
     upgrade_parts | sed -n '$p'
 }
 
 # Prints what the release tier adds to the full tier.
 release_parts() {
-    printf '%s\n' defects mistakes seeds crashes damage long-clusters quickstart-busy endurance soak wine packages \
-        reproducible
+    printf '%s\n' defects mistakes seeds crashes rehearsals damage long-clusters quickstart-busy endurance soak wine \
+        packages reproducible
     upgrade_parts | sed '$d'
 }
 
 upgrade_parts() { releases | awk '{ print "upgrade-" $2 }'; }
 
 # Prints both tiers in parts that are short enough for .ci/run: the cluster tests come in groups of classes.
+# Leaves out what .ci/run runs every time, and LinuxGuestLabTest, all of which "endurance" runs.
 rotating_parts() {
-    { full_parts && release_parts; } | grep -vxE '(long-)?clusters|mistakes|crashes'
+    { full_parts && release_parts; } | grep -vxE 'linters|(long-)?clusters|mistakes|crashes'
     printf 'FailoverCrashesTest#%s\n' '*WithCheckpoints*' '*WithoutCheckpoints*'
+    echo 'PlantedMistakesFitTest,PlantedMistakesTest#*LocalVms*'
     printf 'PlantedMistakesTest#%s\n' '*Fencing*+*NoLongerFits*+without*' '*Ownership*' '*Guests*' '*RollingUpdates*' \
         '*PlannedFailovers*'
     local clusters alone='@Tag\("release"\)|@Isolated' samba='@Tag\("samba"\)'
-    mapfile -t clusters < <(cluster_tests)
+    mapfile -t clusters < <(cluster_tests | grep -vE '/(DrainAndFailover|LinuxGuestLab)Test.java')
     # Two clusters run at a time. A class with long tests is a part of its own. Those on Samba have their parts.
     grep -LE "$alone|$samba" "${clusters[@]}" | class_names | xargs -n 4 | tr ' ' ,
     grep -lE "$alone" "${clusters[@]}" | xargs grep -LE "$samba" | class_names
@@ -58,7 +60,25 @@ minutes_of() { # PART
     case $1 in
         usual | extended* | search* | samba* | scripts | packages | soak | seeds) echo 30 ;;
         PlantedMistakes* | ChangingHosts*) echo 30 ;;
+        linters) echo 10 ;;
         *) echo 25 ;;
+    esac
+}
+
+# Whether a part's result depends on docs/ or the pages at the top. Named test classes are assumed to.
+follows_manual() { # PART
+    case $1 in
+        fast | usual | search | scripts | procedures-* | packages | [!a-z]*) ;;
+        *) return 1 ;;
+    esac
+}
+
+# Whether a part does less in this run than a release asks of it.
+is_shortened() { # PART
+    case $1 in
+        usual) ! lints_everything ;;
+        endurance | soak | quickstart-busy) is_ci ;;
+        *) return 1 ;;
     esac
 }
 
@@ -166,9 +186,9 @@ run_wine() {
             -Ddrover.windowsJava="${XDG_CACHE_HOME:-$HOME/.cache}/drover/windows-jdk/Library/lib/jvm/bin/java.exe"
 }
 
-run_scripts() {
+run_checks() { # NAME...
     local check status=0
-    for check in ci launchers package-scripts powershell windows-package workflows; do
+    for check in "$@"; do
         "deploy/check-$check" || status=1
     done
     return $status
@@ -206,6 +226,7 @@ run_part() { # PART
     case $1 in
         fast) run_tests -Dtest.tags='none()' -Dcontract.seeds=3 ;;
         usual) run_usual ;;
+        linters) run_checks shell javascript ;;
         regressions) run_classes ScenariosTest ;;
         extended) run_tests "$retry" -Dtest.tags='extended & !(laboratory | release | samba | slow)' ;;
         extended-slow) run_tests "$retry" -Dtest.tags='extended & slow & !(laboratory | release | samba)' ;;
@@ -217,18 +238,19 @@ run_part() { # PART
         long-clusters) run_clusters 'laboratory & release & !soak' ;;
         seeds)
             run_classes FuzzTest,RewordingTest,SimulatedEnsembleContractTest,WorldHypervisorContractTest \
-                -Dcontract.seeds=40
+                -Dcontract.seeds=40 -Dtest.tags='release | !(extended | search)'
             ;;
         defects) run_classes DefectsTest ;;
-        mistakes) run_classes 'PlantedMistakes*Test' ;;
-        crashes) run_classes FailoverCrashesTest ;;
+        mistakes) run_classes PlantedMistakesFitTest,PlantedMistakesTest ;;
+        crashes) run_classes FailoverCrashesTest -Dtest.tags=release ;;
+        rehearsals) run_classes SingleHostRehearsalTest -Dtest.tags=release ;;
         damage) run_classes SeededDamageTest ;;
         soak) run_soak ;;
         page) build && deploy/check-page ;;
         situations) build && deploy/check-page --situations && deploy/check-page --replace ;;
         replicas) build && deploy/check-page --replicas && deploy/check-page --planned-failover && deploy/check-page --windows-cluster ;;
         login) build && deploy/check-page --login && deploy/check-page --integrations ;;
-        scripts) build && run_scripts ;;
+        scripts) build && run_checks ci launchers package-scripts powershell windows-package workflows ;;
         procedures-*) build && deploy/check-procedures "${1#procedures-}" ;;
         wine) build && run_wine ;;
         quickstart) deploy/quickstart --check ;;
