@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaField;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,13 +25,22 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Compares the map in docs/develop.md with the code. */
+/** Compares the map with the code: docs/develop.md, and the package-info files that it leads to. */
 @Tag("structure")
 class MapTest {
     private static final String COORDINATOR = "io.drover.engine.coordinator.";
     private static final Pattern PICTURE = Pattern.compile("(?s)flowchart TD\\R(.*?)```");
     private static final Pattern LAYER = Pattern.compile("(?m)^\\| (\\w+) \\| (`.*)$");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
+    private static final Path MAIN = Documentation.ROOT.resolve("daemon/src/main/java");
+    private static final Pattern LINK = Pattern.compile("\\{@link(?:plain)?[\\s*]+([\\w.]+)");
+    /** A class that a package may not import or cannot see is written as code, with its package. */
+    private static final Pattern NAMED_CLASS =
+            Pattern.compile("\\{@code[\\s*]+(?:io\\.drover\\.)?((?:[a-z]+\\.)+[A-Z]\\w+)}");
+
+    private static final Pattern NAMED_TEST = Pattern.compile("\\{@code[\\s*]+(\\w+Test)}");
+    private static final Pattern NAMED_PAGE = Pattern.compile("([\\w/-]+\\.md)\\b");
+    private static final Pattern PACKAGE_LINK = Pattern.compile("\\]\\(\\.\\./([\\w/-]+/package-info\\.java)\\)");
 
     private record Arrow(String from, String to) {}
 
@@ -65,6 +76,80 @@ class MapTest {
                         .map(file -> file.getFileName().toString())
                         .filter(name -> !name.equals("package-info.java")))
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void whatAPackageDescriptionNamesExists() throws IOException {
+        Set<String> classes = sources().stream().map(MapTest::classIn).collect(Collectors.toSet());
+        List<String> tests =
+                files("src/test/java").stream().map(MapTest::simpleNameOf).toList();
+
+        descriptions().forEach((file, text) -> {
+            String ownPackage = classIn(file).replace("package-info", "");
+            assertThat(found(LINK, text))
+                    .as("links in %s", file)
+                    .allMatch(name -> classes.contains(name) || classes.contains(ownPackage + name));
+            assertThat(found(NAMED_CLASS, text))
+                    .as("classes in %s", file)
+                    .allMatch(name -> classes.contains("io.drover." + name));
+            assertThat(found(NAMED_TEST, text)).as("tests in %s", file).allMatch(tests::contains);
+            assertThat(found(NAMED_PAGE, text))
+                    .as("pages in %s", file)
+                    .allMatch(name -> Files.exists(Documentation.ROOT.resolve(name)));
+        });
+    }
+
+    @Test
+    void thePageLeadsToThePackagesThatListTheirDecisions() throws IOException {
+        String section = page.split("## Where is the rest decided\\?", -1)[1].split("\\R## ", -1)[0];
+        List<Path> listing = descriptions().entrySet().stream()
+                .filter(each -> each.getValue().contains("<h2>Where is it decided?</h2>"))
+                .map(Map.Entry::getKey)
+                .toList();
+
+        assertThat(found(PACKAGE_LINK, section).stream().map(Documentation.ROOT::resolve))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(listing);
+    }
+
+    @Test
+    void theAgentsPackageDescribesEachRuleAndEachPartOfAVm() throws IOException {
+        JavaClass vm = ArchitectureTest.PRODUCTION.get("io.drover.engine.agent.TrackedVm");
+        Stream<JavaClass> rules =
+                ArchitectureTest.PRODUCTION.get("io.drover.engine.agent.VmRule").getAllSubclasses().stream();
+        Stream<JavaClass> parts = vm.getFields().stream().map(JavaField::getRawType);
+        List<String> names = Stream.concat(rules, parts)
+                .filter(type -> type.isTopLevelClass() && type.getPackageName().equals(vm.getPackageName()))
+                .map(JavaClass::getSimpleName)
+                .toList();
+
+        assertThat(names).contains("DesiredStates", "KnownRecord");
+        assertThat(found(LINK, Files.readString(MAIN.resolve("io/drover/engine/agent/package-info.java"))))
+                .containsAll(names);
+    }
+
+    private static List<String> found(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(each -> each.group(1)).toList();
+    }
+
+    private static Map<Path, String> descriptions() throws IOException {
+        Map<Path, String> texts = new HashMap<>();
+        for (Path file : sources()) {
+            if (file.endsWith("package-info.java")) {
+                texts.put(file, Files.readString(file));
+            }
+        }
+        return texts;
+    }
+
+    private static String simpleNameOf(Path source) {
+        return source.getFileName().toString().replace(".java", "");
+    }
+
+    /** Returns the qualified name of the class in a source file. */
+    private static String classIn(Path source) {
+        String dotted = Documentation.ROOT.relativize(source).toString().replace(File.separatorChar, '.');
+        return dotted.substring(dotted.indexOf("io.drover."), dotted.lastIndexOf('.'));
     }
 
     private static String layerOf(String name, Map<String, String> layers) {
@@ -123,9 +208,13 @@ class MapTest {
     }
 
     private static List<Path> sources() throws IOException {
+        return files("src/main/java");
+    }
+
+    private static List<Path> files(String folder) throws IOException {
         List<Path> sources = new ArrayList<>();
         for (String module : List.of("daemon", "cluster-sim")) {
-            try (Stream<Path> files = Files.walk(Documentation.ROOT.resolve(module + "/src/main/java"))) {
+            try (Stream<Path> files = Files.walk(Documentation.ROOT.resolve(module + "/" + folder))) {
                 files.filter(Files::isRegularFile).forEach(sources::add);
             }
         }

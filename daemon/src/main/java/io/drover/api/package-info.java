@@ -1,4 +1,15 @@
-/** The external interface: gRPC services, HTTP pages, JSON and events. */
+/**
+ * The external interface: gRPC services, HTTP pages, JSON and events.
+ *
+ * <h2>Where is it decided?</h2>
+ *
+ * <ul>
+ *   <li>How much memory can queries take? {@link Turns} limits the answers being built,
+ *       {@link io.drover.api.access.UnreadAnswers UnreadAnswers} those being sent, and {@code api.history.WatchIndex}
+ *       the uptime history.
+ *   <li>What is known of a Windows cluster without a coordinator? {@link SurvivorStatus}.
+ * </ul>
+ */
 @NullMarked
 package io.drover.api;
 

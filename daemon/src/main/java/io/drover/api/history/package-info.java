@@ -1,4 +1,13 @@
-/** The histories of availability and load, which agents keep in their data folders and not in ZooKeeper. */
+/**
+ * The histories of availability and load, which agents keep in their data folders and not in ZooKeeper.
+ *
+ * <h2>Where is it decided?</h2>
+ *
+ * <ul>
+ *   <li>When does an outage begin, and what caused it? {@link LapseTracker}, and {@link UnseenTime} for time that no
+ *       coordinator saw.
+ * </ul>
+ */
 @NullMarked
 package io.drover.api.history;
 

@@ -11,6 +11,13 @@
  *
  * <p>docs/reference/model.md lists each of these rules and what breaks without it. The model is
  * {@code io.drover.sim.model.LeaseRules}.
+ *
+ * <h2>Where is it decided?</h2>
+ *
+ * <ul>
+ *   <li>Is a lease renewed? {@link LeaseVoter}.
+ *   <li>When have a node's lease and the time to turn its guests off run out? {@link ReleaseProof}.
+ * </ul>
  */
 @NullMarked
 package io.drover.engine.lease;

@@ -1,6 +1,14 @@
 /**
  * Decides the steps of a maintenance run. Whoever leads the run asks {@link io.drover.engine.maintenance.NextStep},
  * carries the step out, and asks again with the result.
+ *
+ * <h2>Where is it decided?</h2>
+ *
+ * <ul>
+ *   <li>What is the next step of a rolling update? {@link NextStep}.
+ *   <li>Does the cluster begin one, and may a host reboot? {@code engine.coordinator.requests.MaintenanceOrders} and
+ *       {@code engine.coordinator.requests.HostTurns}.
+ * </ul>
  */
 @NullMarked
 package io.drover.engine.maintenance;

@@ -65,6 +65,14 @@
  *       io.drover.engine.migration.Recovery}</td></tr>
  *   <tr><td>a host</td><td>any</td><td>not decided here: the coordinator's, once it is proved dead</td></tr>
  * </table>
+ *
+ * <h2>Where is it decided?</h2>
+ *
+ * <ul>
+ *   <li>Does the target accept a migration? {@link AdmissionControl}.
+ *   <li>When has a migration stopped making progress? {@link LastProgress}.
+ *   <li>Who keeps the guest after an interrupted migration? {@link Recovery}.
+ * </ul>
  */
 @NullMarked
 package io.drover.engine.migration;

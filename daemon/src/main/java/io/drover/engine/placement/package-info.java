@@ -1,4 +1,14 @@
-/** Pure logic for VM placement, with an independent plan checker. */
+/**
+ * Pure logic for VM placement, with an independent plan checker.
+ *
+ * <h2>Where is it decided?</h2>
+ *
+ * <ul>
+ *   <li>Which host suits a VM best? {@link Fit} has the hard rules, and {@link Preferences} the rest. {@link Placement}
+ *       applies both.
+ *   <li>What if VMs do not fit one after the other? {@link Planner}.
+ * </ul>
+ */
 @NullMarked
 package io.drover.engine.placement;
 

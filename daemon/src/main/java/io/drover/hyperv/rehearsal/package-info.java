@@ -1,6 +1,15 @@
 /**
  * Tries failovers out on two real hosts, with scratch VMs. {@link io.drover.hyperv.rehearsal.Trials} has the steps and
  * their verdicts, and {@link io.drover.hyperv.rehearsal.HostRehearsals} plays one host's part.
+ *
+ * <h2>Where is it decided?</h2>
+ *
+ * <ul>
+ *   <li>What does a test failover try, and what follows from it? {@link Trials}, and {@link PlannedFailoverTrial} for a
+ *       planned one.
+ *   <li>What does the self-test check? Each {@link io.drover.hyperv.assumptions.Assumption Assumption}.
+ *       {@link SingleHostRehearsal} is its rehearsal on one host.
+ * </ul>
  */
 @NullMarked
 package io.drover.hyperv.rehearsal;

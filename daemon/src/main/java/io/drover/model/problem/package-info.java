@@ -1,4 +1,14 @@
-/** Problems, obstacles and errors, with their messages. */
+/**
+ * Problems, obstacles and errors, with their messages.
+ *
+ * <h2>Where is it decided?</h2>
+ *
+ * <ul>
+ *   <li>What keeps a VM from moving? {@link Obstacles}.
+ *   <li>Which problems have one cause? {@link FaultGroup}.
+ *   <li>How is a problem worded? {@link FaultCatalog}.
+ * </ul>
+ */
 @NullMarked
 package io.drover.model.problem;
 

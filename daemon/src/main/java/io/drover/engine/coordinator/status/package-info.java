@@ -1,4 +1,18 @@
-/** The status of VMs, rules and the quorum, as shown to operators. */
+/**
+ * The status of VMs, rules and the quorum, as shown to operators.
+ *
+ * <h2>Where is it decided?</h2>
+ *
+ * <ul>
+ *   <li>Which problems does the status list? {@link Diagnosis} finds them, and
+ *       {@link io.drover.model.problem.FaultCatalog FaultCatalog} words them.
+ *   <li>Could a VM fail over now? {@link Validation}.
+ *   <li>How long would that take? {@link FailoverEstimator}.
+ *   <li>What came of a host's last failover? {@link FailoverNews}.
+ *   <li>Does a host work again after its update? {@link HostAfterUpdate}. {@link PlannedFaults} says which of its
+ *       problems are no news.
+ * </ul>
+ */
 @NullMarked
 package io.drover.engine.coordinator.status;
 
