@@ -16,6 +16,7 @@ import io.drover.model.node.ProofKind;
 import io.drover.model.node.VoterSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -76,7 +77,7 @@ class NameTakeoverTest {
                 .build();
     }
 
-    private static TreeSet<NodeId> nodes(String names) {
+    private static SortedSet<NodeId> nodes(String names) {
         TreeSet<NodeId> nodes = new TreeSet<>();
         List.of(names.split(" ", -1)).forEach(name -> nodes.add(new NodeId(name)));
         return nodes;

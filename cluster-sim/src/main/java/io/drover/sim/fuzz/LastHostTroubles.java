@@ -56,7 +56,9 @@ final class LastHostTroubles {
 
     private long failOver(long begin) {
         moments.add(at(begin, new Act.Power(survivor, true)));
-        others.stream().filter(node -> dice.chance(0.4)).forEach(node -> moments.add(at(begin, new Act.Power(node, true))));
+        others.stream()
+                .filter(node -> dice.chance(0.4))
+                .forEach(node -> moments.add(at(begin, new Act.Power(node, true))));
         long forcedAt = begin + LONGEST_BOOT;
         moments.add(at(forcedAt, new Act.ForceQuorum(Optional.of(survivor))));
         for (int i = 1; i <= TRIES; i++) {
@@ -78,7 +80,8 @@ final class LastHostTroubles {
         others.forEach(node -> moments.add(at(begin + dice.between(0, LONGEST_BOOT), new Act.Power(node, true))));
         long end = begin + LONGEST_BOOT + dice.between(0, 60 * SECOND);
         if (dice.chance(0.25)) {
-            moments.add(at(end, dice.chance(0.5) ? new Act.Reboot(last) : new Act.ProcessFault(last, Act.ProcessAct.RESTART)));
+            moments.add(at(
+                    end, dice.chance(0.5) ? new Act.Reboot(last) : new Act.ProcessFault(last, Act.ProcessAct.RESTART)));
             end += LONGEST_SHUTDOWN + LONGEST_BOOT;
         }
         return end;

@@ -75,7 +75,8 @@ final class AgentServer {
         for (Machine host : world.machines()) {
             hosts.put(
                     host.number(),
-                    world.eras().of(machine)
+                    world.eras()
+                            .of(machine)
                             .truth(RecordKey.of(host.id()))
                             .map(record -> ServerHost.of(record, replaceAfter))
                             .orElse(ServerHost.RETIRED));
@@ -86,7 +87,8 @@ final class AgentServer {
                         members.servers(),
                         members.called(),
                         hosts,
-                        world.eras().of(machine)
+                        world.eras()
+                                .of(machine)
                                 .truth(RecordKey.CONFIG)
                                 .map(settings -> settings.placement().racks())
                                 .orElse(Racks.NONE),

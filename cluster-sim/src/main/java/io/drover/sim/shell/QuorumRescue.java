@@ -1,8 +1,8 @@
 package io.drover.sim.shell;
 
-import io.drover.model.NodeId;
 import io.drover.engine.coordinator.requests.QuorumForcing;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.model.NodeId;
 import io.drover.sim.world.Machine;
 
 /** What an operator does before each attempt to force the quorum. Careless operators are outside the promises. */

@@ -307,7 +307,8 @@ public final class SimCluster {
     /** Returns the coordinator. If several agents claim the role, the newest epoch of the latest era wins. */
     public Optional<SimAgent> coordinator() {
         return agents.values().stream()
-                .filter(agent -> agent.node().seat().isSeated() && !world.eras().isLeftBehind(agent.machine().id()))
+                .filter(agent -> agent.node().seat().isSeated()
+                        && !world.eras().isLeftBehind(agent.machine().id()))
                 .max(Comparator.comparingLong(SimCluster::epochOf));
     }
 

@@ -1,8 +1,8 @@
 package io.drover.sim.shell;
 
-import io.drover.sim.world.Eras;
 import io.drover.node.port.LocalServer;
 import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.Eras;
 import io.drover.sim.world.Machine;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

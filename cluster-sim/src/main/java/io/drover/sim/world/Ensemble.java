@@ -10,11 +10,9 @@ import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.kernel.Kernel;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -64,7 +62,6 @@ public final class Ensemble {
     final List<StoreServer> servers = new ArrayList<>();
     final List<StoreClient> clients = new ArrayList<>();
 
-
     int leader;
     int leadership;
     private long electionAt = -1;
@@ -85,7 +82,11 @@ public final class Ensemble {
     /** Returns a copy of an ensemble that has no leader. It has no hosts until they {@linkplain #admit move} there. */
     Ensemble copy() {
         Ensemble copy = new Ensemble(
-                kernel, dice.of("copy at " + kernel.now()), network, servers.stream().map(server -> server.host).toList(), journal);
+                kernel,
+                dice.of("copy at " + kernel.now()),
+                network,
+                servers.stream().map(server -> server.host).toList(),
+                journal);
         copy.leader = -1;
         copy.tree.copy(tree);
         copy.members.copy(members);

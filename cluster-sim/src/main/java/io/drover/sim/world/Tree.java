@@ -1,9 +1,5 @@
 package io.drover.sim.world;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.TreeSet;
-import java.util.SortedSet;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
@@ -12,7 +8,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The coordination service's records and their recent history. */
@@ -178,7 +178,10 @@ final class Tree {
     void copy(Tree other) {
         zxid = other.zxid;
         changes.putAll(other.changes);
-        other.folders.values().forEach(folder -> folder.values().forEach(node -> node(node.key).history.addAll(node.history)));
+        other.folders
+                .values()
+                .forEach(folder ->
+                        folder.values().forEach(node -> node(node.key).history.addAll(node.history)));
     }
 
     /** Undoes all transactions after the given one. Their numbers are not used again. */

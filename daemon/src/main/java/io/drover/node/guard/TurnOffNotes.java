@@ -29,7 +29,7 @@ public final class TurnOffNotes {
 
     /** Writes or replaces a caller's note. The two callers have their own, because either may hang in a request. */
     void note(VmId vm, Caller caller, long mayTakeEffectUntil) {
-        long key = 1L << (CALLERS_AT + caller.ordinal()) | Integer.toUnsignedLong(hash(vm));
+        long key = 1L << (caller == Caller.AGENT ? CALLERS_AT : CALLERS_AT + 1) | Integer.toUnsignedLong(hash(vm));
         // The fraction of a second is rounded up.
         long note = (seconds(mayTakeEffectUntil) + 1) << SECOND_AT | key;
         if (!replaceFirst(word -> (word & KEY) == key, note)) {

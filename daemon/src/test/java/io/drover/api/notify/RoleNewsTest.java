@@ -82,11 +82,9 @@ class RoleNewsTest {
         windows.role("r2", "HV1", RoleState.ONLINE);
         pass(400);
 
-        assertThat(messages)
-                .singleElement()
-                .asString()
-                .startsWith("CRITICAL: hv2 is out of its Windows cluster: Windows restarted 1 role\n"
-                        + "  now running on hv1: r2\n")
-                .contains("Start-ClusterNode");
+        assertThat(messages).singleElement().asString().startsWith("""
+            CRITICAL: hv2 is out of its Windows cluster: Windows restarted 1 role
+              now running on hv1: r2
+            """).contains("Start-ClusterNode");
     }
 }

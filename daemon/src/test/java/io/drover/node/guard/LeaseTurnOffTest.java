@@ -26,6 +26,10 @@ class LeaseTurnOffTest extends GuardFixture {
         turnOff = LeaseTurnOff.ofGuard(loop, file, guests, log);
     }
 
+    private void send(VmId vm) {
+        var unused = request(vm);
+    }
+
     private CompletableFuture<Outcome> request(VmId vm) {
         return turnOff.ifRunning(vm, () -> true).toCompletableFuture();
     }
@@ -89,7 +93,7 @@ class LeaseTurnOffTest extends GuardFixture {
         IntStream.range(0, 50).forEach(number -> guests.states.put(new VmId("vm" + number), State.RUNS));
         List<VmId> all = List.copyOf(guests.states.keySet());
 
-        loop.execute(() -> all.forEach(this::request));
+        loop.execute(() -> all.forEach(this::send));
 
         assertThat(guests.states).isEmpty();
         assertThat(guests.listings).isOne();
@@ -140,13 +144,13 @@ class LeaseTurnOffTest extends GuardFixture {
 
     @Test
     void aNoteOutlastsTheRequestBySecondsAndOneWithoutAnAnswerByMinutes() {
-        request(ONE);
+        send(ONE);
         guests.mayEndProcesses = false;
         guests.turnOffAnswer = CompletableFuture.failedStage(
                 new HypervisorException(HypervisorException.Kind.UNREACHABLE, "no answer", ""));
         assertThat(request(TWO)).isCompletedExceptionally();
         guests.turnOffAnswer = CompletableFuture.completedStage(false);
-        request(TWO);
+        send(TWO);
 
         List.of(ONE, TWO).forEach(vm -> file.turnOffs().removeIfOver(vm, at(15)));
         assertThat(noted()).containsExactlyInAnyOrder(ONE, TWO);
