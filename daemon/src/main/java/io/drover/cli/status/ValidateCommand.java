@@ -61,9 +61,9 @@ import picocli.CommandLine.Parameters;
             "For Hyper-V hosts, also shows the last test failover, the state of Hyper-V Replica, and which VMs could"
                     + " be recovered from their replicas. Warns if no voter can see a running host's signs of life.",
             "Exit code 1: a highly available VM cannot fail over, a VM cannot be recovered from its replica, a host"
-                + " cannot be drained of VMs that are not recoverable, a fencing device fails its test, replication is"
-                + " failing or unknown, a Windows failover cluster has a problem, or no VM would start after a power"
-                + " failure."
+                    + " cannot be drained of VMs that are not recoverable, a fencing device fails its test, replication is"
+                    + " failing or unknown, a Windows failover cluster has a problem, or no VM would start after a power"
+                    + " failure."
         })
 public final class ValidateCommand extends BaseCommand.Client {
     private static final Set<FaultKind> DECISIVE = Set.of(FaultKind.FENCING_DEVICE, FaultKind.NO_COLD_START);

@@ -47,16 +47,16 @@ public final class Inventory {
     private static final CimQuery SUMMARIES = CimQuery.of(
                     CimNamespace.VIRTUALIZATION,
                     "SELECT"
-                        + " Name,ElementName,NumberOfProcessors,EnabledState,OtherEnabledState,ProcessorLoad,MemoryUsage,"
-                        + "MemoryAvailable,Heartbeat,UpTime,HealthState,OperationalStatus,ReplicationMode,ReplicationState"
-                        + " FROM Msvm_SummaryInformation")
+                            + " Name,ElementName,NumberOfProcessors,EnabledState,OtherEnabledState,ProcessorLoad,MemoryUsage,"
+                            + "MemoryAvailable,Heartbeat,UpTime,HealthState,OperationalStatus,ReplicationMode,ReplicationState"
+                            + " FROM Msvm_SummaryInformation")
             .withBatch(200); // About 500 bytes each, so even long names stay below the smallest limit, 150 KB.
 
     private static final CimQuery COMPUTERS = CimQuery.of(
                     CimNamespace.VIRTUALIZATION,
                     "SELECT"
-                        + " Name,ElementName,EnabledState,OtherEnabledState,HealthState,OperationalStatus,ReplicationMode,ReplicationState"
-                        + " FROM Msvm_ComputerSystem")
+                            + " Name,ElementName,EnabledState,OtherEnabledState,HealthState,OperationalStatus,ReplicationMode,ReplicationState"
+                            + " FROM Msvm_ComputerSystem")
             .withBatch(200);
 
     private static final CimQuery SERVICE = CimQuery.all(HostCalls.management().cimClass());
