@@ -6,9 +6,11 @@ import io.drover.model.node.VoterSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The ensembles that a forced quorum leaves behind. Their hosts keep the old members and records, and form a cluster of
@@ -67,7 +69,7 @@ public final class Eras {
      */
     public List<Machine> force(Machine host) {
         Ensemble latest = world.ensemble();
-        SortedSet<Integer> left = latest.numbers(server -> server.host == host && server.isAlive());
+        NavigableSet<Integer> left = new TreeSet<>(latest.numbers(server -> server.host == host && server.isAlive()));
         if (left.isEmpty() || latest.leader >= 0 || latest.canElect()) {
             return List.of();
         }

@@ -169,8 +169,9 @@ public final class SimPlannedFailovers {
     }
 
     void cancel(ReplicaSide side) {
-        if (isSending(side)) {
-            jobs.remove(side).progress = Progress.FAILED;
+        Job job = jobs.get(side);
+        if (job != null && job.progress == Progress.RUNNING) {
+            job.progress = Progress.FAILED;
         }
         side.isPrepared = false;
         side.peer().awaitRegularCopy();
