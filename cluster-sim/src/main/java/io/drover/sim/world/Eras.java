@@ -6,11 +6,9 @@ import io.drover.model.node.VoterSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The ensembles that a forced quorum leaves behind. Their hosts keep the old members and records, and form a cluster of
@@ -69,7 +67,7 @@ public final class Eras {
      */
     public List<Machine> force(Machine host) {
         Ensemble latest = world.ensemble();
-        NavigableSet<Integer> left = new TreeSet<>(latest.numbers(server -> server.host == host && server.isAlive()));
+        SortedSet<Integer> left = latest.numbers(server -> server.host == host && server.isAlive());
         if (left.isEmpty() || latest.leader >= 0 || latest.canElect()) {
             return List.of();
         }
@@ -95,7 +93,7 @@ public final class Eras {
     private void noteMajority(List<NodeId> dropped) {
         VoterSet voters = world.ensemble().truth(RecordKey.VOTERS).orElseThrow();
         // A set that is not known yet does not count.
-        SortedSet<NodeId> counted = voters.known() ? voters.members() : voters.previous();
+        Set<NodeId> counted = voters.known() ? voters.members() : voters.previous();
         long lost = dropped.stream().filter(counted::contains).count();
         if (lost > 1 && lost > counted.size() / 2) {
             withMajority.addAll(dropped);

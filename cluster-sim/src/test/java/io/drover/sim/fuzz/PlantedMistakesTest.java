@@ -117,10 +117,8 @@ class PlantedMistakesTest {
                 mistake(
                         "the last changes count as sent once the source has answered",
                         EVIDENCE,
-                        ".filter(result -> result.percent() == ReplicaResult.COMPLETE)\n"
-                                + "                .flatMap(ReplicaResult::copy)\n"
-                                + "                .filter(ReplicatedCopy::isPrepared)",
-                        "",
+                        "ReplicaOrder.Kind.SYNCHRONIZE)",
+                        "ReplicaOrder.Kind.SYNCHRONIZE).isPresent() || Optional.<ReplicaResult>empty()",
                         Profile.PLANNED_FAILOVERS,
                         400),
                 mistake(
