@@ -95,6 +95,15 @@ public final class QuorumForcing {
                 .findFirst();
     }
 
+    /** A fenced agent rejoins when a voter refuses its lease, or when it starts. Without voters, only a start is left. */
+    private static String whyNoVoter(ClusterView view) {
+        return view.nodes().values().stream()
+                .filter(node -> NodeStates.isHeard(node, view.now()))
+                .findFirst()
+                .map(node -> node.id() + " was declared down and has not rejoined; restart its agent")
+                .orElse("no node reports");
+    }
+
     private static Optional<Verdict> refusal(ClusterView view, Request.ForceQuorum request) {
         if (hasMajority(view)) {
             return request.formerServers().isEmpty()
@@ -110,7 +119,7 @@ public final class QuorumForcing {
                 .flatMap(node -> delay(node, view).map(why -> node.id() + " " + why).stream())
                 .findFirst()
                 .or(() -> NodeStates.isSettling(view) ? Optional.of(SETTLING) : Optional.empty())
-                .or(() -> firstVoter(view).isPresent() ? Optional.empty() : Optional.of("no node reports"))
+                .or(() -> firstVoter(view).isPresent() ? Optional.empty() : Optional.of(whyNoVoter(view)))
                 .map(why -> new Verdict.Refused(
                         RequestError.of(ErrorKind.NO_COORDINATOR, NOT_FORCED + " yet", why, "try again in a minute")));
     }

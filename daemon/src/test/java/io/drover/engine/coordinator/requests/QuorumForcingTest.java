@@ -218,6 +218,17 @@ class QuorumForcingTest extends FailoverFixture {
     }
 
     @Test
+    void theLastNodeIsToldHowToRejoinIfItWasDeclaredDown() {
+        ClusterModel cluster = withoutMajority(30);
+        cluster.put(FencingRequests.confirmed(cluster.node("hv1"), "it did not answer", cluster.view()));
+
+        assertWaits(cluster, "hv1 was declared down and has not rejoined; restart its agent");
+
+        cluster.host("hv1").restartAgent();
+        assertThat(cluster.ticks(2).ask(force())).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    @Test
     void itWaitsWhileNoNodeReports() {
         ClusterModel cluster = withoutMajority(0);
         cluster.host("hv1").powerOff();
