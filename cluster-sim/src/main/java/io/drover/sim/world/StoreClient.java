@@ -231,7 +231,10 @@ public final class StoreClient implements RecordStore {
     public CompletionStage<CommitOutcome> commit(Transaction transaction, Optional<Long> asCoordinator) {
         List<Write> writes = StoreWrites.of(transaction);
         int checks = transaction.epoch().isPresent() ? 1 : 0;
-        return write(asCoordinator, writes, checks == 1 && epochSession != 0 && epochSession != link.session)
+        if (checks == 1 && epochSession != 0 && epochSession != link.session) {
+            return staleEpoch(transaction.epoch().orElse(0L) + 1);
+        }
+        return write(asCoordinator, writes)
                 .thenCompose(result -> {
                     if (result instanceof WritePipeline.Result.Refused refused && refused.index() < checks) {
                         return staleEpoch(transaction.epoch().orElse(0L) + 1);
@@ -276,13 +279,8 @@ public final class StoreClient implements RecordStore {
     }
 
     private CompletionStage<WritePipeline.Result> write(Optional<Long> epoch, List<Write> writes) {
-        return write(epoch, writes, false);
-    }
-
-    /** Sends writes as one transaction, unless their epoch is that of an earlier session. */
-    private CompletionStage<WritePipeline.Result> write(Optional<Long> epoch, List<Write> writes, boolean isOutdated) {
         CompletableFuture<WritePipeline.Result> answer = new CompletableFuture<>();
-        if (!link.isConnected() || isOutdated) {
+        if (!link.isConnected()) {
             program.after(
                     MILLI,
                     () -> answer.completeExceptionally(

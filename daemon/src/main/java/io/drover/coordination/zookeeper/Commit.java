@@ -176,7 +176,7 @@ final class Commit {
         }
         AsyncClient client = committer.client();
         if (epoch.isPresent() && client.hasLeftSessionOfEpoch()) {
-            return Committer.conflict("not sent: the coordinator's session has ended");
+            return staleEpoch();
         }
         PathLayout layout = committer.layout();
         List<Op> operations = new ArrayList<>();
