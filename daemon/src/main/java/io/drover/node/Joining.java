@@ -206,7 +206,8 @@ final class Joining {
             if (found.filter(node -> node.incarnation() == incarnation).isPresent()) {
                 fenced.run();
             } else {
-                ending.accept("this node's record was taken over: " + why);
+                ports.log().detail(() -> "node " + self.id() + ": " + why);
+                ending.accept("another agent has joined the cluster under this node's name");
             }
         });
     }
