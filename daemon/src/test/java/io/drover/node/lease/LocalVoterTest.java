@@ -323,7 +323,9 @@ class LocalVoterTest {
     void promiseIsLongerThanUsualOnceThatIsOnTheDisk() throws Exception {
         LocalVoter localVoter = member();
         Duration more = LEASE.plusSeconds(2);
+        breakDisk();
         assertThat(localVoter.renew(B, 1, 1, more).promised()).isEqualTo(LEASE);
+        repairDisk();
         get(localVoter.announce(FIRST, Map.of(B, 0L), 1));
 
         assertThat(localVoter.renew(B, 1, 1, more).promised()).isEqualTo(more);
