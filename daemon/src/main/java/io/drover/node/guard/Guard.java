@@ -332,8 +332,8 @@ public final class Guard {
         }
         // The agent may have regained its lease and cleared the mark while the host was pausing this guest.
         page.setHeld(true);
-        page.setPaused(vm);
         page.noteHeld(vm);
+        page.setPaused(vm);
         watch.held(vm, loop.nanos());
         actSoon();
         tell(

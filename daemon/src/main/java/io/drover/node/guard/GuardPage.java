@@ -220,10 +220,23 @@ public final class GuardPage {
         set(AT_PAUSED, mark(vm.value()));
     }
 
-    /** Returns a test for the guest that the guard paused last; empty if it has paused none since the last call. */
+    /**
+     * Returns a test for the guest that the guard paused last, and for the others that are noted as held: it pauses them
+     * all at once. Empty if it has paused none since the last call.
+     */
     public Optional<Predicate<VmId>> takePaused() {
         long paused = (long) WORD.getAndSet(page, AT_PAUSED, 0L);
-        return paused == 0 ? Optional.empty() : Optional.of(vm -> mark(vm.value()) == paused);
+        return paused == 0 ? Optional.empty() : Optional.of(vm -> mark(vm.value()) == paused || isNotedHeld(vm));
+    }
+
+    private boolean isNotedHeld(VmId vm) {
+        long mark = mark(vm.value());
+        for (int at = AT_HELD_GUESTS; at < AT_COPY; at += Long.BYTES) {
+            if (get(at) == mark) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

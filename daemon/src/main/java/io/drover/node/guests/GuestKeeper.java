@@ -260,7 +260,7 @@ public final class GuestKeeper {
             toldMark = isMarked;
             give(new NodeEvent.HoldMarkChanged(isMarked));
         }
-        lease.takePausedByGuard().ifPresent(vm -> give(new NodeEvent.PausedByGuard(vm)));
+        lease.takePausedByGuard().forEach(vm -> give(new NodeEvent.PausedByGuard(vm)));
         if (lease.isRevoked() && !toldRevoked) {
             toldRevoked = true;
             give(new NodeEvent.Revoked());

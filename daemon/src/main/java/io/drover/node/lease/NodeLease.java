@@ -50,12 +50,13 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
         return keeper.checkLateReturn();
     }
 
-    /** Returns the protected guest that the guard paused last, if it has paused one since the last call. */
-    public Optional<VmId> takePausedByGuard() {
+    /** Returns the protected guests that the guard has paused, if it has paused one since the last call. */
+    public List<VmId> takePausedByGuard() {
         return keeper.page()
                 .takePaused()
-                .flatMap(isPaused ->
-                        guests().entries().keySet().stream().filter(isPaused).findFirst());
+                .map(isPaused ->
+                        guests().entries().keySet().stream().filter(isPaused).toList())
+                .orElse(List.of());
     }
 
     /** Notes that a guest was saved for the lease, or may yet be paused for it. Once this returns, the note outlives the process. */

@@ -42,6 +42,18 @@ class GuardPageTest {
     }
 
     @Test
+    void everyGuestThatTheGuardPausedIsToldOnce() {
+        List<VmId> paused = List.of(new VmId("db"), new VmId("web"));
+        for (VmId vm : paused) {
+            page.noteHeld(vm);
+            page.setPaused(vm);
+        }
+
+        assertThat(page.takePaused().orElseThrow()).acceptsAll(paused).rejects(new VmId("other"));
+        assertThat(page.takePaused()).isEmpty();
+    }
+
+    @Test
     void aHeldGuestIsKeptUntilItIsLeftOutOrTheHostBoots() {
         VmId db = new VmId("db");
         VmId web = new VmId("web");
