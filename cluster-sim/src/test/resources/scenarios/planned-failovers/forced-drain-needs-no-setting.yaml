@@ -1,4 +1,4 @@
-name: a forced drain leaves a VM alone that is not set to fail over
+name: a forced drain moves a VM to its replica without the setting
 nodes: {count: 2}
 registrations: true
 featureLevel: 9
@@ -8,4 +8,4 @@ timeline:
   - {at: 60s, drain: {node: node1, force: true}}
 until: 600s
 expect:
-  vms: {db: {node: node1, state: running, restarts: 0}}
+  vms: {db: {node: node2, state: running, restarts: 1}}
