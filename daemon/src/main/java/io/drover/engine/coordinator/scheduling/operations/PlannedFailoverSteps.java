@@ -113,8 +113,9 @@ final class PlannedFailoverSteps {
 
     private static OperationStep followStart(
             Round round, Operation operation, OperationStep step, VmRecord vm, PlannedFailover planned) {
+        // A guest may act on a shutdown request much later. Its agent starts it then, so a cancellation need not wait.
         boolean runs = vm.phase() instanceof Phase.Placed placed
-                && !vm.isShutdownPending()
+                && (!vm.isShutdownPending() || operation.cancelRequested())
                 && Reports.isRunningOn(round.view(), vm.id(), placed.owner());
         if (runs || vm.desired() == DesiredState.OFF || vm.isKeptSaved() || round.isStopped()) {
             return ended(round, operation, step, planned);
