@@ -89,19 +89,15 @@ public final class QuorumForcing {
                         .by(actor));
     }
 
+    /**
+     * A node that was declared down rejoins when a voter answers it. If no other node is left, it has to be that voter
+     * itself.
+     */
     private static Optional<NodeId> firstVoter(ClusterView view) {
-        return view.nodes().keySet().stream()
-                .filter(node -> VoterChoice.isAlive(node, view))
-                .findFirst();
-    }
-
-    /** A fenced agent rejoins when a voter refuses its lease, or when it starts. Without voters, only a start is left. */
-    private static String whyNoVoter(ClusterView view) {
         return view.nodes().values().stream()
                 .filter(node -> NodeStates.isHeard(node, view.now()))
-                .findFirst()
-                .map(node -> node.id() + " was declared down and has not rejoined; restart its agent")
-                .orElse("no node reports");
+                .map(NodeView::id)
+                .min(Comparator.comparing(node -> !VoterChoice.isAlive(node, view)));
     }
 
     private static Optional<Verdict> refusal(ClusterView view, Request.ForceQuorum request) {
@@ -119,7 +115,7 @@ public final class QuorumForcing {
                 .flatMap(node -> delay(node, view).map(why -> node.id() + " " + why).stream())
                 .findFirst()
                 .or(() -> NodeStates.isSettling(view) ? Optional.of(SETTLING) : Optional.empty())
-                .or(() -> firstVoter(view).isPresent() ? Optional.empty() : Optional.of(whyNoVoter(view)))
+                .or(() -> firstVoter(view).isPresent() ? Optional.empty() : Optional.of("no node reports"))
                 .map(why -> new Verdict.Refused(
                         RequestError.of(ErrorKind.NO_COORDINATOR, NOT_FORCED + " yet", why, "try again in a minute")));
     }

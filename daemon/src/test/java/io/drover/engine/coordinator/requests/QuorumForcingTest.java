@@ -218,14 +218,12 @@ class QuorumForcingTest extends FailoverFixture {
     }
 
     @Test
-    void theLastNodeIsToldHowToRejoinIfItWasDeclaredDown() {
+    void theLastNodeBecomesTheVoterEvenIfItWasDeclaredDown() {
         ClusterModel cluster = withoutMajority(30);
         cluster.put(FencingRequests.confirmed(cluster.node("hv1"), "it did not answer", cluster.view()));
 
-        assertWaits(cluster, "hv1 was declared down and has not rejoined; restart its agent");
-
-        cluster.host("hv1").restartAgent();
-        assertThat(cluster.ticks(2).ask(force())).isInstanceOf(Verdict.Accepted.class);
+        assertThat(cluster.ask(force())).isInstanceOf(Verdict.Accepted.class);
+        assertThat(cluster.view().voters().members()).containsExactly(new NodeId("hv1"));
     }
 
     @Test
