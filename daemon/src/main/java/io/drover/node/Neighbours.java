@@ -39,6 +39,7 @@ public final class Neighbours {
     private volatile SortedMap<NodeId, String> addresses = Collections.emptySortedMap();
     private volatile Optional<NodeId> coordinator = Optional.empty();
     private final Set<NodeId> seen = new HashSet<>();
+    private final Set<NodeId> followed = new HashSet<>();
     private boolean isReading;
 
     /**
@@ -69,7 +70,7 @@ public final class Neighbours {
     }
 
     /** Reads the addresses of the live nodes again, unless that is under way. */
-    void readLive() {
+    private void readLive() {
         if (isReading) {
             return;
         }
@@ -104,6 +105,21 @@ public final class Neighbours {
                             .filter(address -> !address.isEmpty())
                             .ifPresent(address -> found.accept(node, address));
                 });
+            }
+        }
+    }
+
+    /**
+     * Reports each address of these voters as soon as they join. A lease may depend on a voter that has just returned
+     * at another address, and cannot wait for the next poll.
+     */
+    void followVoters(Collection<NodeId> voters, BiConsumer<NodeId, String> found) {
+        for (NodeId voter : voters) {
+            if (followed.add(voter)) {
+                new RecordReader(loop, store, log)
+                        .follow(
+                                new RecordKey<>(RecordKind.LIVE, voter.value()),
+                                live -> live.ifPresent(node -> found.accept(voter, node.grpcAddress())));
             }
         }
     }

@@ -303,8 +303,8 @@ public final class Node {
                 RecordKey.VOTERS,
                 found -> found.ifPresent(voters -> {
                     lease.keeper().votersAre(voters);
-                    // The next renewal may need a voter whose address is unknown here, or has just changed.
-                    neighbours.readLive();
+                    neighbours.followVoters(
+                            voters.members(), (voter, address) -> lease.keeper().addressesAre(Map.of(voter, address)));
                     neighbours.lookUpUnseen(voters.members(), lease.keeper()::addressWas);
                 }));
         CompletableFuture<Void> termsKnown = new CompletableFuture<>();
