@@ -154,6 +154,7 @@ public final class ReportCodec {
         report.resources().guestLoads().forEach((vm, load) -> message.putGuestLoads(vm.value(), load));
         report.health().deviceFaults().forEach((node, fault) -> message.putDeviceFaults(node.value(), fault));
         message.setPollAge(Times.toProto(report.health().poll().age()));
+        report.health().poll().at().map(Times::toProto).ifPresent(message::setPolledAt);
         report.health().poll().unconfirmed().forEach(vm -> message.addUnconfirmedGuests(vm.value()));
         report.mayStart().forEach(vm -> message.addMayStart(vm.value()));
         report.lease().terms().map(PolicyCodec::toProto).ifPresent(message::setLeaseTerms);
@@ -270,11 +271,7 @@ public final class ReportCodec {
                         message.getLeaving(),
                         Times.fromProto(message.getClockAhead()),
                         deviceFaults,
-                        new PollReport(
-                                Times.fromProto(message.getPollAge()),
-                                message.getUnconfirmedGuestsList().stream()
-                                        .map(VmId::new)
-                                        .toList())),
+                        poll(message)),
                 abilities(message),
                 message.getVersion(),
                 message.getGrpcAddress(),
@@ -286,6 +283,13 @@ public final class ReportCodec {
     }
 
     /** Agents up to 0.3.0 do not say which kind of hypervisor they have, so it is guessed for them. */
+    private static PollReport poll(ReportRequest message) {
+        return new PollReport(
+                Times.fromProto(message.getPollAge()),
+                message.hasPolledAt() ? Optional.of(Times.fromProto(message.getPolledAt())) : Optional.empty(),
+                message.getUnconfirmedGuestsList().stream().map(VmId::new).toList());
+    }
+
     private static AbilityReport abilities(ReportRequest message) {
         HostAbilities host = TraitsCodec.fromProto(message.getAbilities());
         return new AbilityReport(

@@ -449,7 +449,7 @@ final class Reporting {
                 unconfirmed.add(reported(guest.vm()));
             }
         }
-        return new PollReport(Duration.between(poll.at(), loop.instant()), unconfirmed);
+        return new PollReport(Duration.between(poll.at(), loop.instant()), Optional.of(poll.at()), unconfirmed);
     }
 
     private List<String> whyClosed() {

@@ -52,10 +52,7 @@ final class VmWork {
                 .filter(host -> Reports.isWorkingOn(host, vm))
                 .flatMap(NodeView::heard)
                 .filter(heard -> !heard.report().health().poll().unconfirmed().contains(vm.id()))
-                .map(heard -> new Confirmation(
-                        id,
-                        Duration.between(heard.at(), view.now())
-                                .plus(heard.report().health().poll().age())));
+                .map(heard -> new Confirmation(id, Duration.between(heard.polledAt(), view.now())));
     }
 
     /** Returns why a VM has no confirmation. {@link OutageCause#NOT_STARTED} stands for any wait. */

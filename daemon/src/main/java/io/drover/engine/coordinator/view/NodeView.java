@@ -33,6 +33,7 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
      * A report and its arrival time.
      *
      * @param at when it arrived, on the coordinator's clock
+     * @param delay how much longer it was on its way than the fastest of the node's recent reports
      * @param guests the report's entry for each guest
      * @param renewals the renewals the sender has seen as a voter, by node
      * @param ailing the guests that are silent or stalled
@@ -42,15 +43,27 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
     public record Heard(
             NodeReport report,
             Instant at,
+            Duration delay,
             Map<VmId, GuestReport> guests,
             Map<NodeId, List<RenewalSeen>> renewals,
             List<GuestReport> ailing,
             double guestLoad,
             NodeReport gist) {
+        /** A longer delay means that one of the two clocks has stood still, as in a suspended VM. */
+        private static final Duration DELAY_MAX = Duration.ofSeconds(10);
+
+        /** A delay fades by this fraction of the time that passes, which is more than two clocks drift apart. */
+        private static final int FADING = 100;
+
         public Heard(NodeReport report, Instant at) {
+            this(report, at, Duration.ZERO);
+        }
+
+        private Heard(NodeReport report, Instant at, Duration delay) {
             this(
                     report,
                     at,
+                    delay,
                     byName(report),
                     byNode(report),
                     report.guests().stream()
@@ -63,13 +76,14 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
         /** Wraps the node's next report. Reuses the guest map if it is unchanged, so the index can skip it. */
         public Heard followedBy(NodeReport next, Instant now) {
             if (!next.guests().equals(report.guests())) {
-                return new Heard(next, now);
+                return new Heard(next, now, delayOf(next, now));
             }
             NodeReport said = ReportGist.of(next);
             // The same instance is quick to compare in every round.
             return new Heard(
                     next,
                     now,
+                    delayOf(next, now),
                     guests,
                     byNode(next),
                     ailing,
@@ -77,9 +91,27 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
                     said.equals(gist) ? gist : said);
         }
 
+        /** Compares the time between two arrivals with the time between the two departures. */
+        private Duration delayOf(NodeReport next, Instant now) {
+            Optional<Instant> sent = report.health().poll().sentAt();
+            Optional<Instant> nextSent = next.health().poll().sentAt();
+            if (next.incarnation() != report.incarnation() || sent.isEmpty() || nextSent.isEmpty()) {
+                return Duration.ZERO;
+            }
+            Duration between = Duration.between(sent.get(), nextSent.get());
+            Duration found =
+                    delay.plus(Duration.between(at, now)).minus(between).minusNanos(between.toNanos() / FADING);
+            return found.isNegative() || found.compareTo(DELAY_MAX) > 0 ? Duration.ZERO : found;
+        }
+
+        /** Returns when the node polled its guests for this report, on the coordinator's clock. */
+        public Instant polledAt() {
+            return at.minus(delay).minus(report.health().poll().age());
+        }
+
         /** Returns the same report, as if it had arrived that much later. */
         public Heard later(Duration time) {
-            return new Heard(report, at.plus(time), guests, renewals, ailing, guestLoad, gist);
+            return new Heard(report, at.plus(time), delay, guests, renewals, ailing, guestLoad, gist);
         }
 
         private static Map<NodeId, List<RenewalSeen>> byNode(NodeReport report) {
