@@ -2,6 +2,7 @@ package io.drover.sim.bench;
 
 import io.drover.model.event.Grounds;
 import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.model.text.DurationText;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.Event;
@@ -103,8 +104,20 @@ final class HypervBenchCluster implements AutoCloseable {
                 "--set",
                 "lease.blip=" + DurationText.format(setup.blip()));
         HypervBenchCluster cluster = new HypervBenchCluster(setup, agents);
+        long formedAt = System.nanoTime();
         cluster.load();
+        cluster.outlastStartup(formedAt);
         return cluster;
+    }
+
+    /**
+     * For two leases after a cluster has formed, the coordinator fences no host: its link may still be settling. A power
+     * cut in that time would measure this wait.
+     */
+    private void outlastStartup(long formedAt) {
+        Duration wait = LeaseTerms.HYPERV.withBlip(setup.blip()).duration().multipliedBy(2);
+        Waits.until(
+                "the cluster has settled", LOOK, wait.plus(wait), () -> System.nanoTime() - formedAt > wait.toNanos());
     }
 
     private void load() {

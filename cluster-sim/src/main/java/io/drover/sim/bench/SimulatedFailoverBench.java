@@ -50,6 +50,11 @@ final class SimulatedFailoverBench extends Bench {
     @Option(names = "--vms", defaultValue = "1", description = "VMs on the host that dies. Default: 1.")
     private int vms;
 
+    @Option(
+            names = "--hyperv",
+            description = "Use the lease of a new Hyper-V cluster, which has more time to pause VMs.")
+    private boolean isHyperv;
+
     /** Event times, in nanoseconds of virtual time since the crash. */
     private static final class Moments {
         private Optional<Long> suspected = Optional.empty();
@@ -77,7 +82,7 @@ final class SimulatedFailoverBench extends Bench {
             kind(isFenced, false, figures);
             kind(isFenced, true, figures);
         }
-        Duration unnoticed = LeaseTerms.DEFAULTS.duration();
+        Duration unnoticed = settings().lease().duration();
         while (!unnoticed.isZero() && !isUnnoticed(unnoticed)) {
             unnoticed = unnoticed.minus(STEP);
         }
@@ -215,6 +220,10 @@ final class SimulatedFailoverBench extends Bench {
                 .toList();
         List<ClusterPlan.Vm> all = names().map(vm -> new ClusterPlan.Vm(VmSpec.of(vm, MEMORY), Optional.of(HOST), true))
                 .toList();
-        return new ClusterPlan(nodes, all, ClusterSettings.DEFAULTS, 3, DRIFT_PPM, false);
+        return new ClusterPlan(nodes, all, settings(), 3, DRIFT_PPM, false);
+    }
+
+    private ClusterSettings settings() {
+        return isHyperv ? ClusterSettings.DEFAULTS.withLease(LeaseTerms.HYPERV) : ClusterSettings.DEFAULTS;
     }
 }
