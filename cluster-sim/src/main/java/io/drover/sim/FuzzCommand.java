@@ -12,6 +12,7 @@ import io.drover.sim.shell.Defect;
 import io.drover.sim.shell.Defects;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,6 +92,13 @@ public final class FuzzCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "Write each history that fails to this folder as a scenario, also with --defect.")
     private @Nullable Path folder;
+
+    @Option(
+            names = "--fingerprints",
+            paramLabel = "FILE",
+            description = "Write each seed and the fingerprint of its history to this file. A change that keeps the"
+                    + " behavior keeps the file.")
+    private @Nullable Path fingerprints;
 
     @Option(names = "--journal", description = "Print what happened in histories that fail.")
     private boolean isJournal;
@@ -185,9 +193,13 @@ public final class FuzzCommand implements Callable<Integer> {
         long done = 0;
         Tally tally = new Tally();
         List<Fuzz.Outcome> failures = new ArrayList<>();
-        try (var outcomes = new ParallelSeeds<>(seed -> fuzzers.apply(seed).run(seed, 0), range.first, last, threads)) {
+        try (Writer list = fingerprints == null ? Writer.nullWriter() : Files.newBufferedWriter(fingerprints);
+                var outcomes =
+                        new ParallelSeeds<>(seed -> fuzzers.apply(seed).run(seed, 0), range.first, last, threads)) {
             while (outcomes.hasNext() && System.nanoTime() - begun < deadline && failures.size() < MOST_FAILURES) {
                 Fuzz.Outcome outcome = outcomes.next();
+                list.append(outcome.seed() + " " + Long.toHexString(outcome.fingerprint()) + "\n")
+                        .flush();
                 virtual += outcome.virtualNanos();
                 tally.add(outcome.tally());
                 done++;
