@@ -375,7 +375,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     public void control(VmId vm, GuestControl action) {
         Supplier<SystemFacts> now = () -> find(vm).orElseThrow(() -> VmFailures.noSuchGuest(action.name(), vm));
         switch (action) {
-            case PAUSE -> stops.pauseAll(vm);
+            case PAUSE -> pause(vm, () -> {});
             case RESUME -> execution.resume(vm, now.get());
             case RESUME_IF_CURRENT -> resumeIfCurrent(vm, () -> {});
             case SAVE -> execution.save(vm, now.get());
@@ -386,6 +386,11 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
                 execution.discardSavedState(vm, saved);
             }
         }
+    }
+
+    @Override
+    public void pause(VmId vm, Runnable checkPermit) {
+        stops.pauseAll(vm, checkPermit);
     }
 
     @Override

@@ -36,12 +36,14 @@ final class VmExecution {
     }
 
     /** Hyper-V cannot pause a VM during a move, so the move is cancelled first and the VM stays here. */
-    void pause(VmId vm, SystemFacts now) {
+    void pause(VmId vm, SystemFacts now, Runnable checkPermit) {
+        checkPermit.run();
         if (isMoving(vm, now)) {
             migration.abandonSending(vm);
         }
         if (now.state() != GuestState.PAUSED && !tryPause(vm, now.guid())) {
             // Try again, this time finding out the reason for any refusal.
+            checkPermit.run();
             power.change(vm, now.guid(), VmPower.PAUSE, GuestState.PAUSED);
         }
     }

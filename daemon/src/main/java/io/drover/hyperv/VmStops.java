@@ -16,7 +16,8 @@ import java.util.function.BooleanSupplier;
 /** Pauses and stops every guest that may be a VM, because several can have its name. Blocks; thread-safe. */
 record VmStops(HostCalls calls, VmGuids names, VmExecution execution, VmPower power, Endings endings) {
     /** Pauses all candidates: a caller such as the guard may not know which is the clustered VM. */
-    void pauseAll(VmId vm) {
+    void pauseAll(VmId vm, Runnable checkPermit) {
+        checkPermit.run();
         String guid = names.of(vm);
         if (!guid.isEmpty() && execution.tryPause(vm, guid)) {
             return;
@@ -26,7 +27,7 @@ record VmStops(HostCalls calls, VmGuids names, VmExecution execution, VmPower po
         if (here.isEmpty()) {
             throw VmFailures.noSuchGuest("PAUSE", vm);
         }
-        here.forEach(each -> execution.pause(vm, each));
+        here.forEach(each -> execution.pause(vm, each, checkPermit));
     }
 
     ShutdownProgress shutDown(VmId vm, Duration wait, BooleanSupplier isWanted) {

@@ -76,6 +76,16 @@ public interface Hypervisor extends AutoCloseable {
     void control(VmId vm, GuestControl action);
 
     /**
+     * Pauses a guest, like {@link GuestControl#PAUSE}. A hypervisor that may need several requests checks before each.
+     *
+     * @param checkPermit throws if the pause is no longer wanted
+     */
+    default void pause(VmId vm, Runnable checkPermit) {
+        checkPermit.run();
+        control(vm, GuestControl.PAUSE);
+    }
+
+    /**
      * Restores a saved guest and resumes it. The call may be delayed for so long that the VM has run elsewhere, and its
      * memory would then corrupt its disks. The default suits hypervisors on which a saved guest keeps other hosts from
      * starting the VM. All others must run the check once the guest is in memory, where the guard can kill it.

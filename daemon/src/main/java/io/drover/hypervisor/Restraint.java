@@ -27,8 +27,12 @@ public interface Restraint extends AutoCloseable {
         return Set.of();
     }
 
-    /** Pauses a guest in memory. On return it is not running and will not resume by itself. */
-    void hold(VmId vm);
+    /**
+     * Pauses a guest in memory. On return it is not running and will not resume by itself.
+     *
+     * @param checkPermit run before each request; throws if the pause is no longer wanted
+     */
+    void hold(VmId vm, Runnable checkPermit);
 
     /** Saves a paused guest, which frees its disks. One that cannot be saved stays as it is. */
     void save(VmId vm);

@@ -44,7 +44,7 @@ public abstract class RestraintContract {
         try (Restraint restraint = restraint()) {
             assertThat(restraint.guests(listing(listed))).containsOnlyKeys(LISTED);
 
-            restraint.hold(LISTED);
+            restraint.hold(LISTED, () -> {});
             awaitThat("it is paused", () -> listed.is(GuestState.PAUSED));
             assertThat(restraint
                             .guests(listing(listed))

@@ -86,8 +86,10 @@ public final class SimRestraint implements AsyncRestraint {
     }
 
     @Override
-    public CompletionStage<Void> hold(VmId vm) {
-        return onEach(vm, host.leaseStops()::pauseForGuard);
+    public CompletionStage<Void> hold(VmId vm, Permit permit) {
+        return permit.holds()
+                ? onEach(vm, host.leaseStops()::pauseForGuard)
+                : CompletableFuture.failedStage(new Permit.GoneException());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.vm.ProtectedGuests;
 import io.drover.model.vm.VmSpec;
+import io.drover.node.port.Permit;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.SimDefinitions;
 import io.drover.sim.world.SimRestraint;
@@ -62,8 +63,8 @@ class WorldRestraintContractTest extends RestraintContract.WithIdentifiers {
             }
 
             @Override
-            public void hold(VmId vm) {
-                outcome(guard.hold(vm));
+            public void hold(VmId vm, Runnable checkPermit) {
+                outcome(guard.hold(vm, Permit.NOT_NEEDED));
             }
 
             @Override

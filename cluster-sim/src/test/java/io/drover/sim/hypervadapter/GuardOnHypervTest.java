@@ -36,7 +36,7 @@ class GuardOnHypervTest {
                 assertThat(guests).hasSize(VMS);
                 assertThat(session.asked()).containsExactly("GetSummaryInformation");
 
-                guests.forEach(restraint::hold);
+                guests.forEach(vm -> restraint.hold(vm, () -> {}));
                 assertThat(session.asked()).isNotEmpty().doesNotContain("GetSummaryInformation");
                 assertThat(restraint.guests(LISTED).values())
                         .allSatisfy(executes -> assertThat(

@@ -12,6 +12,7 @@ import io.drover.model.VmId;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
+import io.drover.node.port.Permit;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
 import io.drover.sim.hyperv.host.EmulatedHost;
@@ -90,6 +91,28 @@ class SlowHostTest {
 
         adapter.control(VM, GuestControl.PAUSE);
         assertThat(session.asked()).startsWith(REQUEST).hasSize(2);
+    }
+
+    @Test
+    void aPauseIsNotRepeatedOnceItsPermitIsGone() throws IOException {
+        start(usual(1).manual());
+        HookedSession session = hooked();
+        Hypervisor adapter = knowing(TwoHosts.over(session, "HV1"));
+        // The caller stalls until somebody else has resumed the VM, so it never sees its pause take effect.
+        session.inListing(
+                "Msvm_ComputerSystem",
+                () -> {
+                    hosts.advance(Duration.ofSeconds(1));
+                    new OtherHands(host, vm()).request(EnabledState.RUNNING);
+                    hosts.advance(Duration.ofSeconds(1));
+                },
+                () -> {});
+        Permit untilFirstRequest = () -> session.calls(REQUEST) == 0;
+
+        assertThatThrownBy(() -> adapter.pause(VM, untilFirstRequest::check)).isInstanceOf(Permit.GoneException.class);
+
+        assertThat(session.calls(REQUEST)).isEqualTo(1);
+        assertThat(vm().state()).isEqualTo(EnabledState.RUNNING);
     }
 
     @Test

@@ -68,6 +68,9 @@ public final class Guard {
     /** When a listing last showed that no guest runs; empty if none has since the lease was valid. */
     private Optional<Long> stoodAt = Optional.empty();
 
+    /** When this process last found that guests must not run; empty if it has found since that they may. */
+    private volatile Optional<Long> fencingSeenAt = Optional.empty();
+
     private volatile boolean isEnding;
 
     /** The guests in memory, as last listed while the list mattered. Empty means unknown. */
@@ -183,7 +186,14 @@ public final class Guard {
     private Duty checkDuty(long now) {
         Optional<Deadlines> lease = duties.deadlines();
         isLate = lease.isPresent() && page.checkLateReturn(lease.get(), loop) && !duties.isLeaseValid(now);
-        return isLate ? Duty.HOLD : duties.at(now);
+        Duty duty = isLate ? Duty.HOLD : duties.at(now);
+        fencingSeenAt = duty == Duty.NONE ? Optional.empty() : Optional.of(now);
+        return duty;
+    }
+
+    /** A pause that wakes from a stall may run before the next poll, which may find the lease valid again. Thread-safe. */
+    private boolean mayPause() {
+        return fencingSeenAt.filter(at -> loop.nanos() - at < REST.toNanos()).isPresent();
     }
 
     private void tell(Duty duty) {
@@ -291,7 +301,7 @@ public final class Guard {
     private void carryOut(GuardWatch.Act act) {
         VmId vm = act.vm();
         if (act instanceof GuardWatch.Act.Hold) {
-            loop.when(restraint.hold(vm), (done, failure) -> held(vm, Optional.ofNullable(failure)));
+            loop.when(restraint.hold(vm, this::mayPause), (done, failure) -> held(vm, Optional.ofNullable(failure)));
         } else if (act instanceof GuardWatch.Act.End end) {
             loop.when(
                     end.isForDisks() ? turnOff.forItsDisks(vm) : turnOff.ifRunning(vm, () -> !watch.stands(vm)),

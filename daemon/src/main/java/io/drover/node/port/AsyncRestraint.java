@@ -17,8 +17,8 @@ public interface AsyncRestraint extends ForcedStops {
         return Set.of();
     }
 
-    /** Pauses a guest, keeping it in memory. */
-    CompletionStage<Void> hold(VmId vm);
+    /** Pauses a guest, keeping it in memory. The permit is checked before each request. */
+    CompletionStage<Void> hold(VmId vm, Permit permit);
 
     /** Saves a paused guest, which frees its disks. */
     CompletionStage<Void> save(VmId vm);

@@ -186,13 +186,13 @@ public final class PortRestraint implements Restraint {
     }
 
     @Override
-    public void hold(VmId vm) {
+    public void hold(VmId vm, Runnable checkPermit) {
         ended.remove(vm);
         if (known.containsKey(vm)) {
             // A guest with a known identifier can be paused without searching all guests.
             hypervisor.learn(VmSpec.of(vm, ANY_MEMORY).knownAs(identifierOf(vm), ""));
         }
-        hypervisor.control(vm, GuestControl.PAUSE);
+        hypervisor.pause(vm, checkPermit);
     }
 
     @Override

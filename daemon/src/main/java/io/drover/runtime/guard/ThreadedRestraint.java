@@ -30,8 +30,8 @@ public record ThreadedRestraint(Restraint restraint, GuardList list, DiskRequest
     }
 
     @Override
-    public CompletionStage<Void> hold(VmId vm) {
-        return CompletableFuture.runAsync(() -> restraint.hold(vm), threads);
+    public CompletionStage<Void> hold(VmId vm, Permit permit) {
+        return CompletableFuture.runAsync(() -> restraint.hold(vm, permit::check), threads);
     }
 
     @Override

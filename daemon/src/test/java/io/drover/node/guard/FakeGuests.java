@@ -26,6 +26,7 @@ final class FakeGuests implements AsyncRestraint {
 
     final Map<VmId, State> states = new TreeMap<>();
     final List<String> deeds = new ArrayList<>();
+    Permit holdPermit = Permit.NOT_NEEDED;
     Runnable beforeHold = () -> {};
     Runnable beforeKill = () -> {};
     boolean mayEndProcesses = true;
@@ -73,8 +74,9 @@ final class FakeGuests implements AsyncRestraint {
     }
 
     @Override
-    public CompletionStage<Void> hold(VmId vm) {
+    public CompletionStage<Void> hold(VmId vm, Permit permit) {
         beforeHold.run();
+        holdPermit = permit;
         deeds.add("hold " + vm);
         if (states.get(vm) == State.SILENT) {
             return unreachable(vm + " is silent");

@@ -261,7 +261,7 @@ class GuardPersistenceTest {
         }
 
         @Override
-        public CompletionStage<Void> hold(VmId vm) {
+        public CompletionStage<Void> hold(VmId vm, Permit permit) {
             if (holdFailures-- > 0) {
                 return CompletableFuture.failedStage(new IOException("busy"));
             }

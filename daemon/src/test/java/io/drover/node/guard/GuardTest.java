@@ -2,6 +2,7 @@ package io.drover.node.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.guard.Deadlines;
 import io.drover.model.VmId;
 import io.drover.node.guard.FakeGuests.State;
 import java.io.IOException;
@@ -42,6 +43,20 @@ class GuardTest extends GuardFixture {
         assertThat(guests.deeds).containsExactly("hold one", "hold two");
         until(12);
         assertThat(guests.deeds).hasSize(2);
+    }
+
+    @Test
+    void aPauseThatHangsIsWithdrawnOnceTheLeaseIsValidAgain() {
+        guard();
+        file.write(deadlines);
+        guests.states.put(TWO, State.HANGS);
+        until(10.5);
+        assertThat(guests.holdPermit.holds()).isTrue();
+
+        file.write(new Deadlines(deadlines.incarnation(), at(30), at(31), at(40)));
+        until(10.6);
+
+        assertThat(guests.holdPermit.holds()).isFalse();
     }
 
     @Test

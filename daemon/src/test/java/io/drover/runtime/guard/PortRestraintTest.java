@@ -92,7 +92,7 @@ class PortRestraintTest {
         assertThat(executes(RUNS)).isTrue();
         assertThat(executes(HELD)).isFalse();
 
-        restraint.hold(RUNS);
+        restraint.hold(RUNS, () -> {});
         assertThat(executes(RUNS)).isFalse();
         assertThat(state(RUNS)).contains(GuestState.PAUSED);
         assertThat(restraint.turnOff(RUNS, false, () -> true))

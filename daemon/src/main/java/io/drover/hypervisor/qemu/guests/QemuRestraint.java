@@ -90,7 +90,8 @@ public final class QemuRestraint implements Restraint {
     }
 
     @Override
-    public void hold(VmId vm) {
+    public void hold(VmId vm, Runnable checkPermit) {
+        checkPermit.run();
         LeasePause.pause(guest(vm));
     }
 

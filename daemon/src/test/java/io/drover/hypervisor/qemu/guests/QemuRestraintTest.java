@@ -119,7 +119,7 @@ class QemuRestraintTest {
         assertThat(guard.guests(LISTED)).containsOnlyKeys(VM);
         assertThat(executes()).isTrue();
 
-        guard.hold(VM);
+        guard.hold(VM, () -> {});
 
         assertThat(executes()).isFalse();
         long held = counter();
@@ -169,7 +169,7 @@ class QemuRestraintTest {
         assertThat(guard.guests(LISTED)).containsOnlyKeys(VM);
         assertThat(executes()).isTrue();
 
-        guard.hold(VM);
+        guard.hold(VM, () -> {});
         incoming.discard();
 
         await("nothing is left of it")
@@ -186,7 +186,7 @@ class QemuRestraintTest {
                 "qemu-system-x86_64", folder.resolve("a"), "tcg", "127.0.0.1", Optional.of(1L << 30)));
 
         assertThat(guard.guests(LISTED)).containsOnlyKeys(VM);
-        guard.hold(VM);
+        guard.hold(VM, () -> {});
         assertThat(executes()).isFalse();
     }
 
@@ -202,7 +202,7 @@ class QemuRestraintTest {
         assertThat(executes()).isTrue();
         Files.move(folder.resolve("a"), folder.resolve("gone"));
 
-        guard.hold(VM);
+        guard.hold(VM, () -> {});
         assertThat(executes()).isFalse();
 
         guard.endProcess(VM);

@@ -105,7 +105,7 @@ class QemuStorageOutageTest {
         agent.close();
         hang();
 
-        guard.hold(VM);
+        guard.hold(VM, () -> {});
         await("its pending writes are stopped").atMost(LIMIT).until(() -> ProcessFreezer.isFrozen(qemu));
         guard.close();
         connect();
@@ -126,7 +126,7 @@ class QemuStorageOutageTest {
         assertThat(status().message()).contains("does not answer");
         assertThatThrownBy(this::executes).hasMessageContaining("does not report whether it is running");
 
-        guard.hold(VM);
+        guard.hold(VM, () -> {});
 
         assertThat(ProcessFreezer.isFrozen(qemu)).isTrue();
         assertThat(executes()).isFalse();

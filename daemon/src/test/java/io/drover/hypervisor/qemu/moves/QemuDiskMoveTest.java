@@ -264,7 +264,7 @@ class QemuDiskMoveTest {
         start("qcow2");
         freezeAndDie(hasNoted);
         try (QemuRestraint guard = new QemuRestraint(hosts.config("a"))) {
-            guard.hold(VM);
+            guard.hold(VM, () -> {});
         }
         assertThat(hosts.host("a").leftovers()).hasSize(1);
         hosts.host("a").control(VM, GuestControl.RESUME);
