@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
+import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeState;
 import io.drover.model.node.VoterSet;
 import io.drover.model.report.NodeReport;
@@ -138,11 +139,13 @@ public record QuorumView(
 
     /**
      * Returns whether a majority of the voters, and of the cluster's own ZooKeeper servers, is left without these nodes.
+     * Hosts that are shutting down or being powered off do not count either.
      */
     public static boolean survives(ClusterView view, Collection<NodeId> lost) {
         List<NodeView> rest = view.nodes().values().stream()
                 .filter(node -> !lost.contains(node.id()) && NodeStates.isHeard(node, view.now()))
                 .filter(node -> !view.findings().orderedOff().contains(node.id()))
+                .filter(node -> node.record().mode() != NodeMode.LEAVING)
                 .toList();
         int ensemble = view.nodes().values().stream()
                 .filter(node -> NodeStates.isHeard(node, view.now()))
