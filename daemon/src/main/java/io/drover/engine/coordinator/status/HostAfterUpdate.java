@@ -174,7 +174,8 @@ public final class HostAfterUpdate {
     private Optional<Shortfall> ofRoles() {
         Set<String> groups = Set.copyOf(turn.roles());
         List<WindowsCluster.Role> roles = windows.allRoles().stream()
-                .filter(role -> groups.contains(role.group()) && role.state() != RoleState.OFFLINE)
+                .filter(role ->
+                        groups.contains(role.group()) && !windows.windows().isStoppedOnPurpose(role))
                 .toList();
         List<WindowsCluster.Role> here = windows.allRoles().stream()
                 .filter(role -> role.owner().equalsIgnoreCase(WindowsClusters.nameOf(host)))

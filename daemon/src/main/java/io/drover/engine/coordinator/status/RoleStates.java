@@ -37,8 +37,8 @@ final class RoleStates {
                 loss.all().sorted(Comparator.comparing(NotedRole::vm)).toList()) {
             Optional<WindowsCluster.Role> role = windows.role(noted, host);
             Optional<NodeView> target = role.flatMap(windows::runsOn);
-            boolean isGivenUp = role.filter(found -> found.state() == RoleState.FAILED
-                            || (found.state() == RoleState.OFFLINE && !windows.isStranded(found)))
+            boolean isGivenUp = role.filter(
+                            found -> found.state() == RoleState.FAILED || windows.isStoppedOnPurpose(found))
                     .isPresent();
             List<VmId> list;
             if (target.isPresent()) {

@@ -126,6 +126,11 @@ public final class WindowsClusters {
                 .allMatch(cluster -> cluster.stateOf(role.owner()).isOut());
     }
 
+    /** Returns whether somebody has taken a role offline. One whose node is out is offline too, but will fail over. */
+    public boolean isStoppedOnPurpose(Role role) {
+        return role.state() == RoleState.OFFLINE && !isStranded(role);
+    }
+
     /** Returns the host on which a role is online. */
     public Optional<NodeView> runsOn(Role role) {
         return host(role.owner()).filter(unused -> role.state() == RoleState.ONLINE);
