@@ -59,7 +59,9 @@ public final class Strays {
 
     private static void follow(Round round, VmRecord vm, NodeView finder) {
         Phase phase = vm.phase();
-        if (phase instanceof Phase.Migrating || phase.nodes().contains(finder.id())) {
+        if (phase instanceof Phase.Migrating
+                || phase.nodes().contains(finder.id())
+                || vm.copyOn(finder.id()).isPresent()) {
             return;
         }
         boolean isOwned = phase instanceof Phase.Placed placed && !isStoredAsGone(round, placed.owner());
