@@ -25,6 +25,7 @@ import java.util.function.IntConsumer;
 public final class SimPlannedFailovers {
     private static final long SECOND = 1_000_000_000L;
     private static final long TYPE_DELAY = 8 * SECOND;
+    private static final long STALL_CHECK = 10 * SECOND;
     private static final int HALF_DONE = 50;
 
     private final SimHypervisor host;
@@ -132,10 +133,17 @@ public final class SimPlannedFailovers {
         jobs.put(side, job);
         side.isPrepared = true;
         replication().announce(side, Event.PREPARING);
+        send(side, job);
+        return Optional.empty();
+    }
+
+    /** A job that has stalled goes on when the fault ends. */
+    private void send(ReplicaSide side, Job job) {
         if (!side.has(ReplicationFault.STALL)) {
             calls.after(host.dice.between(SECOND / 2, 6 * SECOND), () -> finish(side, job));
+        } else if (job.progress == Progress.RUNNING) {
+            calls.after(STALL_CHECK, () -> send(side, job));
         }
-        return Optional.empty();
     }
 
     private void finish(ReplicaSide side, Job job) {
