@@ -26,4 +26,9 @@ public final class TimeOrder {
     public static Duration longer(Duration one, Duration other) {
         return one.compareTo(other) > 0 ? one : other;
     }
+
+    /** Halves a length of up to 292 years. {@link Duration#dividedBy} calculates with decimals, which is slow. */
+    public static Duration half(Duration length) {
+        return Duration.ofNanos(length.toNanos() / 2);
+    }
 }

@@ -250,11 +250,13 @@ final class Reporting {
 
     /** An urgent report cannot wait for a measurement, and must not offer the memory of a guest that it lists. */
     private long memoryFree() {
-        return load.memoryFree()
-                - inventory().stream()
-                        .filter(guest -> guest.state().isInMemory() && !accountedFor.contains(guest.vm()))
-                        .mapToLong(GuestStatus::memory)
-                        .sum();
+        long free = load.memoryFree();
+        for (GuestStatus guest : inventory()) {
+            if (guest.state().isInMemory() && !accountedFor.contains(guest.vm())) {
+                free -= guest.memory();
+            }
+        }
+        return free;
     }
 
     private Collection<GuestStatus> inventory() {
@@ -362,6 +364,8 @@ final class Reporting {
 
     private NodeReport next(Subject now) {
         GuestKeeper keeper = now.keeper;
+        List<VmId> mayStart = new ArrayList<>(keeper.mayStart());
+        mayStart.replaceAll(this::reported);
         List<GuestReport> guests = new ArrayList<>();
         List<GuestStatus> all = new ArrayList<>(keeper.inventory());
         keeper.awaiting().forEach(vm -> all.add(new GuestStatus(vm, GuestState.OFF, 0, false, "")));
@@ -387,7 +391,7 @@ final class Reporting {
                 now.incarnation,
                 ++sequence,
                 guests,
-                keeper.mayStart().stream().map(this::reported).toList(),
+                mayStart,
                 keeper.strays(),
                 new ResourceReport(
                         now.facts.memory(),
@@ -432,11 +436,13 @@ final class Reporting {
     }
 
     private HostAbilities abilities(GuestKeeper keeper) {
-        HostAbilities host = shares.addTo(keeper.abilities())
-                .withLocalFolder(localRoom.latest())
-                .withFailover(failoverFacts())
-                .withHasRehearsedPlannedFailover(hasRehearsedPlannedFailover.getAsBoolean()
-                        || keeper.abilities().hasRehearsedPlannedFailover());
+        HostAbilities found = shares.addTo(keeper.abilities());
+        HostAbilities host = found.with()
+                .localFolder(localRoom.latest())
+                .failover(failoverFacts())
+                .hasRehearsedPlannedFailover(
+                        hasRehearsedPlannedFailover.getAsBoolean() || found.hasRehearsedPlannedFailover())
+                .build();
         List<ReplicaResult> planned =
                 plannedFailovers.map(PlannedFailoverTasks::results).orElse(List.of());
         return replicas.map(tasks -> tasks.addTo(host, planned)).orElse(host);

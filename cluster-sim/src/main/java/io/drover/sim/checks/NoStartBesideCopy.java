@@ -67,6 +67,9 @@ final class NoStartBesideCopy extends Invariant {
                 }
             }
         }
+        if (replacing.isEmpty() && known.isEmpty()) {
+            return;
+        }
         replacing.keySet().removeIf(copy -> !running.contains(copy) || isOver(copy));
         known.removeIf(copy -> isOver(copy)
                 || (!running.contains(copy) && !executions.hosts(copy.vm).isEmpty()));

@@ -80,7 +80,7 @@ final class WorkMayFinish extends Invariant {
                     || !machine.agent().isResponsive()
                     || !cluster.isServing(host)
                     || !machine.hypervisor().shares().areSound()
-                    || !reachesAll(machine)
+                    || !cluster.world().network().linksToAllAttached(machine.number())
                     || !agent.orElseThrow().store().canConnect()) {
                 troubled.note(host);
             }
@@ -201,12 +201,6 @@ final class WorkMayFinish extends Invariant {
 
     private boolean isShuttingDown(NodeId host) {
         return cluster.machine(host).isShuttingDown();
-    }
-
-    private boolean reachesAll(Machine host) {
-        return cluster.world().machines().stream()
-                .allMatch(other -> !cluster.world().network().isAttached(other.number())
-                        || cluster.world().network().links(host.number(), other.number()));
     }
 
     private boolean cannotWait(Operation operation) {

@@ -24,10 +24,13 @@ record AgentHostProbes(SimCluster cluster, Machine machine) implements HostProbe
         if (!cluster.world().hasRegistrations() || cluster.isWitness(machine.id())) {
             return List.of();
         }
-        List<String> networks = cluster.plan().hasSecondNetwork() ? List.of(FIRST, SECOND) : List.of(FIRST);
-        return networks.stream()
-                .map(network -> new HostEndpoint(network + machine.id(), identityOf(machine)))
-                .toList();
+        return cluster.plan().hasSecondNetwork()
+                ? List.of(endpoint(FIRST), endpoint(SECOND))
+                : List.of(endpoint(FIRST));
+    }
+
+    private HostEndpoint endpoint(String network) {
+        return new HostEndpoint(network + machine.id(), identityOf(machine));
     }
 
     private static String identityOf(Machine host) {

@@ -20,6 +20,10 @@ public final class AgentNetwork {
     private static final String SECOND = ".second:7443";
 
     private final Map<String, NodeId> nodesAt = new HashMap<>();
+
+    /** Each node's addresses, beginning with the one in the network of its record. */
+    private final Map<NodeId, List<String>> addresses = new HashMap<>();
+
     private final Set<NodeId> withLostRenewals = new HashSet<>();
 
     /** The ways on which chance has lost or delayed the last renewal, or its answer. */
@@ -63,6 +67,10 @@ public final class AgentNetwork {
     void add(NodeId node) {
         nodesAt.put(AgentCalls.addressOf(node), node);
         nodesAt.put(secondAddressOf(node), node);
+        addresses.put(
+                node,
+                Stream.concat(Stream.of(AgentCalls.addressOf(node)), furtherAddresses(node).stream())
+                        .toList());
     }
 
     private static String secondAddressOf(NodeId node) {
@@ -100,11 +108,15 @@ public final class AgentNetwork {
 
     /** Returns whether a bad network has lost or delayed a node's last renewal with a voter, on each way that is open. */
     public boolean isRenewalAstray(NodeId node, NodeId voter) {
-        return !astray.isEmpty()
-                && Stream.concat(Stream.of(AgentCalls.addressOf(voter)), furtherAddresses(voter).stream())
-                        .filter(address -> carriesRenewals(node, address))
-                        .allMatch(address -> astray.contains(new RenewalWay(node, address)))
-                && !node.equals(voter);
+        if (astray.isEmpty() || node.equals(voter)) {
+            return false;
+        }
+        for (String address : addresses.getOrDefault(voter, List.of())) {
+            if (!astray.contains(new RenewalWay(node, address)) && carriesRenewals(node, address)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns whether a node's renewals reach a voter and are answered, in any network. */

@@ -17,12 +17,12 @@ import io.drover.model.vm.VmRecord;
 import io.drover.node.Folder;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.SimHypervisor;
 import io.drover.sim.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -219,9 +219,13 @@ public final class SimCluster {
 
     /** Returns whether a VM really runs somewhere, does not hang, and can use its disks. */
     public boolean isWorking(VmId vm) {
-        return ledger.account(vm).hosts().stream()
-                .map(host -> machine(host).hypervisor())
-                .anyMatch(host -> !host.hasHung(vm) && host.hasWorkingDisks(vm));
+        for (NodeId host : ledger.account(vm).hosts()) {
+            SimHypervisor hypervisor = machine(host).hypervisor();
+            if (!hypervisor.hasHung(vm) && hypervisor.hasWorkingDisks(vm)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the initial plan. */
@@ -306,10 +310,15 @@ public final class SimCluster {
 
     /** Returns the coordinator. If several agents claim the role, the newest epoch of the latest era wins. */
     public Optional<SimAgent> coordinator() {
-        return agents.values().stream()
-                .filter(agent -> agent.node().seat().isSeated()
-                        && !world.eras().isLeftBehind(agent.machine().id()))
-                .max(Comparator.comparingLong(SimCluster::epochOf));
+        SimAgent newest = null;
+        for (SimAgent agent : agents.values()) {
+            if (agent.node().seat().isSeated()
+                    && !world.eras().isLeftBehind(agent.machine().id())
+                    && (newest == null || epochOf(agent) > epochOf(newest))) {
+                newest = agent;
+            }
+        }
+        return Optional.ofNullable(newest);
     }
 
     private static long epochOf(SimAgent agent) {
@@ -380,11 +389,16 @@ public final class SimCluster {
 
     /** Returns whether a node has an outdated address of a voter, and cannot read the new one from ZooKeeper. */
     public boolean cannotFind(NodeId node, NodeId voter) {
-        return agent(node)
-                .filter(agent -> !agent.store().canConnect() && !knowsFurtherWay(node, voter))
-                .flatMap(agent -> agent.lease().access().address(voter))
-                .filter(address -> !node.equals(voter) && !address.equals(AgentCalls.addressOf(voter)))
-                .isPresent();
+        SimAgent agent = agents.get(node);
+        return agent != null
+                && !node.equals(voter)
+                && !agent.store().canConnect()
+                && agent.lease()
+                        .access()
+                        .address(voter)
+                        .filter(address -> !address.equals(AgentCalls.addressOf(voter)))
+                        .isPresent()
+                && !knowsFurtherWay(node, voter);
     }
 
     /** Kills an agent's process. */

@@ -149,10 +149,7 @@ public final class Ensemble {
 
     /** Returns all records of a kind as of the latest transaction. */
     public <T> List<T> truth(RecordKind<T> kind) {
-        return tree.list(kind, tree.zxid()).values().stream()
-                .map(Stamp::value)
-                .map(kind.type()::cast)
-                .toList();
+        return tree.latest(kind);
     }
 
     /** Stores a record before the run starts. */

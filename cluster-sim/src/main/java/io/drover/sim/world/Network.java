@@ -162,4 +162,14 @@ public final class Network {
         }
         return latency <= SLOWEST;
     }
+
+    /** Returns whether a host and every other one that is attached reach each other. */
+    public boolean linksToAllAttached(int host) {
+        for (int other = 0; other < attached.length; other++) {
+            if (attached[other] && !links(host, other)) {
+                return false;
+            }
+        }
+        return true;
+    }
 }

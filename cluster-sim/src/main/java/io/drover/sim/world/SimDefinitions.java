@@ -98,7 +98,7 @@ public final class SimDefinitions {
 
     /** Returns the copies. They have the names and identifiers of their VMs, and files of their own. */
     public List<GuestStatus> copies() {
-        return List.copyOf(copies.values());
+        return copies.isEmpty() ? List.of() : List.copyOf(copies.values());
     }
 
     /** Returns a VM with what its host says about it, as it is recorded when it is added. */

@@ -75,10 +75,12 @@ public final class SimShares {
 
     /** Returns the name of the share that has a VM's disk. */
     public static Optional<String> nameOf(VmSpec vm) {
-        return vm.disks().stream()
-                .flatMap(disk -> Shares.of(disk.path()).stream())
-                .map(share -> share.substring(SERVER.length()))
-                .findFirst();
+        for (DiskSpec disk : vm.disks()) {
+            if (disk.path().startsWith(SERVER)) {
+                return Shares.of(disk.path()).map(share -> share.substring(SERVER.length()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Changes the way to a share, or to only one VM's disk on it. */
@@ -99,10 +101,15 @@ public final class SimShares {
         if (!host.machine.reachesStorage()) {
             return Way.LOST;
         }
-        return ways.getOrDefault(disk, Shares.of(disk).map(ways::get).orElse(Way.REACHED));
+        return ways.isEmpty()
+                ? Way.REACHED
+                : ways.getOrDefault(disk, Shares.of(disk).map(ways::get).orElse(Way.REACHED));
     }
 
     Way way(VmSpec vm) {
+        if (areSound()) {
+            return Way.REACHED;
+        }
         return nameOf(vm).map(share -> way(diskOf(vm.id(), share).path())).orElse(Way.REACHED);
     }
 

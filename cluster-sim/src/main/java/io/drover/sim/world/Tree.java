@@ -23,6 +23,11 @@ final class Tree {
     private final Map<String, Long> changes = new HashMap<>();
     private long zxid;
 
+    /** The results of {@link #latest(RecordKind)} as of the transaction {@code listedAt}, by folder. */
+    private final Map<String, List<?>> lists = new HashMap<>();
+
+    private long listedAt;
+
     private static final class Node {
         private final RecordKey<?> key;
         private final ArrayList<Stamp> history = new ArrayList<>(2);
@@ -65,6 +70,20 @@ final class Tree {
     @Nullable
     Stamp latest(RecordKey<?> key) {
         return read(key, zxid);
+    }
+
+    /** Returns the present records of a kind, sorted by name. The checks ask far more often than records change. */
+    @SuppressWarnings("unchecked") // each list is stored under its own kind
+    <T> List<T> latest(RecordKind<T> kind) {
+        if (listedAt != zxid) {
+            listedAt = zxid;
+            lists.clear();
+        }
+        return (List<T>) lists.computeIfAbsent(
+                kind.folder(),
+                unused -> list(kind, zxid).values().stream()
+                        .map(stamp -> kind.type().cast(stamp.value()))
+                        .toList());
     }
 
     /** Returns all records of a kind as of a transaction, sorted by name. */
@@ -186,6 +205,7 @@ final class Tree {
 
     /** Undoes all transactions after the given one. Their numbers are not used again. */
     void dropAfter(long lastKept) {
+        lists.clear();
         for (TreeMap<String, Node> folder : folders.values()) {
             folder.values().forEach(node -> node.history.removeIf(stamp -> stamp.zxid() > lastKept));
             folder.values().removeIf(node -> node.history.isEmpty());

@@ -476,9 +476,11 @@ public final class NodeCore {
     /** Returns the clustered VMs that somebody else has brought here, with the generations of their records. */
     public SortedMap<VmId, Long> strays() {
         SortedMap<VmId, Long> strays = new TreeMap<>();
-        core.vms.values().stream()
-                .filter(reconciler::isStray)
-                .forEach(vm -> strays.put(vm.id, vm.seenRecord().record().generation()));
+        for (TrackedVm vm : core.vms.values()) {
+            if (reconciler.isStray(vm)) {
+                strays.put(vm.id, vm.seenRecord().record().generation());
+            }
+        }
         return strays;
     }
 
@@ -546,7 +548,13 @@ public final class NodeCore {
     }
 
     private List<VmId> names(Predicate<TrackedVm> which) {
-        return core.vms.values().stream().filter(which).map(vm -> vm.id).toList();
+        List<VmId> names = new ArrayList<>();
+        for (TrackedVm vm : core.vms.values()) {
+            if (which.test(vm)) {
+                names.add(vm.id);
+            }
+        }
+        return names;
     }
 
     /** Returns the newest record of a VM known to this node. */

@@ -42,10 +42,12 @@ public final class Separations {
 
     /** Returns those of a node's VMs whose definition it is to move or search for, as of the last look. */
     public List<VmId> due(NodeId node) {
-        return shared.stream()
-                .filter(vm -> vm.phase().node().equals(Optional.of(node)))
-                .map(VmRecord::id)
-                .toList();
+        return shared.isEmpty()
+                ? List.of()
+                : shared.stream()
+                        .filter(vm -> vm.phase().node().equals(Optional.of(node)))
+                        .map(VmRecord::id)
+                        .toList();
     }
 
     private static Stream<VmRecord> stoppedAndStale(NodeView node, ClusterView view) {

@@ -167,8 +167,12 @@ public record HostAbilities(
     }
 
     public boolean hasLostAnyStorage() {
-        return shares.values().stream().anyMatch(ShareReach::isLost)
-                || disks.values().stream().anyMatch(DiskAccess::isLost);
+        for (ShareReach share : shares.values()) {
+            if (share.isLost()) {
+                return true;
+            }
+        }
+        return !disks.isEmpty() && disks.values().stream().anyMatch(DiskAccess::isLost);
     }
 
     /** Returns the vitals of a guest on this host, which are {@link Vitals#STALLED} also if its disks hang. */

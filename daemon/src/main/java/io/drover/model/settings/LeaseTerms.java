@@ -134,7 +134,7 @@ public record LeaseTerms(
 
     /** Returns how long after the agent the watchdog process begins to pause VMs. */
     public Duration watchdogDelay() {
-        return TimeOrder.shorter(WATCHDOG_DELAY, pauseBefore.dividedBy(2));
+        return TimeOrder.shorter(WATCHDOG_DELAY, TimeOrder.half(pauseBefore));
     }
 
     /** Returns terms with this time to pause and the same {@link #blip}. */

@@ -282,10 +282,7 @@ public final class CoordinatorSeat implements Election.Listener {
                         : samples.at(instant(), mirror.records().vms()),
                 isWitness(node)
                         ? List.of()
-                        : Stream.concat(
-                                        suspects.heard(report, mirror.records().vms(), instant()).stream(),
-                                        samples.parents().stream())
-                                .toList(),
+                        : joined(suspects.heard(report, mirror.records().vms(), instant()), samples.parents()),
                 ClosingOrders.of(
                         view,
                         mirror.records().nodes().values(),
@@ -298,11 +295,14 @@ public final class CoordinatorSeat implements Election.Listener {
                 GuestResets.due(view, report),
                 ResumeOrders.due(view, report),
                 GuestNames.orders(mirror.records().vms(), waiting, report),
-                Stream.concat(
-                                OldCopies.due(view, report).stream(),
-                                mirror.records().replicaOrders(view, report).stream())
-                        .toList(),
+                joined(OldCopies.due(view, report), mirror.records().replicaOrders(view, report)),
                 BlockedProbes.trialFor(report, heard.byNode(), instant()));
+    }
+
+    private static <T> List<T> joined(List<T> first, List<T> second) {
+        return first.isEmpty()
+                ? second
+                : Stream.concat(first.stream(), second.stream()).toList();
     }
 
     private boolean isWitness(NodeId node) {

@@ -32,6 +32,9 @@ final class SuspectDisks {
         List<VmSpec> suspects = StorageOrders.suspects(report, vms);
         lost.remove(report.node());
         lost.values().removeIf(old -> old.until().isBefore(now));
+        if (suspects.isEmpty() && lost.isEmpty()) {
+            return List.of();
+        }
         Stream<String> ofOthers = lost.values().stream()
                 .flatMap(other -> other.disks().stream())
                 .filter(disk -> !host.hasLostShareOf(disk));

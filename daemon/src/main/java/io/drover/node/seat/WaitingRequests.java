@@ -67,7 +67,9 @@ final class WaitingRequests {
     }
 
     List<Request> aside() {
-        return aside.stream().map(Waiting::request).toList();
+        return aside.isEmpty()
+                ? List.of()
+                : aside.stream().map(Waiting::request).toList();
     }
 
     /** Moves deferred requests to the back of the queue. */

@@ -52,11 +52,14 @@ public final class ClosingOrders {
      */
     public static List<ClosingOrder> of(
             Supplier<ClusterView> cluster, Collection<NodeRecord> nodes, VmIndex vms, NodeReport report) {
+        if (!isAnyFenced(nodes)) {
+            return List.of();
+        }
         Set<VmId> started = new HashSet<>(report.guestsThat(GuestReport::isInMemory));
         List<VmRecord> waiting = vms.on(report.node()).stream()
                 .filter(vm -> !started.contains(vm.id()) && isToStart(vm))
                 .toList();
-        if (waiting.isEmpty() || nodes.stream().noneMatch(node -> node.fencing() == FencingState.FENCED)) {
+        if (waiting.isEmpty()) {
             return List.of();
         }
         ClosingOrders orders = new ClosingOrders(cluster.get());
@@ -124,5 +127,14 @@ public final class ClosingOrders {
 
     private static boolean isUnprotected(VmSpec vm) {
         return vm.isUnleased() || vm.degree() != ProtectionLevel.PROTECTED;
+    }
+
+    private static boolean isAnyFenced(Collection<NodeRecord> nodes) {
+        for (NodeRecord node : nodes) {
+            if (node.fencing() == FencingState.FENCED) {
+                return true;
+            }
+        }
+        return false;
     }
 }

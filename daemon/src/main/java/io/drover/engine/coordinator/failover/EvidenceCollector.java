@@ -242,16 +242,19 @@ public final class EvidenceCollector {
 
     /** While no node has a lease, the fault is the voters', and no VM could start elsewhere. */
     private void noteLeases(ClusterView view) {
-        List<NodeView> heard = view.nodes().values().stream()
-                .filter(node -> !node.record().witness() && NodeStates.isHeard(node, view.now()))
-                .toList();
-        boolean isAnyHeld = heard.stream()
-                .flatMap(node -> node.report().stream())
-                .anyMatch(report -> report.lease().state() == LeaseState.HELD);
-        List<NodeId> without = heard.stream()
-                .filter(node -> isAnyHeld && NodeStates.isWithoutLease(node))
-                .map(NodeView::id)
-                .toList();
+        boolean isAnyHeld = false;
+        List<NodeId> without = new ArrayList<>();
+        for (NodeView node : view.nodes().values()) {
+            if (!node.record().witness() && NodeStates.isHeard(node, view.now())) {
+                isAnyHeld |= node.report().orElseThrow().lease().state() == LeaseState.HELD;
+                if (NodeStates.isWithoutLease(node)) {
+                    without.add(node.id());
+                }
+            }
+        }
+        if (!isAnyHeld) {
+            without.clear();
+        }
         leaselessSince.keySet().retainAll(without);
         without.forEach(node -> leaselessSince.putIfAbsent(node, view.now()));
     }

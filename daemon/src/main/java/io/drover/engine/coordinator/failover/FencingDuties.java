@@ -111,8 +111,7 @@ public final class FencingDuties {
         return record.powerCycle().isPresent()
                 || (record.incarnation() > 0
                         && mayRunGuests
-                        && SignsOfLife.silence(node, view)
-                                        .compareTo(view.settings().lease().missedAfter())
-                                >= 0);
+                        && SignsOfLife.isSilentFor(
+                                node, view, view.settings().lease().missedAfter()));
     }
 }

@@ -14,6 +14,7 @@ import io.drover.model.report.EndpointAnswer;
 import io.drover.model.report.HostObservation;
 import io.drover.model.vm.VmSpec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,22 +26,23 @@ public final class HostEvidence {
 
     private final ClusterView view;
     private final NodeView node;
-    private final List<HostObservation> observations;
+    private final List<HostObservation> observations = new ArrayList<>();
 
     public HostEvidence(ClusterView view, NodeView node) {
         this.view = view;
         this.node = node;
-        this.observations = view.nodes().values().stream()
-                .filter(observer -> NodeStates.isHeard(observer, view.now()))
-                .flatMap(observer -> observer.observationOf(node.record()).stream())
-                .toList();
+        for (NodeView observer : view.nodes().values()) {
+            if (NodeStates.isHeard(observer, view.now())) {
+                observer.observationOf(node.record()).ifPresent(observations::add);
+            }
+        }
     }
 
     /** Returns after how long a silence the probes begin, so that they end within the lease. */
     static Duration probeAfter(ClusterView view) {
         return TimeOrder.shorter(
                 view.settings().failover().suspectAfter(),
-                view.settings().lease().duration().dividedBy(2));
+                TimeOrder.half(view.settings().lease().duration()));
     }
 
     public Liveness liveness() {

@@ -40,10 +40,15 @@ public final class ObservationPlan {
     }
 
     public static ObservationPlan of(ClusterView view) {
-        List<Target> targets = view.nodes().values().stream()
-                .filter(node -> isObserved(node, view))
-                .map(node -> target(node, view))
-                .toList();
+        List<Target> targets = new ArrayList<>();
+        for (NodeView node : view.nodes().values()) {
+            if (isObserved(node, view)) {
+                targets.add(target(node, view));
+            }
+        }
+        if (targets.isEmpty()) {
+            return NONE;
+        }
         Set<NodeId> probers = new HashSet<>(view.voters().members());
         view.findings().self().ifPresent(probers::add);
         return new ObservationPlan(targets, probers);

@@ -12,7 +12,10 @@ import io.drover.model.settings.ClusterSettingsBuilder;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.settings.HealthPolicy;
 import io.drover.model.settings.LeaseTerms;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -67,12 +70,18 @@ public final class SafeMode {
      * records are recreated, and may since have passed the remembered epoch.
      */
     private static Optional<NodeReport> witness(ClusterView view) {
-        return view.nodes().values().stream()
-                .flatMap(node -> node.heard().stream())
-                .map(NodeView.Heard::report)
-                .filter(report -> report.lease().highestEpoch() > view.epoch()
-                        || report.lease().remembersOtherRecords())
-                .max(Comparator.comparingLong(said -> said.lease().highestEpoch()));
+        List<NodeReport> found = new ArrayList<>();
+        for (NodeView node : view.nodes().values()) {
+            node.heard()
+                    .map(NodeView.Heard::report)
+                    .filter(report -> report.lease().highestEpoch() > view.epoch()
+                            || report.lease().remembersOtherRecords())
+                    .ifPresent(found::add);
+        }
+        return found.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Collections.max(
+                        found, Comparator.comparingLong(said -> said.lease().highestEpoch())));
     }
 
     /** Returns the epoch that an operator accepts by arming the cluster now. */

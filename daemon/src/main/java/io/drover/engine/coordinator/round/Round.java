@@ -68,13 +68,18 @@ public final class Round {
         this.operations = new TreeMap<>(view.operations());
 
         this.occupancy = new Occupancy(view, nodes, this::evacuated);
-        running().stream()
-                .flatMap(operation -> operation.stepsOnVms().stream())
-                .filter(step -> step.kind() != MoveKind.LIVE && step.state() == StepState.RUNNING)
-                .forEach(step -> step.target().ifPresent(target -> keepMemory(step.vm(), target)));
-        running().stream()
-                .filter(operation -> operation.kind() == OperationKind.MIGRATE)
-                .forEach(this::plan);
+        for (Operation operation : running()) {
+            for (OperationStep step : operation.stepsOnVms()) {
+                if (step.kind() != MoveKind.LIVE && step.state() == StepState.RUNNING) {
+                    step.target().ifPresent(target -> keepMemory(step.vm(), target));
+                }
+            }
+        }
+        for (Operation operation : running()) {
+            if (operation.kind() == OperationKind.MIGRATE) {
+                plan(operation);
+            }
+        }
     }
 
     private void plan(Operation operation) {

@@ -9,10 +9,11 @@ import io.drover.model.report.NodeReport;
 import io.drover.model.report.ObserverReport;
 import io.drover.model.report.ProbeTrial;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /** Finds the running hosts that would look dead without their agents, because no voter's probe gets through. Pure. */
 public final class BlockedProbes {
@@ -26,18 +27,17 @@ public final class BlockedProbes {
         if (heard.isEmpty() || !report.lease().voters().members().contains(report.node())) {
             return Optional.empty();
         }
-        return new TreeSet<>(heard.keySet())
-                .stream()
-                        .skip(Math.floorMod(report.sequence(), heard.size()))
-                        .findFirst()
-                        .filter(node -> !node.equals(report.node()))
-                        .map(heard::get)
-                        .filter(last -> now.isBefore(last.at().plus(NodeStates.SILENCE)))
-                        .flatMap(last -> last.report()
-                                .observer()
-                                .map(ObserverReport::endpoints)
-                                .filter(endpoints -> !endpoints.isEmpty())
-                                .map(endpoints -> new ProbeTrial(last.report().node(), endpoints)));
+        List<NodeId> nodes = new ArrayList<>(heard.keySet());
+        Collections.sort(nodes);
+        return Optional.of(nodes.get(Math.floorMod(report.sequence(), nodes.size())))
+                .filter(node -> !node.equals(report.node()))
+                .map(heard::get)
+                .filter(last -> now.isBefore(last.at().plus(NodeStates.SILENCE)))
+                .flatMap(last -> last.report()
+                        .observer()
+                        .map(ObserverReport::endpoints)
+                        .filter(endpoints -> !endpoints.isEmpty())
+                        .map(endpoints -> new ProbeTrial(last.report().node(), endpoints)));
     }
 
     /**

@@ -24,6 +24,9 @@ public final class OldCopies {
      * @param cluster asked only if the node runs a copy
      */
     public static List<ReplicaOrder> due(Supplier<ClusterView> cluster, NodeReport report) {
+        if (report.abilities().host().copyReports().isEmpty()) {
+            return List.of();
+        }
         List<VmId> running = report.abilities().host().copyReports().entrySet().stream()
                 .filter(copy -> copy.getValue().isRunning())
                 .map(Map.Entry::getKey)

@@ -10,6 +10,7 @@ import io.drover.model.node.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -122,19 +123,30 @@ public final class SignsOfLife {
         return silence.isNegative() ? Duration.ZERO : silence;
     }
 
+    /** Returns whether a node's {@link #silence} has reached a positive length. Quick for a node that reports. */
+    public static boolean isSilentFor(NodeView node, ClusterView view, Duration length) {
+        Optional<Instant> reported = lastReport(node);
+        return (reported.isEmpty() || !reported.get().plus(length).isAfter(view.now()))
+                && silence(node, view).compareTo(length) >= 0;
+    }
+
     /**
      * Returns since when a majority of the voters would remember a node's renewal. An agent forgets them when it restarts,
      * so one that names none speaks only for the time since it joined.
      */
     private static Instant witnessedSince(NodeView node, ClusterView view) {
-        return view.voters().members().stream()
-                .filter(voter -> !voter.equals(node.id()))
-                .flatMap(voter -> view.node(voter).stream())
-                .flatMap(voter -> voter.heard().stream()
-                        .map(heard -> heard.renewals().containsKey(node.id()) ? Instant.MIN : knownSince(voter, view)))
-                .sorted()
-                .limit(view.voters().majority())
-                .reduce(Instant.MIN, TimeOrder::later);
+        List<Instant> times = new ArrayList<>();
+        for (NodeId member : view.voters().members()) {
+            NodeView voter = view.nodes().get(member);
+            if (voter != null && voter.heard().isPresent() && !member.equals(node.id())) {
+                boolean remembers = voter.heard().get().renewals().containsKey(node.id());
+                times.add(remembers ? Instant.MIN : knownSince(voter, view));
+            }
+        }
+        Collections.sort(times);
+        return times.isEmpty()
+                ? Instant.MIN
+                : times.get(Math.min(times.size(), view.voters().majority()) - 1);
     }
 
     /**
@@ -146,7 +158,7 @@ public final class SignsOfLife {
         Instant lately = view.now()
                 .minus(TimeOrder.longer(
                         view.settings().failover().suspectAfter(),
-                        Duration.ofNanos(view.settings().lease().pausesAfter().toNanos() / 2)));
+                        TimeOrder.half(view.settings().lease().pausesAfter())));
         return horizon(view)
                 .map(at -> !at.isAfter(lately))
                 .orElseGet(() -> view.node(self)
@@ -157,8 +169,12 @@ public final class SignsOfLife {
 
     /** Returns the voters that have reported recently. */
     public static List<NodeId> heardVoters(ClusterView view) {
-        return view.voters().members().stream()
-                .filter(voter -> Reports.isHeard(view, voter))
-                .toList();
+        List<NodeId> heard = new ArrayList<>();
+        for (NodeId voter : view.voters().members()) {
+            if (Reports.isHeard(view, voter)) {
+                heard.add(voter);
+            }
+        }
+        return heard;
     }
 }

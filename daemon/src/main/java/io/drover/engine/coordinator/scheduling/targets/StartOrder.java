@@ -205,6 +205,9 @@ public final class StartOrder {
 
     /** Sorts VMs by importance, except that each comes after those of them that it starts after. */
     public static List<VmRecord> sorted(List<VmRecord> vms) {
+        if (vms.size() < 2) {
+            return new ArrayList<>(vms);
+        }
         Map<VmId, VmRecord> left = new LinkedHashMap<>();
         vms.stream()
                 .sorted(Comparator.comparing(VmRecord::spec, VmSpec.MOST_IMPORTANT_FIRST))
