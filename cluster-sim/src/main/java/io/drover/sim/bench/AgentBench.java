@@ -6,6 +6,7 @@ import io.drover.config.HostPort;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.sim.lab.LocalCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,12 +79,12 @@ final class AgentBench extends Bench {
         }
         require(baseline.program().isEmpty(), "--baseline", "given", "only with --vms");
         List<Process> started = new ArrayList<>();
-        try (BenchCluster cluster = BenchCluster.up(program(), folder, 3, hypervisor, 0);
-                Client first = cluster.client()) {
+        try (LocalCluster cluster = Bench.startCluster(program(), folder, 3, hypervisor, 0);
+                Client first = Client.of(cluster)) {
             // Pick a node that is neither the coordinator nor the one being queried.
             String coordinator = first.status().getCoordinator();
             String node = coordinator.equals("node3") ? "node2" : "node3";
-            end(cluster.process(node));
+            end(cluster.agent(node));
             try {
                 for (int run = 0; run < runs; run++) {
                     startZooKeeper(run, cluster, node, figures);
@@ -99,7 +100,7 @@ final class AgentBench extends Bench {
     }
 
     private Process startAgent(
-            int run, BenchCluster cluster, String node, Client other, List<Process> started, RawFile figures)
+            int run, LocalCluster cluster, String node, Client other, List<Process> started, RawFile figures)
             throws IOException {
         long incarnation = incarnation(other.status(), node);
         HostPort address = ConfigFile.read(cluster.config(node)).grpc();
@@ -153,7 +154,7 @@ final class AgentBench extends Bench {
         }
     }
 
-    private void startZooKeeper(int run, BenchCluster cluster, String node, RawFile figures)
+    private void startZooKeeper(int run, LocalCluster cluster, String node, RawFile figures)
             throws IOException, InterruptedException {
         AgentConfig config = ConfigFile.read(cluster.config(node));
         var embedded = config.zookeeper()

@@ -1,9 +1,13 @@
 package io.drover.sim.bench;
 
+import io.drover.sim.lab.Launcher;
+import io.drover.sim.lab.LocalCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -113,5 +117,44 @@ abstract class Bench implements Callable<Integer> {
             throw new CommandLine.ParameterException(
                     spec.commandLine(), option + ": " + value + " (expected: " + expected + ")");
         }
+    }
+
+    /**
+     * Starts a cluster of some build.
+     *
+     * @param parent where the cluster's folder is created
+     * @param vms the number of small guests
+     * @param options further options of {@code drover local up}
+     */
+    static LocalCluster startCluster(
+            Path program, Path parent, int nodes, String hypervisor, int vms, String... options)
+            throws IOException, InterruptedException {
+        return startCluster(program, parent, nodes, hypervisor, vms, Map.of(), options);
+    }
+
+    /** The same, with further environment variables for all of the cluster's processes. */
+    static LocalCluster startCluster(
+            Path program,
+            Path parent,
+            int nodes,
+            String hypervisor,
+            int vms,
+            Map<String, String> environment,
+            String... options)
+            throws IOException, InterruptedException {
+        Launcher build = Launcher.of(program, Files.createDirectories(parent.resolve("home")));
+        String own = System.getProperty(COMMAND_PROPERTY, program.toString());
+        LocalCluster cluster = new LocalCluster(parent, arguments -> {
+            ProcessBuilder command = build.drover(arguments);
+            command.environment().putAll(environment);
+            // Builds are comparable only on the same emulated hosts, and each would start the emulator beside its
+            // launcher. Only this variable overrides the launcher's command line.
+            if (arguments.contains("up") && !program.equals(Path.of(own))) {
+                command.environment().put("_JAVA_OPTIONS", "\"-D" + COMMAND_PROPERTY + "=" + own + "\"");
+            }
+            return command;
+        });
+        cluster.up(nodes, hypervisor, vms, List.of(options));
+        return cluster;
     }
 }

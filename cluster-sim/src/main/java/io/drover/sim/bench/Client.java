@@ -9,8 +9,12 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
+import io.drover.sim.lab.LocalCluster;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 
 /** One connection to one agent, like that of a long-running command. */
@@ -68,5 +72,18 @@ final class Client implements AutoCloseable {
         return status.getVmsList().stream()
                 .filter(vm -> vm.getState() == VmState.VM_STATE_RUNNING)
                 .count();
+    }
+
+    /** Connects to a cluster's first agent, with the cluster's credentials if it has any. */
+    static Client of(LocalCluster cluster) throws IOException {
+        return of(cluster, "node1");
+    }
+
+    /** The same for another node. */
+    static Client of(LocalCluster cluster, String node) throws IOException {
+        Path credentials = cluster.folder().resolve("admin.pem");
+        return Files.exists(credentials)
+                ? new Client(cluster.address(node), DroverClient.credentials(credentials))
+                : new Client(cluster.address(node));
     }
 }

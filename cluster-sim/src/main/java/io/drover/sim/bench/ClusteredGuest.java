@@ -14,6 +14,7 @@ import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.WatchOperationRequest;
 import io.drover.proto.v1.WatchOperationResponse;
+import io.drover.sim.lab.LocalCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,15 +28,15 @@ final class ClusteredGuest implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    private final BenchCluster cluster;
+    private final LocalCluster cluster;
     private final Client client;
 
     /** One migration as the client saw it, in milliseconds. {@code accepted} is the time until the request was answered. */
     record Moved(String target, double wall, double accepted, OperationStep step) {}
 
-    private ClusteredGuest(BenchCluster cluster) throws IOException {
+    private ClusteredGuest(LocalCluster cluster) throws IOException {
         this.cluster = cluster;
-        this.client = cluster.client();
+        this.client = Client.of(cluster);
     }
 
     /**
@@ -46,7 +47,7 @@ final class ClusteredGuest implements AutoCloseable {
     static ClusteredGuest start(Path program, Path folder, GuestPlan plan, boolean hasTls, long bandwidth)
             throws IOException, InterruptedException {
         ClusteredGuest guest = new ClusteredGuest(
-                BenchCluster.up(program, Files.createDirectories(folder), 3, "qemu", 0, "--tls=" + hasTls));
+                Bench.startCluster(program, Files.createDirectories(folder), 3, "qemu", 0, "--tls=" + hasTls));
         try {
             var unused = guest.client
                     .calls()

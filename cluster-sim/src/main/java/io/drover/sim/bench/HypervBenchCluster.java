@@ -15,6 +15,8 @@ import io.drover.proto.v1.VmState;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.VmTemplate;
+import io.drover.sim.lab.EmulatorControl;
+import io.drover.sim.lab.LocalCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +39,7 @@ final class HypervBenchCluster implements AutoCloseable {
     private static final int EVENTS_MAX = 10_000;
 
     private final Setup setup;
-    private final BenchCluster agents;
+    private final LocalCluster agents;
     private final EmulatorControl control;
     private final Client client;
     private final String loaded;
@@ -80,21 +82,21 @@ final class HypervBenchCluster implements AutoCloseable {
     /** A registration, as its host has it. */
     record Guest(String node, EnabledState state, Instant since, String vm) {}
 
-    private HypervBenchCluster(Setup setup, BenchCluster agents) throws IOException {
+    private HypervBenchCluster(Setup setup, LocalCluster agents) throws IOException {
         this.setup = setup;
         this.agents = agents;
-        this.control = new EmulatorControl(agents);
+        this.control = agents.emulator();
         String coordinator;
-        try (Client any = agents.client()) {
+        try (Client any = Client.of(agents)) {
             coordinator = any.status().getCoordinator();
         }
         this.loaded = coordinator.equals("node1") ? "node2" : "node1";
-        this.client = new Client(agents.agent(coordinator));
+        this.client = new Client(agents.address(coordinator));
     }
 
     /** Starts the cluster in a new folder, and waits until its VMs run. */
     static HypervBenchCluster up(Setup setup, Path folder) throws IOException, InterruptedException {
-        BenchCluster agents = BenchCluster.up(
+        LocalCluster agents = Bench.startCluster(
                 setup.program(),
                 Files.createDirectories(folder),
                 NODES.size(),
@@ -185,7 +187,7 @@ final class HypervBenchCluster implements AutoCloseable {
         return NODES.stream().filter(node -> !node.equals(loaded)).toList();
     }
 
-    BenchCluster agents() {
+    LocalCluster agents() {
         return agents;
     }
 

@@ -8,6 +8,8 @@ import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.VmTemplate;
+import io.drover.sim.lab.EmulatorControl;
+import io.drover.sim.lab.LocalCluster;
 import io.drover.sim.lab.Waits;
 import io.grpc.StatusRuntimeException;
 import java.io.File;
@@ -71,23 +73,23 @@ record IdleCost(
         }
     }
 
-    private List<Row> rowsOf(String build, BenchCluster cluster, int vms) throws IOException {
+    private List<Row> rowsOf(String build, LocalCluster cluster, int vms) throws IOException {
         String coordinator = awaitVms(cluster, vms);
         List<Row> rows = new ArrayList<>();
         for (int host = 1; host <= hosts; host++) {
             String node = "node" + host;
-            rows.add(new Row(build, node.equals(coordinator) ? "coordinator" : "member", cluster.process(node)));
+            rows.add(new Row(build, node.equals(coordinator) ? "coordinator" : "member", cluster.agent(node)));
         }
         return rows;
     }
 
-    private BenchCluster up(Path program, Path folder, int vms) throws IOException, InterruptedException {
+    private LocalCluster up(Path program, Path folder, int vms) throws IOException, InterruptedException {
         int total = hosts * vms;
         if (!hypervisor.equals("hyperv-emulated")) {
-            return BenchCluster.up(program, folder, hosts, hypervisor, total);
+            return Bench.startCluster(program, folder, hosts, hypervisor, total);
         }
 
-        BenchCluster cluster = BenchCluster.up(
+        LocalCluster cluster = Bench.startCluster(
                 program, folder, hosts, hypervisor, 0, Map.of("DROVER_SIM_EXPECTED_VMS", Integer.toString(total)));
         useDefaultProbes(cluster);
         addRunningVms(cluster, total);
@@ -95,14 +97,14 @@ record IdleCost(
     }
 
     /** A local cluster checks Hyper-V's settings sixty times as often as an installed one. */
-    private void useDefaultProbes(BenchCluster cluster) throws IOException {
+    private void useDefaultProbes(LocalCluster cluster) throws IOException {
         YAMLMapper yaml = new YAMLMapper();
         for (int host = 1; host <= hosts; host++) {
             File config = cluster.config("node" + host).toFile();
             yaml.writeValue(config, yaml.readValue(config, ObjectNode.class).without("probes"));
             cluster.restart("node" + host);
         }
-        try (Client client = cluster.client()) {
+        try (Client client = Client.of(cluster)) {
             Waits.until("all nodes have joined again", LOOK, LIMIT, () -> haveRejoined(client));
         }
     }
@@ -121,8 +123,8 @@ record IdleCost(
     }
 
     /** That takes a fraction of the time to start them. */
-    private void addRunningVms(BenchCluster cluster, int total) throws IOException {
-        EmulatorControl control = new EmulatorControl(cluster);
+    private void addRunningVms(LocalCluster cluster, int total) throws IOException {
+        EmulatorControl control = cluster.emulator();
         for (int i = 0; i < total; i++) {
             control.ask(
                     "POST",
@@ -130,7 +132,7 @@ record IdleCost(
                             + "&host=hv" + (i % hosts + 1));
         }
 
-        try (Client client = cluster.client()) {
+        try (Client client = Client.of(cluster)) {
             ManyCalls.addVms(client, hosts, total, number -> describe(EmulatedHosts.spec(number)));
         }
     }
@@ -143,8 +145,8 @@ record IdleCost(
     }
 
     /** Waits until all VMs run, and returns the coordinator. */
-    private String awaitVms(BenchCluster cluster, int vms) throws IOException {
-        try (Client client = cluster.client()) {
+    private String awaitVms(LocalCluster cluster, int vms) throws IOException {
+        try (Client client = Client.of(cluster)) {
             Waits.until("all VMs run", LOOK, LIMIT, () -> Client.runningVms(client.status()) == (long) hosts * vms);
             return client.status().getCoordinator();
         }

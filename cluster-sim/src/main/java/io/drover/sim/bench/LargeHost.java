@@ -8,6 +8,7 @@ import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
+import io.drover.sim.lab.LocalCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,7 +27,7 @@ final class LargeHost {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    private final BenchCluster cluster;
+    private final LocalCluster cluster;
     private final int vms;
 
     /**
@@ -34,7 +35,7 @@ final class LargeHost {
      *
      * @param vms the number of guests on the host that dies
      */
-    LargeHost(BenchCluster cluster, int vms) {
+    LargeHost(LocalCluster cluster, int vms) {
         this.cluster = cluster;
         this.vms = vms;
     }
@@ -53,11 +54,11 @@ final class LargeHost {
     /** Puts the guests on a non-coordinator host, kills its processes and waits until all guests run again. */
     Figures crash() throws IOException {
         String coordinator;
-        try (Client any = cluster.client()) {
+        try (Client any = Client.of(cluster)) {
             coordinator = any.status().getCoordinator();
         }
         String dies = coordinator.equals("node1") ? "node2" : "node1";
-        try (Client client = new Client(cluster.agent(coordinator))) {
+        try (Client client = new Client(cluster.address(coordinator))) {
             for (int i = 1; i <= vms; i++) {
                 add(client, "vm" + i, dies);
             }
@@ -141,8 +142,8 @@ final class LargeHost {
                 "RUN", "PROVED s", "ALL GIVEN s", "FIRST s", "LAST s", "STATUS P50 ms", "STATUS MAX ms");
         for (int run = 0; run < runs; run++) {
             Figures found;
-            try (BenchCluster cluster =
-                    BenchCluster.up(program, Files.createDirectories(folder.resolve("run" + run)), 3, "sim", 0)) {
+            try (LocalCluster cluster =
+                    Bench.startCluster(program, Files.createDirectories(folder.resolve("run" + run)), 3, "sim", 0)) {
                 found = new LargeHost(cluster, vms).crash();
             }
             out.printf(

@@ -48,7 +48,7 @@ record PauseTrial(Outage outage, int vms, long paused, long turnedOff, Duration 
         List<ProcessHandle> silent = new ArrayList<>();
         List<String> nodes = outage == Outage.HUNG ? List.of(cluster.loaded()) : cluster.others();
         for (String node : nodes) {
-            silent.add(cluster.agents().process(node));
+            silent.add(cluster.agents().agent(node));
         }
         Signals.send("STOP", silent);
         try {

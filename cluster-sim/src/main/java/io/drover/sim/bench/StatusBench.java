@@ -2,6 +2,7 @@ package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.sim.lab.LocalCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,15 +29,15 @@ final class StatusBench extends Bench {
     void measure(Path folder, RawFile figures) throws IOException, InterruptedException {
         require(queries > 0, "--queries", queries, "> 0");
         require(vms >= 0, "--vms", vms, ">= 0");
-        try (BenchCluster cluster = BenchCluster.up(program(), folder, 3, "sim", vms)) {
+        try (LocalCluster cluster = Bench.startCluster(program(), folder, 3, "sim", vms)) {
             String coordinator;
-            try (Client any = new Client(cluster.agents().get(0))) {
+            try (Client any = new Client(cluster.address("node1"))) {
                 coordinator = any.status().getCoordinator();
             }
             String follower = coordinator.equals("node1") ? "node2" : "node1";
             out().printf("%-12s %8s %9s %9s %9s %9s%n", "ASKED", "QUERIES", "FIRST ms", "P50 ms", "P99 ms", "MAX ms");
-            ask("coordinator", cluster.agent(coordinator), figures);
-            ask("follower", cluster.agent(follower), figures);
+            ask("coordinator", cluster.address(coordinator), figures);
+            ask("follower", cluster.address(follower), figures);
         }
     }
 

@@ -10,11 +10,6 @@ import io.drover.sim.DroverSim;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,34 +20,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
- * Three nodes on emulated Hyper-V hosts, brought up and asked by the commands that people type. HV1 is the host of
- * node1.
+ * A {@link LocalCluster} on emulated Hyper-V hosts, with the commands that people type and assertions on their results. HV1 is the
+ * host of node1.
  */
 final class HypervCluster implements AutoCloseable {
     static final List<String> NODES = List.of("node1", "node2", "node3");
-    static final String WITNESS = "witness";
-    static final String FOLDER = "cluster";
+    static final String WITNESS = LocalCluster.WITNESS;
+    static final String FOLDER = LocalCluster.FOLDER;
 
+    private static final String HYPERVISOR = "hyperv-emulated";
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path home;
     private final Path directory;
     private final Map<String, String> environment;
-    private final Map<String, Process> restarted = new ConcurrentHashMap<>();
-    private final Set<ProcessHandle> started = new CopyOnWriteArraySet<>();
-
-    /** The guards and servers that have outlived their agents, by node. */
-    private final Map<String, List<ProcessHandle>> orphans = new ConcurrentHashMap<>();
+    private final LocalCluster cluster;
 
     private volatile boolean usesLauncher;
 
@@ -68,7 +57,8 @@ final class HypervCluster implements AutoCloseable {
     /** Gives the cluster's commands and its emulator further environment variables. */
     HypervCluster(Path home, Map<String, String> variables) throws IOException {
         this.home = home;
-        directory = home.resolve(FOLDER);
+        cluster = new LocalCluster(home, arguments -> usesLauncher ? launcher(arguments) : withTestClasses(arguments));
+        directory = cluster.folder();
         Path program = Files.createDirectory(home.resolve("bin")).resolve("drover-sim");
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Files.writeString(
@@ -87,12 +77,18 @@ final class HypervCluster implements AutoCloseable {
 
     /** Starts the cluster, with further options of {@code drover local up}. */
     void up(int vms, String... more) throws IOException {
+        List<String> options = new ArrayList<>(List.of(more));
+        int nodes = options.contains("--witness") ? 2 : NODES.size();
+        int given = options.indexOf("--nodes");
+        if (given >= 0) {
+            nodes = Integer.parseInt(options.remove(given + 1));
+            options.remove(given);
+        }
         try {
-            Command.Result up = droverProcess(upArguments(vms, more));
-            assertThat(up.code()).as(up.all()).isZero();
-        } finally {
-            // A command that was killed for taking too long has left its processes running.
-            rememberProcesses();
+            cluster.up(nodes, HYPERVISOR, vms, options);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("interrupted", e);
         }
     }
 
@@ -101,10 +97,11 @@ final class HypervCluster implements AutoCloseable {
      * form a cluster. From then on, {@link #startAgent} uses the built jar and the shipped launcher, with its JVM flags.
      */
     void install(String... more) throws IOException {
-        try (Command up = start(upArguments(0, more))) {
+        try (Command up =
+                Command.start(home, environment, cluster.upArguments(NODES.size(), HYPERVISOR, 0, List.of(more)))) {
             await().atMost(LIMIT).untilAsserted(() -> assertThat(up.errSoFar()).contains("node3: agent started"));
         } finally {
-            rememberProcesses();
+            cluster.rememberProcesses();
         }
         for (String node : NODES) {
             killAgent(node);
@@ -114,29 +111,6 @@ final class HypervCluster implements AutoCloseable {
         usesLauncher = true;
         // Ctrl-C does not reach other sessions.
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
-    }
-
-    private String[] upArguments(int vms, String... more) {
-        String hosts = List.of(more).contains("--witness") ? "2" : "3";
-        List<String> arguments = new ArrayList<>(List.of("local", "up", "--vms", Integer.toString(vms)));
-        if (!List.of(more).contains("--nodes")) {
-            arguments.addAll(List.of("--nodes", hosts));
-        }
-        arguments.addAll(List.of("--hypervisor", "hyperv-emulated", "--base-port", "0"));
-        arguments.addAll(List.of("--directory", directory.toString()));
-        arguments.addAll(List.of(more));
-        return arguments.toArray(String[]::new);
-    }
-
-    private void rememberProcesses() throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return;
-        }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.{pid,children}")) {
-            for (Path file : files) {
-                started.addAll(processesIn(file));
-            }
-        }
     }
 
     /** Sets the lease, and waits until every node has it. */
@@ -196,35 +170,22 @@ final class HypervCluster implements AutoCloseable {
 
     /** Where the emulated hosts are: {@code hosts} and {@code control}. */
     JsonNode addresses() throws IOException {
-        return JSON.readTree(directory.resolve("hyperv-hosts.json").toFile());
+        return cluster.emulator().addresses();
     }
 
     /** Asks for something at the emulated hosts' control, such as {@code power-off?host=hv1}. */
     void control(String request) throws IOException, InterruptedException {
-        URI where = URI.create(addresses().path("control").asText()
-                + request.replace("\\", "%5C").replace(" ", "%20"));
-        HttpRequest post = HttpRequest.newBuilder(where)
-                .POST(HttpRequest.BodyPublishers.noBody())
-                .build();
-        HttpResponse<String> answer = HttpClient.newHttpClient().send(post, HttpResponse.BodyHandlers.ofString());
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        cluster.emulator().ask("POST", request);
     }
 
     /** Returns the lines of one of the emulated hosts' reports, such as {@code touches}. */
     List<String> report(String name) throws IOException, InterruptedException {
-        HttpRequest get = HttpRequest.newBuilder(
-                        URI.create(addresses().path("control").asText() + name))
-                .build();
-        return HttpClient.newHttpClient()
-                .send(get, HttpResponse.BodyHandlers.ofString())
-                .body()
-                .lines()
-                .toList();
+        return cluster.emulator().ask("GET", name).lines().toList();
     }
 
     /** Returns the configuration file of a node's agent. */
     Path configOf(String node) {
-        return directory.resolve(node + ".yaml");
+        return cluster.config(node);
     }
 
     /** Brings back a node that has crashed: first its host, and then its agent. */
@@ -243,16 +204,11 @@ final class HypervCluster implements AutoCloseable {
 
     /** Starts the agent of a node whose last one has ended. */
     void startAgent(String node) throws IOException {
-        List<String> arguments = List.of(
-                node.equals(WITNESS) ? "witness" : "agent",
-                "--config",
-                configOf(node).toString());
-        ProcessBuilder agent = (usesLauncher ? launcher(arguments) : JavaProcess.drover(arguments, environment))
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        directory.resolve(node + ".log").toFile()));
-        restarted.put(node, JavaProcess.start(agent));
-        started.add(agent(node));
+        cluster.startAgent(node);
+    }
+
+    private ProcessBuilder withTestClasses(List<String> arguments) {
+        return JavaProcess.drover(arguments, environment);
     }
 
     /** Linux shares the processors evenly between sessions, so a host that boots does not starve the others. */
@@ -275,16 +231,7 @@ final class HypervCluster implements AutoCloseable {
 
     /** Returns the process of a node's agent. */
     ProcessHandle agent(String node) throws IOException {
-        if (restarted.containsKey(node)) {
-            return restarted.get(node).toHandle();
-        }
-        return processesIn(directory.resolve(node + ".pid")).get(0);
-    }
-
-    private static List<ProcessHandle> processesIn(Path file) throws IOException {
-        return Files.readAllLines(file).stream()
-                .flatMap(line -> ProcessHandle.of(Long.parseLong(line.substring(0, line.indexOf(' ')))).stream())
-                .toList();
+        return cluster.agent(node);
     }
 
     /** Returns when a node's lease ends unless it is renewed. */
@@ -294,16 +241,12 @@ final class HypervCluster implements AutoCloseable {
     }
 
     String log(String node) throws IOException {
-        return Files.readString(directory.resolve(node + ".log"));
+        return Files.readString(cluster.log(node));
     }
 
     /** Kills a node's agent. Its guard and its ZooKeeper server go on. */
     void killAgent(String node) throws IOException {
-        ProcessHandle agent = agent(node);
-        orphans.computeIfAbsent(node, unused -> new ArrayList<>())
-                .addAll(agent.descendants().toList());
-        started.addAll(orphans.get(node));
-        agent.destroyForcibly();
+        cluster.killAgent(node);
     }
 
     /** See {@link GuardDeadlines#forbidStandIn}. */
@@ -325,17 +268,12 @@ final class HypervCluster implements AutoCloseable {
 
     /** Returns the processes of a node, also those that its agent has adopted. */
     List<ProcessHandle> processes(String node) throws IOException {
-        ProcessHandle agent = agent(node);
-        return Stream.of(Stream.of(agent), agent.descendants(), orphans.getOrDefault(node, List.of()).stream())
-                .flatMap(some -> some)
-                .filter(ProcessHandle::isAlive)
-                .toList();
+        return cluster.processes(node);
     }
 
     /** A node goes, from one moment to the next: its agent, its ZooKeeper server, and its host with the guests. */
     void crash(String node) throws IOException, InterruptedException {
-        killAgent(node);
-        orphans.remove(node).forEach(ProcessHandle::destroyForcibly);
+        cluster.crash(node);
         switchHost("power-off", node);
     }
 
@@ -468,17 +406,9 @@ final class HypervCluster implements AutoCloseable {
         until(() -> assertThat(truth(vm)).as(vm).isEqualTo(expected));
     }
 
-    /** Kills all processes. {@code drover local down} would first wait for the guests of crashed nodes. */
+    /** Kills all processes. */
     @Override
     public void close() {
-        Waits.until("the processes of the cluster exit", LIMIT, () -> {
-            List<ProcessHandle> left = started.stream()
-                    .filter(process -> !LabNode.hasExited(process))
-                    .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-                    .toList();
-            started.addAll(left);
-            left.forEach(ProcessHandle::destroyForcibly);
-            return left.isEmpty();
-        });
+        cluster.kill();
     }
 }
