@@ -33,6 +33,9 @@ import java.util.function.IntFunction;
 
 /** Parses a scenario from YAML. Finds all errors in one pass, each with its line and column. */
 public final class ScenarioReader {
+    /** The word for the functional level of a new cluster. */
+    static final String NEWEST = "newest";
+
     static final int DRIFT_PPM = 200;
 
     static final Field<FaultRates> FAULT_RATES = Field.record(
@@ -195,8 +198,17 @@ public final class ScenarioReader {
         }
         return settings.withRules(rules)
                 .withPlacement(settings.placement().withRacks(racks))
-                .withFeatureLevel(
-                        root.optional("featureLevel", ValueKind.integer(needed, FeatureLevel.NEWEST), needed));
+                .withFeatureLevel(root.optional("featureLevel", level(needed), needed));
+    }
+
+    private static ValueKind<Integer> level(int least) {
+        ValueKind<Integer> number = ValueKind.integer(least, FeatureLevel.NEWEST);
+        return new ValueKind<>(
+                NEWEST + ", or " + number.expected(),
+                least,
+                text -> text.equalsIgnoreCase(NEWEST)
+                        ? FeatureLevel.NEWEST
+                        : number.reader().apply(text));
     }
 
     /** Reads each section of a list by the field for its number, from 1. */

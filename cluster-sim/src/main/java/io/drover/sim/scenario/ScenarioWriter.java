@@ -1,6 +1,7 @@
 package io.drover.sim.scenario;
 
 import io.drover.config.ValueKind;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;
 import io.drover.sim.shell.ClusterPlan;
@@ -38,7 +39,8 @@ public final class ScenarioWriter {
         file.put("secondNetwork", plan.hasSecondNetwork());
         file.put("watchdogRenews", plan.guardsStandIn());
         plan.replaceAfter().ifPresent(time -> file.put("replaceServersAfter", time));
-        file.put("featureLevel", plan.settings().featureLevel());
+        int level = plan.settings().featureLevel();
+        file.put("featureLevel", level == FeatureLevel.NEWEST ? ScenarioReader.NEWEST : level);
         file.put("settings", ClusterFields.settings().written(plan.settings()));
         file.putAll("racks", plan.settings().placement().racks().list(), cluster.rack()::written);
         file.putAll("vms", plan.vms(), cluster.vm()::written);

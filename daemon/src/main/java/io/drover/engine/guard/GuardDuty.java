@@ -38,6 +38,11 @@ public final class GuardDuty {
         if (isOvertaken && !haveGuestsStopped) {
             catchUpUntil = Optional.of(now + killTime.toNanos());
         }
+        readSuccessor(next, now);
+    }
+
+    /** Adopts the deadlines of an incarnation that is known to have taken over the last one's lease without a gap. */
+    public void readSuccessor(Deadlines next, long now) {
         deadlines = Optional.of(next);
         haveGuestsStopped &= !isLeaseValid(now);
     }

@@ -126,7 +126,7 @@ public final class Guard {
     public void poll() {
         long now = loop.nanos();
         page.setBeat(now, version);
-        page.read().ifPresent(found -> duties.read(found, page.killTime(), now));
+        page.read().ifPresent(found -> adopt(found, now));
         Duty duty = checkDuty(now);
         boolean isNewDuty = duty != before;
         if (isNewDuty) {
@@ -168,6 +168,16 @@ public final class Guard {
                                 >= timeBetweenListings(duty, matters, now).toNanos())) {
             listVersion = newest;
             list(matters);
+        }
+    }
+
+    private void adopt(Deadlines next, long now) {
+        if (duties.deadlines()
+                .filter(last -> page.isSuccession(last.incarnation(), next.incarnation()))
+                .isPresent()) {
+            duties.readSuccessor(next, now);
+        } else {
+            duties.read(next, page.killTime(), now);
         }
     }
 

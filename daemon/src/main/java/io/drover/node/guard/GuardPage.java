@@ -66,7 +66,7 @@ public final class GuardPage {
     private static final int SAVES = 32;
 
     /**
-     * From here to the copy, each word is zero or names a guest that was paused or saved for the lease, or
+     * From here to the succession, each word is zero or names a guest that was paused or saved for the lease, or
      * belongs to {@link TurnOffNotes}.
      */
     static final int AT_HELD_GUESTS = 512;
@@ -74,7 +74,10 @@ public final class GuardPage {
     /** The distance from the deadlines and their checksum to their copy, which ends the page. */
     private static final int TO_COPY = BYTES - Long.BYTES - AT_CHECKSUM;
 
-    static final int AT_COPY = AT_INCARNATION + TO_COPY;
+    private static final int AT_COPY = AT_INCARNATION + TO_COPY;
+
+    /** The two incarnations of the last {@link #noteSuccession}. */
+    static final int AT_SUCCESSION = AT_COPY - Long.BYTES;
 
     private final ByteBuffer page;
 
@@ -170,6 +173,23 @@ public final class GuardPage {
         return count & ~1L;
     }
 
+    /**
+     * Records that an incarnation's deadlines were published before those of the previous one had passed. Called by the
+     * agent, for a guard that was stalled and did not see that itself.
+     */
+    public void noteSuccession(long previous, long next) {
+        set(AT_SUCCESSION, succession(previous, next));
+    }
+
+    /** Returns whether the lease is known to have passed from one incarnation to the other without a gap. */
+    public boolean isSuccession(long previous, long next) {
+        return get(AT_SUCCESSION) == succession(previous, next);
+    }
+
+    private static long succession(long previous, long next) {
+        return previous << Integer.SIZE ^ next;
+    }
+
     public StandInPage standIn() {
         return new StandInPage(this);
     }
@@ -231,7 +251,7 @@ public final class GuardPage {
 
     private boolean isNotedHeld(VmId vm) {
         long mark = mark(vm.value());
-        for (int at = AT_HELD_GUESTS; at < AT_COPY; at += Long.BYTES) {
+        for (int at = AT_HELD_GUESTS; at < AT_SUCCESSION; at += Long.BYTES) {
             if (get(at) == mark) {
                 return true;
             }
@@ -241,12 +261,12 @@ public final class GuardPage {
 
     /**
      * Records that a guest was paused or saved for the lease, for an agent that has not seen it happen. There is room for
-     * 443 guests; further ones are not recorded.
+     * 442 guests; further ones are not recorded.
      */
     public void noteHeld(VmId vm) {
         long mark = mark(vm.value());
         int at = AT_HELD_GUESTS;
-        while (at < AT_COPY && get(at) != mark && !replace(at, 0, mark)) {
+        while (at < AT_SUCCESSION && get(at) != mark && !replace(at, 0, mark)) {
             at += Long.BYTES;
         }
     }
@@ -254,7 +274,7 @@ public final class GuardPage {
     /** Forgets all guests but these, and returns those of them that were paused or saved for the lease. */
     public List<VmId> keepHeld(List<VmId> guests) {
         List<VmId> held = new ArrayList<>();
-        for (int at = AT_HELD_GUESTS; at < AT_COPY; at += Long.BYTES) {
+        for (int at = AT_HELD_GUESTS; at < AT_SUCCESSION; at += Long.BYTES) {
             long word = get(at);
             if (word >>> Integer.SIZE == 1) {
                 Optional<VmId> guest =

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /**
  * Which guests agent or guard may have turned off for the lease. Such a guest can look shut down, and would stay off
- * without its note. The notes are part of the {@link GuardPage}, and share its room for 443 guests with the paused ones.
+ * without its note. The notes are part of the {@link GuardPage}, and share its room for 442 guests with the paused ones.
  * For further guests there is only the hold mark. Thread-safe; times are monotonic nanoseconds.
  *
  * <p>A note is one word. From its lowest bits up, it has the hash of the VM's name, a zero bit, a bit for each caller,
@@ -38,7 +38,7 @@ public final class TurnOffNotes {
     }
 
     private boolean replaceFirst(Predicate<Long> which, long note) {
-        for (int at = GuardPage.AT_HELD_GUESTS; at < GuardPage.AT_COPY; at += Long.BYTES) {
+        for (int at = GuardPage.AT_HELD_GUESTS; at < GuardPage.AT_SUCCESSION; at += Long.BYTES) {
             long word = page.get(at);
             if (which.test(word) && page.replace(at, word, note)) {
                 return true;
@@ -50,7 +50,7 @@ public final class TurnOffNotes {
     /** Returns those of these VMs that have a note. */
     public Set<VmId> among(Collection<VmId> vms) {
         Set<VmId> noted = new HashSet<>();
-        for (int at = GuardPage.AT_HELD_GUESTS; at < GuardPage.AT_COPY; at += Long.BYTES) {
+        for (int at = GuardPage.AT_HELD_GUESTS; at < GuardPage.AT_SUCCESSION; at += Long.BYTES) {
             long word = page.get(at);
             if (isNote(word)) {
                 vms.stream().filter(vm -> hash(vm) == (int) word).forEach(noted::add);
@@ -61,7 +61,7 @@ public final class TurnOffNotes {
 
     /** Removes a VM's notes whose turn-off could not take effect after this time. */
     public void removeIfOver(VmId vm, long time) {
-        for (int at = GuardPage.AT_HELD_GUESTS; at < GuardPage.AT_COPY; at += Long.BYTES) {
+        for (int at = GuardPage.AT_HELD_GUESTS; at < GuardPage.AT_SUCCESSION; at += Long.BYTES) {
             long word = page.get(at);
             // The shift makes the difference wrap around as the stored seconds do.
             if (isNote(word) && hash(vm) == (int) word && (seconds(time) << SECOND_AT) - (word & ~KEY) >= 0) {

@@ -9,6 +9,7 @@ import io.drover.model.settings.LeaseTerms;
 import io.drover.node.guard.GuardPage;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Publishes lease information to the guard, and reads what the guard has done. */
 final class GuardNotes {
@@ -40,17 +41,22 @@ final class GuardNotes {
      * @return false if nothing was published, because the agent has hung since {@link #takeExtension}, and would cancel
      *     the renewals that the guard has made meanwhile
      */
-    boolean end(LeaseHolder holder, LeaseMoments latest, long now) {
+    boolean end(LeaseHolder holder, LeaseMoments latest, LongSupplier nanos) {
         if (!latest.exists()) {
             return true;
         }
         // An agent that has no incarnation yet passes on the lease of the last one.
         long incarnation = holder.incarnation() == 0 ? incarnation() : holder.incarnation();
         Deadlines end = deadlines(incarnation, latest, holder.terms());
-        boolean isSaving = latest.state(now) == LeaseState.GIVEN_UP;
-        return page.writeIf(
+        boolean isSaving = latest.state(nanos.getAsLong()) == LeaseState.GIVEN_UP;
+        Optional<Deadlines> replaced = page.read().filter(before -> before.incarnation() != incarnation);
+        boolean isWritten = page.writeIf(
                 isSaving ? end.clearingLater(Timeouts.SAVING) : end,
                 () -> page.standIn().lastExtension() == knownExtension);
+        // The clock is read after the write, because this process may have hung in it.
+        replaced.filter(before -> isWritten && nanos.getAsLong() - before.killAt() < 0)
+                .ifPresent(before -> page.noteSuccession(before.incarnation(), incarnation));
+        return isWritten;
     }
 
     private static Deadlines deadlines(long incarnation, LeaseMoments moments, LeaseTerms terms) {

@@ -448,7 +448,7 @@ public final class LeaseKeeper {
         isEarlierOver |= hasJoined && own.state(loop.nanos()) == LeaseState.HELD;
         LeaseMoments inherited = isEarlierOver ? own : count.inherited();
         LeaseMoments before = count.own();
-        if (!guard.end(holder, own.orLater(inherited), loop.nanos())) {
+        if (!guard.end(holder, own.orLater(inherited), loop::nanos)) {
             counted();
             return;
         }
@@ -465,7 +465,7 @@ public final class LeaseKeeper {
         long now = loop.nanos();
         LeaseState state = count.own().state(now);
         if (state != told) {
-            if (!guard.end(holder, count.own().orLater(count.inherited()), now)) {
+            if (!guard.end(holder, count.own().orLater(count.inherited()), loop::nanos)) {
                 check();
                 return;
             }

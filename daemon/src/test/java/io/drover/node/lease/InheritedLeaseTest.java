@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is left of the lease of the process or incarnation before: until then its guests may go on. */
 class InheritedLeaseTest {
@@ -64,7 +66,7 @@ class InheritedLeaseTest {
     void nextProcessReadsTheMomentsOfTheLeaseFromWhatTheGuardWasTold() {
         GuardPage page = new GuardPage();
         LeaseMoments moments = endingIn(Duration.ofSeconds(3));
-        new GuardNotes(page).end(new LeaseHolder(4, TERMS, VoterSet.NONE), moments, NOW);
+        new GuardNotes(page).end(new LeaseHolder(4, TERMS, VoterSet.NONE), moments, () -> NOW);
 
         assertThat(LeaseMoments.of(page.read().orElseThrow(), TERMS)).isEqualTo(moments);
     }
@@ -81,5 +83,21 @@ class InheritedLeaseTest {
                         OptionalLong.of(NOW + 2),
                         OptionalLong.of(NOW + 3),
                         OptionalLong.empty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, true", "4, false"})
+    void theGuardLearnsOfASuccessionOnlyIfThePreviousLeaseHadNotEnded(int secondsLater, boolean isSuccession) {
+        GuardPage page = new GuardPage();
+        GuardNotes notes = new GuardNotes(page);
+        notes.end(new LeaseHolder(4, TERMS, VoterSet.NONE), endingIn(Duration.ofSeconds(3)), () -> NOW);
+
+        notes.end(
+                new LeaseHolder(5, TERMS, VoterSet.NONE),
+                endingIn(Duration.ofSeconds(9)),
+                () -> NOW + Duration.ofSeconds(secondsLater).toNanos());
+
+        assertThat(page.isSuccession(4, 5)).isEqualTo(isSuccession);
+        assertThat(page.isSuccession(3, 5)).isFalse();
     }
 }

@@ -31,7 +31,7 @@ class StandInTest extends LeaseKeeperFixture {
         voters.members().forEach(voter -> holder.granted(voter, loop.nanos()));
         GuardNotes notes = new GuardNotes(file);
         notes.terms(TERMS);
-        notes.end(holder, LeaseMoments.of(holder), loop.nanos());
+        notes.end(holder, LeaseMoments.of(holder), loop::nanos);
         new StandInPermit(file, loop.nanos()).renew(voters, loop.nanos());
         localVoters.get(A).lendVoteTo(file.standIn());
         localVoters
