@@ -12,6 +12,12 @@
 
   <properties>
     <test.clusters>2</test.clusters>
+    <!-- Simulated histories spread their time over thousands of methods. The optimizing JIT compiler halves it, and
+         with these limits it needs seconds instead of minutes. The launcher has the same for "drover-sim fuzz". -->
+    <argLine>-XX:+IgnoreUnrecognizedVMOptions -XX:MaxInlineLevel=4 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500
+      -XX:TypeProfileLevel=0 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-OptoRegScheduling -XX:Tier3DelayOn=1000
+      -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000
+      -XX:+UseParallelGC -XX:MetaspaceSize=256m -XX:InitialRAMPercentage=4 -XX:+UseTransparentHugePages</argLine>
   </properties>
 
   <dependencies>
