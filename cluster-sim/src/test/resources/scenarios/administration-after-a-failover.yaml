@@ -2,7 +2,7 @@ name: VMs are restored, rolled back and moved home after a failover, and survive
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 settings: {failover.quarantineAfter: 0, failover.closeHandles: true}
 vms:
   - {name: restored, owner: node1}

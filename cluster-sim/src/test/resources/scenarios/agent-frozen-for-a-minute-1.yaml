@@ -1,6 +1,7 @@
 # The guard acts in its place: one copy at any time.
 name: an agent is frozen for a minute
 nodes: {count: 3, memory: 64GiB, cpus: 16}
+featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node2, state: running}
 watchdogRenews: false

@@ -1,5 +1,6 @@
 name: an agent that wakes just after its lease resumes what its guard has paused
 nodes: {count: 3}
+featureLevel: newest
 vms:
   - {name: a, owner: node2}
 watchdogRenews: false

@@ -2,7 +2,7 @@ name: a guest that its backup restores while no host has a lease keeps its memor
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 5
+featureLevel: newest
 vms:
   - {name: web, owner: node2}
 timeline:

@@ -1,5 +1,6 @@
 name: no VM notices ten seconds without a network, a switch or an agent
 nodes: {count: 3}
+featureLevel: newest
 settings: {lease.blip: 10s}
 vms:
   - {name: a, owner: node1}

@@ -2,7 +2,7 @@ name: the power fails again while the first hosts wait for the last
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 5
+featureLevel: newest
 vms:
   - {name: web, owner: node1}
 timeline:

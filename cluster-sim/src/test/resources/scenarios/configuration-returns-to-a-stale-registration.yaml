@@ -2,7 +2,7 @@ name: an agent stays idle when a VM's configuration returns to the folder of its
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 settings: {failover.closeHandles: true}
 vms:
   - {name: db, owner: node1}

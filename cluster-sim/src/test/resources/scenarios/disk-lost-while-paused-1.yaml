@@ -1,5 +1,6 @@
 name: a node that loses its disk while its VM is paused lets it go on
 nodes: {count: 3, memory: 64GiB, cpus: 16}
+featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
 watchdogRenews: false

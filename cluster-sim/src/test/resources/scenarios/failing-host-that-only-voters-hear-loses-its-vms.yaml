@@ -2,7 +2,7 @@ name: a failing host that is heard only on a further network loses its VMs
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 6
+featureLevel: newest
 secondNetwork: true
 settings: {health.restartAfter: 1m}
 vms:

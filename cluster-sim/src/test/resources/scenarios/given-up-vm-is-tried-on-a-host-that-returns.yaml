@@ -2,7 +2,7 @@ name: a VM that was given up is tried again when another host is back
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 6
+featureLevel: newest
 vms:
   - {name: erp, owner: node1}
 faults:

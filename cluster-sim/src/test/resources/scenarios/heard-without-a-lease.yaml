@@ -1,5 +1,6 @@
 name: a node that reports and gets no lease is failed over
 nodes: {count: 4}
+featureLevel: newest
 vms:
   - {name: a, owner: node4}
 timeline:

@@ -10,7 +10,7 @@ driftPpm: 400
 registrations: false
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: 6
+featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.startsPerNode: 1, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, maxRestarts: 15, maxRelocates: 15, owner: node3}

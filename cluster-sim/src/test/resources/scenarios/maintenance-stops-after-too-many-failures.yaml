@@ -1,5 +1,6 @@
 name: a maintenance run stops once a VM cannot leave its host and a command has failed
 nodes: {count: 3}
+featureLevel: newest
 vms:
   - {name: dongle, owner: node1, possibleOwners: [node1]}
   - {name: web, owner: node3}

@@ -1,5 +1,6 @@
 name: a move that is ordered just after its source died does not delay the failover
 nodes: {count: 4}
+featureLevel: newest
 vms:
   - {name: a, owner: node4}
 timeline:

@@ -11,7 +11,7 @@ driftPpm: 400
 registrations: false
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: 6
+featureLevel: newest
 settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.preempt: true, placement.link: 1GiB}
 vms:
   - {name: vm1, priority: high, readyAfter: 2s, owner: node1}

@@ -2,7 +2,7 @@ name: a paused guest whose VM has run elsewhere is not resumed when the VM is re
 nodes: {count: 5}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 settings: {failover.closeHandles: true}
 vms:
   - {name: db, memory: 1GiB, owner: node5}

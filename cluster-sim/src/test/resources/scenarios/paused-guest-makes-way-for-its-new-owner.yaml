@@ -1,6 +1,7 @@
 # Only the shared storage joins the hosts, and nobody saves the guest: its agent hangs.
 name: a guard turns a paused guest off when its new owner asks for the disks
 nodes: {count: 3}
+featureLevel: newest
 vms:
   - {name: web, owner: node2}
 watchdogRenews: false

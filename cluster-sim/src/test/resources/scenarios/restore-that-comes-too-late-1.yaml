@@ -1,5 +1,6 @@
 name: a restore that comes through after the VM has run elsewhere does not resume its old memory
 nodes: {count: 3, memory: 64GiB, cpus: 16}
+featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1}
 watchdogRenews: false

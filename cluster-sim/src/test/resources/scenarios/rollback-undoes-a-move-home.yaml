@@ -3,7 +3,7 @@ name: a VM starts after a rollback to between its failover and its move home
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 vms:
   - {name: db, owner: node1, possibleOwners: [node1, node2]}
 timeline:

@@ -2,7 +2,7 @@ name: guests that were saved for their lease wait for the share like paused ones
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 6
+featureLevel: newest
 settings: {health.storageWait: 10s}
 vms:
   - {name: sql, owner: node2, share: vms}

@@ -1,6 +1,6 @@
 name: guests keep their memory whichever error each host gets for the share
 nodes: {count: 3}
-featureLevel: 5
+featureLevel: newest
 settings: {health.storageWait: 10s}
 vms:
   - {name: sql, owner: node1, share: vms}

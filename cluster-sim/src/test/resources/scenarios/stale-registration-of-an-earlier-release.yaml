@@ -4,7 +4,7 @@ name: a stale registration from before an upgrade is cleared
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 5
+featureLevel: 5 # its first failover imports in place, and the level is raised afterwards
 vms:
   - {name: db, owner: node1, possibleOwners: [node1, node2]}
 timeline:

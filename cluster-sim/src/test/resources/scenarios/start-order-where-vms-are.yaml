@@ -1,7 +1,7 @@
 # No VM changes its host, so the agents start them. The coordinator says when.
 name: the start order holds after crashes and a power cut
 nodes: {count: 3}
-featureLevel: 5
+featureLevel: newest
 settings: {lease.blip: 60s}
 vms:
   - {name: slow, owner: node1, readyAfter: 30m}

@@ -1,5 +1,6 @@
 name: a start that comes through after the VM was turned off elsewhere is undone
 nodes: {count: 3, memory: 64GiB, cpus: 16}
+featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: off}
 watchdogRenews: false

@@ -2,6 +2,7 @@
 # it has asked its hypervisor for is still to come.
 name: a start that hangs and comes through after its node has rejoined is undone
 nodes: {count: 3, memory: 64GiB, cpus: 16}
+featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: off, possibleOwners: [node1]}
   - {name: vm2, memory: 4GiB, owner: node1, state: running, possibleOwners: [node1]}

@@ -1,6 +1,7 @@
 name: with Hyper-V too, the guest stays on its source when the target's agent hangs during the copy
 nodes: {count: 4}
 atomicSwitchOver: true
+featureLevel: newest
 vms:
   - {name: a, memory: 8GiB, owner: node1, possibleOwners: [node1, node4]}
 watchdogRenews: false

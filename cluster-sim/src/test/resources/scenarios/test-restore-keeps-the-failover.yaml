@@ -3,7 +3,7 @@ name: a VM fails over although a test restore runs
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 vms:
   - {name: db, owner: node1}
 timeline:

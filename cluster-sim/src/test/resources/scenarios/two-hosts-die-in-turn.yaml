@@ -6,7 +6,7 @@ nodes:
   - {name: node3, witness: true}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 6
+featureLevel: newest
 settings: {failover.quarantineAfter: 0}
 vms:
   - {name: db, owner: node1}

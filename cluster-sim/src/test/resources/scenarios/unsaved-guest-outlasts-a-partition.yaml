@@ -3,7 +3,7 @@ name: a guest in a backup stays paused while all hosts are cut off
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 5
+featureLevel: newest
 vms:
   - {name: sql, owner: node1}
   - {name: web, owner: node2}

@@ -2,7 +2,7 @@ name: a VM returns to the host that can restore its saved state
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 vms:
   - {name: vm1, owner: node1, possibleOwners: [node1, node2]}
 faults:

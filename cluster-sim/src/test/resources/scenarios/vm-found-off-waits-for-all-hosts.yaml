@@ -3,6 +3,7 @@ name: a VM that is found off waits for the word of all hosts
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
+featureLevel: newest
 settings: {lease.blip: 10s}
 vms:
   - {name: vm1, owner: node1}
@@ -10,7 +11,6 @@ vms:
   - {name: vm3, owner: node3}
 watchdogRenews: false
 timeline:
-  - {at: 20s, commitUpgrade: {}}
   # Its agent must not report the arrival.
   - {at: 59s, process: {node: node1, action: freeze}}
   - {at: 60s, moveByHand: {vm: vm2, to: node1}}

@@ -15,7 +15,7 @@ registrations: true
 atomicSwitchOver: true
 secondNetwork: false
 watchdogRenews: true
-featureLevel: 7
+featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.closeHandles: true, health.emptyOnFault: true}
 vms:
   - {name: vm1, memory: 3GiB, readyAfter: 3s, owner: node1}

@@ -3,7 +3,7 @@ name: power fails after a hang
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 settings: {lease.blip: 10s}
 vms:
   - {name: vm1, owner: node1}

@@ -2,7 +2,7 @@ name: a bad patch passes a host without VMs, and stops at the next
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 8
+featureLevel: newest
 vms: [{name: vm2, owner: node2}, {name: vm3, owner: node3}]
 timeline:
   - {at: 10s, badPatch: {effect: no-migration}}

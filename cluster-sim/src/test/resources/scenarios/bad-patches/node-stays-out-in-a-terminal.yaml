@@ -2,7 +2,7 @@ name: an update that a terminal leads stops at a host that stays out of its Wind
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 8
+featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -2,7 +2,7 @@ name: an update that the cluster leads stops at a host that stays out of its Win
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 8
+featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

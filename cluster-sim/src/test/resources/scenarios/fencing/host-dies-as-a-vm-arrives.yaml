@@ -2,7 +2,7 @@ name: a host dies as a VM arrives
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 settings: {lease.blip: 10s, failover.closeHandles: true}
 vms:
   - {name: mail, owner: node2, share: data}

@@ -5,7 +5,7 @@ nodes:
   - {name: node3, fencing: device}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 settings: {lease.blip: 10s, failover.closeHandles: true}
 vms:
   - {name: mail, owner: node3, share: data}

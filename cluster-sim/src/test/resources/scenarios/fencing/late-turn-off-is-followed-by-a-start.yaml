@@ -4,7 +4,7 @@ name: a late turn-off is followed by a start
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 8
+featureLevel: newest
 settings: {lease.blip: 10s, failover.closeHandles: true}
 vms:
   - {name: vm1, owner: node1, share: data}

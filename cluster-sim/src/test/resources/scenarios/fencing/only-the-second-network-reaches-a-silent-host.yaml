@@ -2,7 +2,7 @@ name: only the second network reaches a silent host
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 secondNetwork: true
 settings: {lease.blip: 10s, failover.closeHandles: true}
 vms:

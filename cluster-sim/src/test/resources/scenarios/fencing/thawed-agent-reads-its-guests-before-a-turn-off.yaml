@@ -3,7 +3,7 @@ name: a thawed agent reads its guests before a turn-off
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 8
+featureLevel: newest
 settings: {lease.blip: 10s, lease.pauseBefore: 6s, failover.closeHandles: true}
 vms:
   - {name: mail, owner: node1, share: data}

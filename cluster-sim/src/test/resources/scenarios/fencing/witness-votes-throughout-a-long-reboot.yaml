@@ -5,7 +5,7 @@ nodes:
   - {name: node3, witness: true}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 settings: {lease.blip: 10s, failover.closeHandles: true}
 vms:
   - {name: mail, owner: node2, share: data}

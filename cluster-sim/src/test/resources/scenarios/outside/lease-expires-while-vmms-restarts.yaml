@@ -3,7 +3,7 @@ name: a lease expires while vmms restarts
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 settings: {failover.closeHandles: true, failover.quarantineAfter: 0}
 vms:
   - {name: erp, owner: node1, share: data}

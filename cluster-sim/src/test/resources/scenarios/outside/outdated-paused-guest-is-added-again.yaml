@@ -13,7 +13,7 @@ registrations: true
 atomicSwitchOver: true
 secondNetwork: false
 watchdogRenews: false
-featureLevel: 7
+featureLevel: newest
 settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true}
 vms:
   - {name: vm2, owner: node3}

@@ -2,7 +2,7 @@ name: a paused original continues once the copy is off
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 settings: {failover.closeHandles: true, failover.quarantineAfter: 0}
 vms:
   - {name: erp, owner: node1, share: data}

@@ -1,6 +1,7 @@
 name: a cancellation starts the VM where it was
 nodes: {count: 2}
 registrations: true
+featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
 timeline:

@@ -1,7 +1,7 @@
 name: a forced drain makes no planned failover at an older functional level
 nodes: {count: 2}
 registrations: true
-featureLevel: 8
+featureLevel: 8 # the last level without planned failovers
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
 timeline:

@@ -1,7 +1,7 @@
 name: a forced drain moves a VM to its replica without the setting
 nodes: {count: 2}
 registrations: true
-featureLevel: 9
+featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
 timeline:

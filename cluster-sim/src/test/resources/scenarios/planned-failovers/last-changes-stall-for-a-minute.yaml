@@ -10,7 +10,7 @@ registrations: true
 atomicSwitchOver: true
 secondNetwork: false
 watchdogRenews: false
-featureLevel: 9
+featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true, health.emptyOnFault: true}
 vms:
   - {name: vm1, memory: 1GiB, care: moved, prepareReplica: true, plannedFailover: true, owner: node1, replica: node2, startAction: nothing}

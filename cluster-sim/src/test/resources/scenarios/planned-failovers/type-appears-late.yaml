@@ -1,6 +1,7 @@
 name: the failover waits until the replica shows the last changes
 nodes: {count: 2}
 registrations: true
+featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
 timeline:

@@ -11,7 +11,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: 7
+featureLevel: newest
 settings: {failover.failback: immediate, failover.startsPerNode: 1, failover.quarantineDuration: 1m, failover.closeHandles: true}
 racks:
   - {name: rack1, site: site1, nodes: [node1, node2]}

@@ -10,7 +10,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: true
-featureLevel: 5
+featureLevel: newest
 settings: {failover.failback: immediate, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.spareHosts: 1}
 racks:
   - {name: rack1, nodes: [node1, node2]}

@@ -15,7 +15,7 @@ registrations: false
 atomicSwitchOver: false
 secondNetwork: false
 watchdogRenews: true
-featureLevel: 7
+featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true, health.emptyOnFault: true}
 vms:
   - {name: vm1, memory: 2GiB, owner: node5}

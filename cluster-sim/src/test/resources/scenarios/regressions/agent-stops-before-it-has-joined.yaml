@@ -4,12 +4,12 @@ seed: 116339
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
 registrations: true
 atomicSwitchOver: true
+featureLevel: newest
 settings: {lease.blip: 10s}
 vms:
   - {name: vm1, owner: node1}
   - {name: vm2, owner: node2}
 timeline:
-  - {at: 20s, commitUpgrade: {}}
   - {at: 60s, network: {node: node1, up: false}}
   - {at: 61s, process: {node: node1, action: kill}}
   - {at: 63s, process: {node: node1, action: restart}}

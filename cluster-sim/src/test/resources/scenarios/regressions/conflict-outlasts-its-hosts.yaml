@@ -3,7 +3,7 @@ name: a conflict survives restarts and the loss of the host with the copy
 nodes: {count: 5}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 vms:
   - {name: db, owner: node1, care: moved}
 watchdogRenews: false

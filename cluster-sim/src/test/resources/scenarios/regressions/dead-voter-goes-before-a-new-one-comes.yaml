@@ -14,7 +14,7 @@ atomicSwitchOver: true
 secondNetwork: true
 watchdogRenews: false
 replaceServersAfter: 8s
-featureLevel: 7
+featureLevel: newest
 settings: {failover.startsPerNode: 1, failover.quarantineDuration: 1m, failover.closeHandles: true}
 vms:
   - {name: vm1, owner: node5}

@@ -13,7 +13,7 @@ atomicSwitchOver: true
 secondNetwork: false
 watchdogRenews: true
 replaceServersAfter: 23s
-featureLevel: 8
+featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.failback: immediate, failover.closeHandles: true, placement.preempt: true, health.emptyOnFault: true}
 racks:
   - {name: rack0, nodes: [node3]}

@@ -11,7 +11,7 @@ registrations: true
 atomicSwitchOver: true
 secondNetwork: false
 watchdogRenews: false
-featureLevel: 8
+featureLevel: newest
 settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true}
 vms:
   - {name: vm1, care: moved, owner: node2}

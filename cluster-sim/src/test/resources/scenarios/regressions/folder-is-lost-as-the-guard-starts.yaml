@@ -12,7 +12,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: 6
+featureLevel: newest
 settings: {failover.startsPerNode: 1, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, owner: node3}

@@ -11,7 +11,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: 5
+featureLevel: newest
 settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.balance: automatic}
 racks:
   - {name: rack1, nodes: [node1]}

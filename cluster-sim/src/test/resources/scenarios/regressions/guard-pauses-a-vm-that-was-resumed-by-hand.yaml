@@ -3,6 +3,7 @@ name: the guard pauses a VM that was resumed by hand
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
+featureLevel: newest
 vms: [{name: vm1, owner: node1}]
 watchdogRenews: false
 timeline:

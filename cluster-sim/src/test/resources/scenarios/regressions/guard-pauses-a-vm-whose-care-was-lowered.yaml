@@ -10,7 +10,7 @@ driftPpm: 400
 registrations: false
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: 6
+featureLevel: newest
 settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.preempt: true}
 vms:
   - {name: vm1, priority: low, care: moved, owner: node1}

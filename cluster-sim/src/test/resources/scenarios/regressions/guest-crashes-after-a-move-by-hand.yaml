@@ -4,13 +4,13 @@ seed: 747238
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
 registrations: true
 atomicSwitchOver: true
+featureLevel: newest
 settings: {lease.blip: 10s}
 vms:
   - {name: vm1, owner: node1}
   - {name: vm2, owner: node2}
 watchdogRenews: false
 timeline:
-  - {at: 20s, commitUpgrade: {}}
   - at: 59s
     ambush:
       when: executes

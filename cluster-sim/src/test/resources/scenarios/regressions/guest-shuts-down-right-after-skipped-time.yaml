@@ -12,7 +12,7 @@ atomicSwitchOver: false
 secondNetwork: false
 watchdogRenews: true
 replaceServersAfter: 9s
-featureLevel: 8
+featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.failback: immediate, failover.startsPerNode: 1, failover.quarantineDuration: 1m, failover.closeHandles: true, placement.balance: automatic, health.emptyOnFault: true}
 racks:
   - {name: rack2, nodes: [node1, node2, node3]}

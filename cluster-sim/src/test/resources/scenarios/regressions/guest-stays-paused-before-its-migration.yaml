@@ -16,7 +16,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: 7
+featureLevel: newest
 settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true, failover.strictFencing: true}
 vms:
   - {name: vm1, memory: 3GiB, owner: node7}

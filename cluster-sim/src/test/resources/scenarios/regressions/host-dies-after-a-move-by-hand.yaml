@@ -4,13 +4,13 @@ seed: 272547
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
+featureLevel: newest
 settings: {lease.blip: 10s}
 vms:
   - {name: vm1, owner: node1}
   - {name: vm2, owner: node2}
   - {name: vm3, owner: node3}
 timeline:
-  - {at: 20s, commitUpgrade: {}}
   - {at: 59s, ambush: {when: executes, then: [{at: 1ms, power: {node: node1, on: false}}]}}
   - {at: 60s, moveByHand: {vm: vm2, to: node1}}
   - {at: 243s, power: {node: node1, on: true}}

@@ -3,7 +3,7 @@ name: a host dies between moving a definition and recording that
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 5
+featureLevel: 5 # its first failover imports in place, and the level is raised afterwards
 vms:
   - {name: db, owner: node1, possibleOwners: [node1, node2]}
 timeline:

@@ -12,7 +12,7 @@ registrations: false
 atomicSwitchOver: false
 secondNetwork: false
 watchdogRenews: true
-featureLevel: 8
+featureLevel: newest
 settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true}
 vms:
   - {name: vm1, memory: 3GiB, owner: node3}

@@ -11,7 +11,7 @@ registrations: true
 atomicSwitchOver: true
 secondNetwork: false
 watchdogRenews: true
-featureLevel: 8
+featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true, health.emptyOnFault: true}
 vms:
   - {name: vm1, memory: 3GiB, owner: node1}

@@ -6,6 +6,7 @@ nodes:
   - {name: node3}
 servers: 3
 watchdogRenews: false
+featureLevel: newest
 vms:
   - {name: vm1, owner: node1}
   - {name: vm2, owner: node3}

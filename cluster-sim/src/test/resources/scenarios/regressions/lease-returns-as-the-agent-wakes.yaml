@@ -1,6 +1,7 @@
 # The agent stalls on its way to pause a guest, which the guard then pauses. The lease returns the moment that it wakes.
 name: an agent that wakes with a pause under way leaves the paused guest its memory
 nodes: {count: 3}
+featureLevel: newest
 vms:
   - {name: web, owner: node2}
 watchdogRenews: false

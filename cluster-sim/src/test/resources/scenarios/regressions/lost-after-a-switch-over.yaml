@@ -2,6 +2,7 @@
 name: lost-after-a-switch-over
 nodes: {count: 3}
 atomicSwitchOver: true
+featureLevel: newest
 vms:
   - {name: vm1, memory: 1GiB, owner: node3}
 watchdogRenews: false

@@ -11,7 +11,7 @@ registrations: true
 atomicSwitchOver: true
 secondNetwork: true
 watchdogRenews: true
-featureLevel: 8
+featureLevel: newest
 settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true, placement.preempt: true}
 vms:
   - {name: vm1, memory: 3GiB, priority: high, readyAfter: 3s, owner: node1}

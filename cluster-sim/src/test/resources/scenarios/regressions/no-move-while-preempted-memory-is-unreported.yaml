@@ -6,7 +6,7 @@ nodes:
   - {name: node2, memory: 8GiB}
   - {name: node3, memory: 8GiB}
 registrations: true
-featureLevel: 6
+featureLevel: newest
 settings: {placement.preempt: true}
 vms:
   - {name: test1, memory: 3GiB, priority: low, owner: node1}

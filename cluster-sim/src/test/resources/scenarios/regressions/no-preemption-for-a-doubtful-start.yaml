@@ -7,7 +7,7 @@ nodes:
   - {name: node3, witness: true}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 5
+featureLevel: 5 # from level 6, a stale registration is removed
 settings: {placement.preempt: true}
 vms:
   - {name: db, memory: 4GiB, priority: high, owner: node2}

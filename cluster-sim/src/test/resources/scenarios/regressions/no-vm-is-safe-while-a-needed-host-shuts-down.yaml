@@ -12,7 +12,7 @@ registrations: false
 atomicSwitchOver: false
 secondNetwork: false
 watchdogRenews: true
-featureLevel: 9
+featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true, health.emptyOnFault: true}
 vms:
   - {name: vm1, memory: 2GiB, liveMigratable: false, owner: node2}

@@ -10,7 +10,7 @@ registrations: true
 atomicSwitchOver: true
 secondNetwork: false
 watchdogRenews: false
-featureLevel: 9
+featureLevel: newest
 settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true}
 vms:
   - {name: vm1, memory: 1GiB, care: moved, owner: node1, replica: node2, samePath: true}

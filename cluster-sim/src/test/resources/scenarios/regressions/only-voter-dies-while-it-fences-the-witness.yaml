@@ -10,7 +10,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: 7
+featureLevel: newest
 settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true}
 vms:
   - {name: vm1, memory: 1GiB, owner: node1, state: off}

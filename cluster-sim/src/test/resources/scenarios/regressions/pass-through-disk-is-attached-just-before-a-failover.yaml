@@ -11,6 +11,7 @@ nodes:
   - {name: node7}
 servers: 3
 registrations: true
+featureLevel: newest
 vms:
   - {name: vm1, owner: node7}
 timeline:

@@ -8,7 +8,7 @@ nodes:
 servers: 3
 driftPpm: 200
 registrations: false
-featureLevel: 5
+featureLevel: newest
 vms:
   - {name: vm1, memory: 1GiB, owner: node3}
 watchdogRenews: false

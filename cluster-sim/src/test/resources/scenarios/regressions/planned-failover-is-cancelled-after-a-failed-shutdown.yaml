@@ -11,7 +11,7 @@ registrations: true
 atomicSwitchOver: true
 secondNetwork: false
 watchdogRenews: true
-featureLevel: 9
+featureLevel: newest
 settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s, failover.closeHandles: true, health.emptyOnFault: true}
 vms:
   - {name: vm1, memory: 1GiB, care: moved, plannedFailover: true, owner: node1, state: off, replica: node2, startAction: nothing, samePath: true}

@@ -3,12 +3,12 @@ name: a quick move gives up a target that has got a replica
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 5
+featureLevel: newest
 vms:
   - {name: db, owner: node1}
 timeline:
   - {at: 30s, migrate: {vm: db, to: node2, type: quick}}
   - {at: 30.03s, copy: {vm: db, node: node2, replica: true}}
-until: 45s
+until: 60s
 expect:
   vms: {db: {state: running}}

@@ -10,7 +10,7 @@ driftPpm: 400
 registrations: false
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: 6
+featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, health.emptyOnFault: true}
 vms:
   - {name: vm1, memory: 2GiB, readyAfter: 4s, owner: node1}

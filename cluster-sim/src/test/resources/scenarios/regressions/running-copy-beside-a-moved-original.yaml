@@ -12,7 +12,7 @@ registrations: true
 atomicSwitchOver: true
 secondNetwork: false
 watchdogRenews: true
-featureLevel: 9
+featureLevel: newest
 settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s, failover.closeHandles: true, health.emptyOnFault: true}
 vms:
   - {name: vm1, owner: node3}

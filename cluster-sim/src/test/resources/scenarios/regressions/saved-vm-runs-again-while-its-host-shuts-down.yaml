@@ -5,7 +5,7 @@ nodes:
   - {name: node2}
   - {name: node3}
 registrations: true
-featureLevel: 6
+featureLevel: newest
 vms:
   - {name: large, memory: 16GiB, owner: node1}
   - {name: saved, memory: 1GiB, owner: node1}

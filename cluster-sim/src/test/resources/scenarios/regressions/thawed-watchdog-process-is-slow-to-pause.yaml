@@ -15,7 +15,7 @@ registrations: true
 atomicSwitchOver: true
 secondNetwork: false
 watchdogRenews: true
-featureLevel: 8
+featureLevel: newest
 settings: {failover.startsPerNode: 1, failover.quarantineDuration: 1m, failover.closeHandles: true}
 vms:
   - {name: vm1, liveMigratable: false, care: moved, owner: node2}

@@ -3,7 +3,7 @@ name: transfer-after-its-attempt
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 5
+featureLevel: newest
 vms:
   - {name: web, memory: 4GiB, owner: node1}
 timeline:

@@ -11,7 +11,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: 6
+featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.startsPerNode: 1, failover.quarantineDuration: 1m, health.emptyOnFault: true}
 vms:
   - {name: vm1, owner: node1}

@@ -3,6 +3,7 @@ name: a rolling update moves no VM while the file server is down
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
 registrations: true
 atomicSwitchOver: true
+featureLevel: newest
 vms:
   - {name: web, owner: node1}
   - {name: sql, owner: node2}

@@ -15,7 +15,7 @@ registrations: true
 atomicSwitchOver: true
 secondNetwork: false
 watchdogRenews: true
-featureLevel: 8
+featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.closeHandles: true, placement.link: 1GiB, health.emptyOnFault: true}
 vms:
   - {name: vm1, memory: 1GiB, readyAfter: 3s, owner: node1}

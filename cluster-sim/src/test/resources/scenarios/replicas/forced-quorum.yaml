@@ -1,7 +1,7 @@
 name: two hosts without a witness fail over after the quorum is forced
 nodes: {count: 2}
 registrations: true
-featureLevel: 8
+featureLevel: newest
 servers: 2
 vms:
   - {name: db, startAction: nothing, owner: node1, replica: node2, care: moved}

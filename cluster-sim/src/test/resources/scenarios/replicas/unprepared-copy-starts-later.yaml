@@ -1,7 +1,7 @@
 name: the VM stays on its replica when Hyper-V starts the old copy
 nodes: {count: 2}
 registrations: true
-featureLevel: 8
+featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
 timeline:

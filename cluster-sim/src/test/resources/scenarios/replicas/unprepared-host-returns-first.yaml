@@ -1,7 +1,7 @@
 name: a host that has returned keeps the VM that Hyper-V started there
 nodes: {count: 2}
 registrations: true
-featureLevel: 8
+featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
 timeline:

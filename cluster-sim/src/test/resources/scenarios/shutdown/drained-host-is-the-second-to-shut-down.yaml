@@ -2,7 +2,7 @@ name: drained host is the second to shut down
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 7
+featureLevel: newest
 settings: {lease.blip: 10s}
 vms:
   - {name: db, memory: 2GiB, owner: node1, state: running}

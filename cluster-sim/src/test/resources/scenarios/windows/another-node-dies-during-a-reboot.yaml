@@ -2,7 +2,7 @@ name: no turn begins after another node has died during a reboot
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 8
+featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -2,7 +2,7 @@ name: a host outside the Windows cluster is updated while a node of that cluster
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 8
+featureLevel: newest
 windowsCluster:
   nodes: [node2, node3]
   roles: [{name: sql, owner: node2}]

@@ -2,7 +2,7 @@ name: a pause that is refused until the limit fails the update, and leaves the n
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 8
+featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -2,7 +2,7 @@ name: a drain moves roles and Drover's own VMs, and the pause in Windows outlast
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 8
+featureLevel: newest
 vms: [{name: own, owner: node1}]
 windowsCluster:
   roles:

@@ -3,7 +3,7 @@ nodes: {count: 2}
 servers: 2
 registrations: true
 atomicSwitchOver: true
-featureLevel: 8
+featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

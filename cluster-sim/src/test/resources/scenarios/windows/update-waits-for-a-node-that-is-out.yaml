@@ -2,7 +2,7 @@ name: an update waits while the cluster service of another node is stopped
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 8
+featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -6,11 +6,11 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
 import io.drover.model.UsualReport;
+import io.drover.model.UsualSettings;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.NodeReportBuilder;
-import io.drover.model.settings.ClusterSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +49,7 @@ class ClockProblemTest {
                 1,
                 NOW,
                 NOW,
-                ClusterSettings.UNSTORED,
+                UsualSettings.NEWEST,
                 new TreeMap<>(Map.of(NODE, node)),
                 new TreeMap<>(),
                 new TreeMap<>(),

@@ -6,10 +6,10 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.UsualSettings;
 import io.drover.model.event.Reason;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
-import io.drover.model.settings.ClusterSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,7 @@ class StateWatchTest {
                 1,
                 ClusterModel.START,
                 ClusterModel.START.plus(elapsed),
-                ClusterSettings.UNSTORED,
+                UsualSettings.NEWEST,
                 new TreeMap<>(Map.of(node.id(), node)),
                 new TreeMap<>(),
                 new TreeMap<>(),

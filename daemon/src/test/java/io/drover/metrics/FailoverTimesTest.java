@@ -6,13 +6,13 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
 import io.drover.model.UsualReport;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
@@ -60,7 +60,7 @@ class FailoverTimesTest {
                         ? vm.claimedBy(placed.owner(), placed.incarnation())
                         : vm.assignedTo(phase.node().orElseThrow()));
         times.poll(new ClusterView(
-                1, START, now, ClusterSettings.UNSTORED, nodes, vms, new TreeMap<>(), VoterSet.NONE, new TreeMap<>()));
+                1, START, now, UsualSettings.NEWEST, nodes, vms, new TreeMap<>(), VoterSet.NONE, new TreeMap<>()));
     }
 
     private static NodeReport report(NodeId node, boolean runs) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.coordination.RecordKey;
 import io.drover.engine.migration.RefusalCause;
 import io.drover.hypervisor.HostFacts;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.ClusterSettingsBuilder;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MigrationResult;
@@ -143,7 +143,7 @@ class MigrationsTest extends TwoAgents {
     }
 
     private void fillSlots() {
-        b.settings = ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
+        b.settings = ClusterSettingsBuilder.builder(UsualSettings.NEWEST)
                 .migrationsPerNode(1)
                 .downtimeLimit(Duration.ofMillis(100))
                 .build();
@@ -245,7 +245,7 @@ class MigrationsTest extends TwoAgents {
 
     @Test
     void aCopyThatDoesNotConvergeIsEndedAndSaysWithWhichFigures() {
-        a.settings = ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
+        a.settings = ClusterSettingsBuilder.builder(UsualSettings.NEWEST)
                 .downtimeLimit(Duration.ofMillis(100))
                 .migrationTimeout(Duration.ofMillis(300))
                 .build();

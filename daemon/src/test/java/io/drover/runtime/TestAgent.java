@@ -13,6 +13,7 @@ import io.drover.hypervisor.FileMoveChecks;
 import io.drover.hypervisor.HostFacts;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.operation.MoveProgress;
 import io.drover.model.settings.ClusterSettings;
@@ -71,7 +72,7 @@ final class TestAgent implements AutoCloseable, MoveHost, MovePlace.Knowledge, N
     volatile HostFacts facts;
     volatile Optional<String> notAccepting = Optional.empty();
     volatile boolean isLeaseHeld = true;
-    volatile ClusterSettings settings = ClusterSettings.UNSTORED;
+    volatile ClusterSettings settings = UsualSettings.NEWEST;
     private final NodeId node;
     private final long incarnation;
     private final MemoryRecords records;

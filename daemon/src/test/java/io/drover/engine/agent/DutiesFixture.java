@@ -2,8 +2,8 @@ package io.drover.engine.agent;
 
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
@@ -64,6 +64,6 @@ abstract class DutiesFixture {
     }
 
     static Optional<Duty> next(VmRecord record, LocalGuest guest) {
-        return DUTIES.next(record, guest, ClusterSettings.UNSTORED, NOW);
+        return DUTIES.next(record, guest, UsualSettings.NEWEST, NOW);
     }
 }

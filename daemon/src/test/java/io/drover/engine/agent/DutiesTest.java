@@ -3,6 +3,7 @@ package io.drover.engine.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.OperationId;
+import io.drover.model.UsualSettings;
 import io.drover.model.event.Grounds;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailoverPolicy;
@@ -131,8 +132,8 @@ class DutiesTest extends DutiesFixture {
             boolean isPrepared, boolean hasBooted, GuestState state, boolean isSafeMode, boolean acts) {
         VmRecord vm =
                 ADDED.withSpec(ADDED.spec().withCare(ProtectionLevel.MOVED).withPrepareReplica(isPrepared));
-        FailoverPolicy armed = ClusterSettings.UNSTORED.failover();
-        ClusterSettings settings = ClusterSettings.UNSTORED.withFailover(
+        FailoverPolicy armed = UsualSettings.NEWEST.failover();
+        ClusterSettings settings = UsualSettings.NEWEST.withFailover(
                 isSafeMode ? armed.inSafeMode("test") : armed.disarmed(Optional.empty(), "test"));
 
         Optional<Duty> duty =
@@ -292,7 +293,7 @@ class DutiesTest extends DutiesFixture {
 
         assertThat(next(stopped, running)).as("a person may have started it").isEmpty();
         assertThat(name(next(stopped, late))).isEqualTo("TURN_OFF_COPY");
-        assertThat(DUTIES.next(stopped, late, ClusterSettings.UNSTORED, NOW.plusSeconds(60)))
+        assertThat(DUTIES.next(stopped, late, UsualSettings.NEWEST, NOW.plusSeconds(60)))
                 .as("much later that is no explanation")
                 .isEmpty();
     }

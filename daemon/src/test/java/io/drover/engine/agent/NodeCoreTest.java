@@ -4,9 +4,9 @@ import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.model.UsualSettings;
 import io.drover.model.node.LeaseState;
 import io.drover.model.settings.AffinityRule;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestControl;
@@ -319,7 +319,7 @@ class NodeCoreTest extends NodeCoreFixture {
     @Test
     void theClustersSettingsAreTakenWhenTheyChange() {
         world.started();
-        world.settings = ClusterSettings.UNSTORED.withRules(
+        world.settings = UsualSettings.NEWEST.withRules(
                 List.of(new AffinityRule("apart", AffinityRule.Kind.SEPARATE, List.of(VM, NodeWorld.vm(2)), true)));
 
         world.give(new NodeEvent.Hinted(WatchedRecord.SETTINGS));

@@ -3,6 +3,7 @@ package io.drover.engine.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.LeaseState;
@@ -81,7 +82,7 @@ class NodeWorld {
     final Set<VmId> outdated = new HashSet<>();
 
     NodeRecord node = NodeRecord.unseen(SELF, true).joined();
-    ClusterSettings settings = ClusterSettings.UNSTORED;
+    ClusterSettings settings = UsualSettings.NEWEST;
     LeaseState lease = LeaseState.NONE;
     private final Map<VmId, Phase> removedIn = new HashMap<>();
     boolean isMarked;

@@ -2,9 +2,9 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.node.LeaseState;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.GuestState;
@@ -100,7 +100,7 @@ class PromptReactionsTest {
         sees(GuestState.OFF);
         assertThat(world.guest(VM)).contains(GuestState.OFF);
 
-        world.settings = ClusterSettings.UNSTORED;
+        world.settings = UsualSettings.NEWEST;
         world.give(new NodeEvent.Hinted(WatchedRecord.SETTINGS));
         world.settle();
 

@@ -2,6 +2,7 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.model.UsualSettings;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.settings.FailoverPolicyBuilder;
@@ -65,8 +66,8 @@ class RestartDutiesTest extends DutiesFixture {
 
     @Test
     void theWindowInWhichFailuresCountIsTheClusters() {
-        FailoverPolicy policy = ClusterSettings.UNSTORED.failover();
-        ClusterSettings minute = ClusterSettings.UNSTORED.withFailover(FailoverPolicyBuilder.builder(policy)
+        FailoverPolicy policy = UsualSettings.NEWEST.failover();
+        ClusterSettings minute = UsualSettings.NEWEST.withFailover(FailoverPolicyBuilder.builder(policy)
                 .restartWindow(Duration.ofMinutes(1))
                 .build());
         VmRecord record = record(phase("placed"));
@@ -79,8 +80,8 @@ class RestartDutiesTest extends DutiesFixture {
 
     @Test
     void nothingIsStartedAgainUnaskedInADisarmedCluster() {
-        ClusterSettings disarmed = ClusterSettings.UNSTORED.withFailover(
-                ClusterSettings.UNSTORED.failover().disarmed(Optional.empty(), "network work"));
+        ClusterSettings disarmed = UsualSettings.NEWEST.withFailover(
+                UsualSettings.NEWEST.failover().disarmed(Optional.empty(), "network work"));
         VmRecord record = record(phase("placed"));
 
         assertThat(DUTIES.next(record, guest(GuestState.OFF), disarmed, NOW)).isEmpty();
@@ -137,7 +138,7 @@ class RestartDutiesTest extends DutiesFixture {
         VmRecord record = record(phase("placed"));
 
         assertThat(next(record, guest)).isEmpty();
-        assertThat(DUTIES.next(record, guest, ClusterSettings.UNSTORED, NOW.plusSeconds(2)))
+        assertThat(DUTIES.next(record, guest, UsualSettings.NEWEST, NOW.plusSeconds(2)))
                 .contains(GuestCall.of(GuestCall.Kind.START));
     }
 

@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
@@ -22,7 +23,7 @@ final class Records {
     private final TreeMap<VmId, VmRecord> vms = new TreeMap<>();
     private final TreeMap<OperationId, Operation> operations = new TreeMap<>();
 
-    private ClusterSettings settings = ClusterSettings.UNSTORED;
+    private ClusterSettings settings = UsualSettings.NEWEST;
 
     ClusterSettings settings() {
         return settings;

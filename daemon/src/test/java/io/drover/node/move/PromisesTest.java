@@ -9,6 +9,7 @@ import io.drover.engine.migration.MigrationOffer;
 import io.drover.hypervisor.HostFacts;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.operation.MoveProgress;
 import io.drover.model.settings.ClusterSettings;
@@ -172,7 +173,7 @@ class PromisesTest {
 
         @Override
         public ClusterSettings settings() {
-            return ClusterSettings.UNSTORED;
+            return UsualSettings.NEWEST;
         }
 
         @Override

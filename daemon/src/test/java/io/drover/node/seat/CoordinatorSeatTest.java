@@ -12,6 +12,7 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.UsualReport;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeRecord;
@@ -20,7 +21,6 @@ import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestException;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.GuestWait;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
@@ -87,7 +87,7 @@ class CoordinatorSeatTest {
     void begin() {
         records.put(RecordKey.of(SELF), NodeRecord.unseen(SELF, true).joined());
         records.put(new RecordKey<>(RecordKind.LIVE, SELF.value()), new LiveNode(SELF, 1, "", "", "test"));
-        records.put(RecordKey.CONFIG, ClusterSettings.UNSTORED);
+        records.put(RecordKey.CONFIG, UsualSettings.NEWEST);
         records.put(RecordKey.VOTERS, VoterSet.NONE);
         records.put(KEY, VmRecord.added(VmSpec.of(VM, 1L << 20), DesiredState.RUNNING));
     }
@@ -192,7 +192,7 @@ class CoordinatorSeatTest {
         assertThat(seat.isSeated()).isTrue();
 
         records.setUnmanaged(path::equals);
-        records.put(RecordKey.CONFIG, ClusterSettings.UNSTORED);
+        records.put(RecordKey.CONFIG, UsualSettings.NEWEST);
         records.put(RecordKey.VOTERS, VoterSet.NONE);
 
         assertThat(seat.view()).isEmpty();

@@ -11,13 +11,13 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.engine.lease.Drift;
 import io.drover.model.NodeId;
+import io.drover.model.UsualSettings;
 import io.drover.model.event.Grounds;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.PowerCycle;
 import io.drover.model.node.PowerState;
 import io.drover.model.node.VoterSet;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.LeaseTerms;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +61,7 @@ class EvidenceCollectorTest {
                 1,
                 ClusterModel.START.minusSeconds(60),
                 second(second),
-                ClusterSettings.UNSTORED,
+                UsualSettings.NEWEST,
                 nodes,
                 new TreeMap<>(),
                 new TreeMap<>(),

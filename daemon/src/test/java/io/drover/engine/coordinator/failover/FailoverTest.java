@@ -13,6 +13,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.StartSlots;
 import io.drover.model.NodeId;
+import io.drover.model.UsualSettings;
 import io.drover.model.UsualTerms;
 import io.drover.model.node.FencingState;
 import io.drover.model.problem.Cause;
@@ -98,7 +99,7 @@ class FailoverTest extends FailoverFixture {
         // Nobody but the device can prove it for the first minute.
         LeaseTerms slowToDie = UsualTerms.killing(Duration.ofMinutes(1));
         ClusterModel cluster = ClusterModel.of(3)
-                .settings(ClusterSettings.UNSTORED.withLease(slowToDie))
+                .settings(UsualSettings.NEWEST.withLease(slowToDie))
                 .device("hv3")
                 .running("vm1", "hv3", 4)
                 .ticks(3);

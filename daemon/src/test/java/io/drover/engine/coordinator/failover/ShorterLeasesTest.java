@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
+import io.drover.model.UsualSettings;
 import io.drover.model.UsualTerms;
 import io.drover.model.node.FencingState;
 import io.drover.model.settings.ClusterSettings;
@@ -17,7 +18,7 @@ class ShorterLeasesTest {
     private static final LeaseTerms LONG = UsualTerms.lasting(Duration.ofSeconds(20));
 
     private final ClusterModel cluster =
-            ClusterModel.of(3).settings(ClusterSettings.UNSTORED.withLease(LONG).withLease(LeaseTerms.UNSTORED));
+            ClusterModel.of(3).settings(UsualSettings.NEWEST.withLease(LONG).withLease(LeaseTerms.UNSTORED));
 
     private Duration longest() {
         return cluster.view().settings().longestLease().duration();
@@ -58,7 +59,7 @@ class ShorterLeasesTest {
     @Test
     void killTimeThatWasLongerIsWaitedForUntilThen() {
         LeaseTerms slow = UsualTerms.killing(Duration.ofSeconds(9));
-        ClusterSettings next = ClusterSettings.UNSTORED.withLease(slow).withLease(LeaseTerms.UNSTORED);
+        ClusterSettings next = UsualSettings.NEWEST.withLease(slow).withLease(LeaseTerms.UNSTORED);
 
         assertThat(next.longestLease().killTime()).isEqualTo(slow.killTime());
         assertThat(next.leaseKnown().longestLease()).isEqualTo(LeaseTerms.UNSTORED);

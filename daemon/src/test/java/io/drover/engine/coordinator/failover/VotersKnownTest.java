@@ -7,11 +7,11 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
 import io.drover.model.UsualReport;
+import io.drover.model.UsualSettings;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.report.NodeReport;
-import io.drover.model.settings.ClusterSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +69,7 @@ class VotersKnownTest {
                 1,
                 ClusterModel.START.minusSeconds(60),
                 ClusterModel.START,
-                ClusterSettings.UNSTORED,
+                UsualSettings.NEWEST,
                 nodes,
                 new TreeMap<>(),
                 new TreeMap<>(),

@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.settings.ClusterSettings;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** How the machine of a QEMU guest gets on record, and stays true. */
 class MachinesTest {
-    private static final ClusterSettings CURRENT = ClusterSettings.UNSTORED.withFeatureLevel(FeatureLevel.MACHINES);
+    private static final ClusterSettings CURRENT = UsualSettings.NEWEST;
     private static final DiskSpec DISK = new DiskSpec("/vms/db.img", "raw");
     private static final String ADDRESS = "52:54:00:00:00:01";
 
@@ -158,7 +159,7 @@ class MachinesTest {
                 .result(new NodeId("hv1"), MigrationResult.Outcome.SUCCEEDED, "", "", Duration.ZERO);
         assertThat(followed(VmRecord.added(after, DesiredState.RUNNING).withLastMigration(result), stale, CURRENT))
                 .isEmpty();
-        assertThat(followed(vm("a").build(), switched, ClusterSettings.UNSTORED))
+        assertThat(followed(vm("a").build(), switched, CURRENT.withFeatureLevel(FeatureLevel.MACHINES - 1)))
                 .as("before the upgrade")
                 .isEmpty();
     }

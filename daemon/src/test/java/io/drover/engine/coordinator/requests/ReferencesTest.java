@@ -6,11 +6,11 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.model.NodeId;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.settings.AffinityRule;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
@@ -29,7 +29,7 @@ class ReferencesTest {
 
     private static ClusterModel atLevel(int level) {
         return ClusterModel.of(3)
-                .settings(ClusterSettings.UNSTORED.withFeatureLevel(level))
+                .settings(UsualSettings.NEWEST.withFeatureLevel(level))
                 .running("vm1", "hv2", 4)
                 .ticks(2);
     }

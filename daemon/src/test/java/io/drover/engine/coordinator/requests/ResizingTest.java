@@ -7,8 +7,8 @@ import io.drover.engine.agent.Duty;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
+import io.drover.model.UsualSettings;
 import io.drover.model.report.HostAbilities;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.VmRecord;
@@ -70,14 +70,14 @@ class ResizingTest {
                         pending,
                         new GuestStatus(vm.id(), GuestState.RUNNING, memory / 2, false, ""),
                         Optional.empty(),
-                        ClusterSettings.UNSTORED,
+                        UsualSettings.NEWEST,
                         HostAbilities.UNKNOWN))
                 .isEmpty();
         assertThat(Descriptions.duty(
                         pending,
                         new GuestStatus(vm.id(), GuestState.RUNNING, memory, false, ""),
                         Optional.empty(),
-                        ClusterSettings.UNSTORED,
+                        UsualSettings.NEWEST,
                         HostAbilities.UNKNOWN))
                 .contains(new Duty.Store(pending.withSpec(vm.spec()), "has its configuration recorded"));
     }

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.MoveScript;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.model.OperationId;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.DrainPolicy;
 import io.drover.model.node.DrainStatus;
@@ -16,7 +17,6 @@ import io.drover.model.operation.OperationState;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.ClusterSettingsBuilder;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.vm.GuestState;
@@ -79,7 +79,7 @@ class HousekeepingTest {
     @Test
     void finishedOperationsAreForgottenWhenTheyAreOld() {
         ClusterModel cluster = ClusterModel.of(2);
-        Duration kept = ClusterSettings.UNSTORED.operationsKept();
+        Duration kept = UsualSettings.NEWEST.operationsKept();
         cluster.put(finished("0-1", cluster.now().minus(kept).minusSeconds(5)));
         cluster.put(finished("0-2", cluster.now().minus(kept).plusSeconds(5)));
         cluster.tick();
@@ -130,7 +130,7 @@ class HousekeepingTest {
         ClusterModel cluster = ClusterModel.of(2)
                 .running("vm1", "hv1", 4)
                 .moves((vm, source, target, attempt) -> MoveScript.End.HANGS)
-                .settings(ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
+                .settings(ClusterSettingsBuilder.builder(UsualSettings.NEWEST)
                         .operationsKept(Duration.ofSeconds(10))
                         .downtimeLimit(Duration.ofMillis(100))
                         .build());

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.MoveScript;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.model.OperationId;
+import io.drover.model.UsualSettings;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeMode;
 import io.drover.model.operation.Operation;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** How a drain goes on, and what it waits for. */
 class DrainTest {
     private static ClusterSettings slots(int perNode, int perCluster) {
-        return ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
+        return ClusterSettingsBuilder.builder(UsualSettings.NEWEST)
                 .migrationsPerNode(perNode)
                 .migrationsPerCluster(perCluster)
                 .build();

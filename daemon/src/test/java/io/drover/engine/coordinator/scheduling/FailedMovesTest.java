@@ -11,12 +11,12 @@ import io.drover.engine.coordinator.scheduling.operations.OverdueMoves;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.UsualSettings;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.ClusterSettingsBuilder;
 import io.drover.model.vm.GuestState;
 import java.time.Duration;
@@ -59,7 +59,7 @@ class FailedMovesTest {
     @Test
     void triesAreSpacedByABackOffThatDoubles() {
         ClusterModel cluster = cluster(2, (vm, source, target, attempt) -> MoveScript.End.BUSY)
-                .settings(ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
+                .settings(ClusterSettingsBuilder.builder(UsualSettings.NEWEST)
                         .attemptsPerStep(4)
                         .retryDelay(Duration.ofSeconds(4))
                         .build());
@@ -82,7 +82,7 @@ class FailedMovesTest {
         cluster.until(() -> cluster.operation(drain).state().isFinal(), Duration.ofMinutes(10));
 
         assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.FAILED);
-        assertThat(tries).hasSize(4 + ClusterSettings.UNSTORED.attemptsPerStep());
+        assertThat(tries).hasSize(4 + UsualSettings.NEWEST.attemptsPerStep());
     }
 
     private Duration gap(int after) {
@@ -180,7 +180,7 @@ class FailedMovesTest {
         assertThat(ended.message()).isEqualTo("2 of 3 moved; left: vm1 (the stream broke off)");
         OperationStep left = cluster.step(ended.id(), "vm1");
         assertThat(left.state()).isEqualTo(StepState.FAILED);
-        assertThat(left.attempts()).isEqualTo(ClusterSettings.UNSTORED.attemptsPerStep());
+        assertThat(left.attempts()).isEqualTo(UsualSettings.NEWEST.attemptsPerStep());
         assertThat(left.remedy()).isEqualTo("look at the target");
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv1");
         assertThat(cluster.host("hv1").guest("vm1")).contains(GuestState.RUNNING);
@@ -194,7 +194,7 @@ class FailedMovesTest {
 
         Operation ended = cluster.end(cluster.begin(Requests.drainWithin("hv1", Duration.ofSeconds(60))));
 
-        assertThat(ended.steps().get(0).attempts()).isGreaterThan(ClusterSettings.UNSTORED.attemptsPerStep());
+        assertThat(ended.steps().get(0).attempts()).isGreaterThan(UsualSettings.NEWEST.attemptsPerStep());
         assertThat(ended.message()).isEqualTo("0 of 1 moved; left: vm1 (the deadline passed; hv2 is busy)");
     }
 

@@ -10,13 +10,13 @@ import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OutsideAct;
@@ -150,7 +150,7 @@ class PowerTest {
     void stopWaitsAsLongAsAGuestMayTakeToShutDown() {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4).deaf("vm1");
         OperationId stop = cluster.begin(Requests.stop("vm1"));
-        cluster.ticks((int) ClusterSettings.UNSTORED.shutdownTimeout().toSeconds());
+        cluster.ticks((int) UsualSettings.NEWEST.shutdownTimeout().toSeconds());
         assertThat(cluster.operation(stop).state()).isEqualTo(OperationState.RUNNING);
 
         Operation ended = cluster.end(stop);

@@ -11,9 +11,9 @@ import io.drover.engine.coordinator.scheduling.AffinityRulesFixture;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
+import io.drover.model.UsualSettings;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.NodeReportBuilder;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
@@ -43,7 +43,7 @@ class ExplanationTest extends AffinityRulesFixture {
 
     private static ClusterModel failedOver(int level) {
         ClusterModel cluster = ClusterModel.of(3)
-                .settings(ClusterSettings.UNSTORED.withFeatureLevel(level))
+                .settings(UsualSettings.NEWEST.withFeatureLevel(level))
                 .running(Specs.limits(Specs.of("vm1", 4), 0, 0), "hv1");
         cluster.end(cluster.begin(Requests.migrateTo("vm1", "hv2")));
         cluster.host("hv2").powerOff();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.model.NodeId;
 import io.drover.model.UsualReport;
+import io.drover.model.UsualSettings;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.LeaseState;
@@ -18,7 +19,6 @@ import io.drover.model.node.RenewalNote;
 import io.drover.model.node.RenewalSeen;
 import io.drover.model.node.VoterSet;
 import io.drover.model.report.NodeReport;
-import io.drover.model.settings.ClusterSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -42,7 +42,7 @@ class NodeStatesTest {
                 3,
                 NOW.minus(ledFor),
                 NOW,
-                ClusterSettings.UNSTORED,
+                UsualSettings.NEWEST,
                 nodes,
                 new TreeMap<>(),
                 new TreeMap<>(),
@@ -251,7 +251,7 @@ class NodeStatesTest {
                 3,
                 NOW.minusSeconds(3600),
                 NOW,
-                ClusterSettings.UNSTORED,
+                UsualSettings.NEWEST,
                 new TreeMap<>(Map.of(NODE, node, voter, other)),
                 new TreeMap<>(),
                 new TreeMap<>(),

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.failover.EvidenceCollector;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.NodeId;
+import io.drover.model.UsualSettings;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeState;
 import io.drover.model.node.PowerState;
@@ -105,7 +106,7 @@ class SuspicionTest {
 
     @Test
     void aNodeThatIsOffByTheWordOfItsDeviceIsSuspectedSooner() {
-        ClusterSettings plain = ClusterSettings.UNSTORED;
+        ClusterSettings plain = UsualSettings.NEWEST;
         ClusterModel cluster = ClusterModel.of(3).device("hv3");
         cluster.settings(plain.withFailover(FailoverPolicyBuilder.builder(plain.failover())
                 .suspectAfter(Duration.ofSeconds(30))

@@ -9,13 +9,13 @@ import io.drover.engine.placement.Host;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.UsualReport;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
@@ -158,7 +158,7 @@ class VmIndexTest {
                     1,
                     Instant.EPOCH,
                     now,
-                    ClusterSettings.UNSTORED,
+                    UsualSettings.NEWEST,
                     nodes,
                     index,
                     new TreeMap<>(),

@@ -11,12 +11,12 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.model.NodeId;
 import io.drover.model.UsualReport;
+import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.GuestWait;
-import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Vitals;
@@ -97,7 +97,7 @@ class WhereaboutsTest {
                 1,
                 Instant.EPOCH,
                 now,
-                ClusterSettings.UNSTORED,
+                UsualSettings.NEWEST,
                 new TreeMap<>(Map.of(HOST, node)),
                 vms,
                 new TreeMap<>(),
