@@ -6,7 +6,7 @@ import io.drover.config.HostPort;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
-import io.drover.sim.lab.LocalCluster;
+import io.drover.sim.lab.TestCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,7 +79,7 @@ final class AgentBench extends Bench {
         }
         require(baseline.program().isEmpty(), "--baseline", "given", "only with --vms");
         List<Process> started = new ArrayList<>();
-        try (LocalCluster cluster = Bench.startCluster(program(), folder, 3, hypervisor, 0);
+        try (TestCluster cluster = Bench.startCluster(program(), folder, 3, hypervisor, 0);
                 Client first = Client.of(cluster)) {
             // Pick a node that is neither the coordinator nor the one being queried.
             String coordinator = first.status().getCoordinator();
@@ -100,7 +100,7 @@ final class AgentBench extends Bench {
     }
 
     private Process startAgent(
-            int run, LocalCluster cluster, String node, Client other, List<Process> started, RawFile figures)
+            int run, TestCluster cluster, String node, Client other, List<Process> started, RawFile figures)
             throws IOException {
         long incarnation = incarnation(other.status(), node);
         HostPort address = ConfigFile.read(cluster.config(node)).grpc();
@@ -154,7 +154,7 @@ final class AgentBench extends Bench {
         }
     }
 
-    private void startZooKeeper(int run, LocalCluster cluster, String node, RawFile figures)
+    private void startZooKeeper(int run, TestCluster cluster, String node, RawFile figures)
             throws IOException, InterruptedException {
         AgentConfig config = ConfigFile.read(cluster.config(node));
         var embedded = config.zookeeper()

@@ -1,7 +1,7 @@
 package io.drover.sim.bench;
 
-import io.drover.sim.lab.Launcher;
-import io.drover.sim.lab.LocalCluster;
+import io.drover.sim.lab.DroverProgram;
+import io.drover.sim.lab.TestCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -126,14 +126,13 @@ abstract class Bench implements Callable<Integer> {
      * @param vms the number of small guests
      * @param options further options of {@code drover local up}
      */
-    static LocalCluster startCluster(
-            Path program, Path parent, int nodes, String hypervisor, int vms, String... options)
+    static TestCluster startCluster(Path program, Path parent, int nodes, String hypervisor, int vms, String... options)
             throws IOException, InterruptedException {
         return startCluster(program, parent, nodes, hypervisor, vms, Map.of(), options);
     }
 
     /** The same, with further environment variables for all of the cluster's processes. */
-    static LocalCluster startCluster(
+    static TestCluster startCluster(
             Path program,
             Path parent,
             int nodes,
@@ -142,9 +141,9 @@ abstract class Bench implements Callable<Integer> {
             Map<String, String> environment,
             String... options)
             throws IOException, InterruptedException {
-        Launcher build = Launcher.of(program, Files.createDirectories(parent.resolve("home")));
+        DroverProgram build = DroverProgram.of(program, Files.createDirectories(parent.resolve("home")));
         String own = System.getProperty(COMMAND_PROPERTY, program.toString());
-        LocalCluster cluster = new LocalCluster(parent, arguments -> {
+        TestCluster cluster = new TestCluster(parent, arguments -> {
             ProcessBuilder command = build.drover(arguments);
             command.environment().putAll(environment);
             // Builds are comparable only on the same emulated hosts, and each would start the emulator beside its

@@ -9,7 +9,7 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
-import io.drover.sim.lab.LocalCluster;
+import io.drover.sim.lab.TestCluster;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import java.io.IOException;
@@ -75,12 +75,12 @@ final class Client implements AutoCloseable {
     }
 
     /** Connects to a cluster's first agent, with the cluster's credentials if it has any. */
-    static Client of(LocalCluster cluster) throws IOException {
+    static Client of(TestCluster cluster) throws IOException {
         return of(cluster, "node1");
     }
 
     /** The same for another node. */
-    static Client of(LocalCluster cluster, String node) throws IOException {
+    static Client of(TestCluster cluster, String node) throws IOException {
         Path credentials = cluster.folder().resolve("admin.pem");
         return Files.exists(credentials)
                 ? new Client(cluster.address(node), DroverClient.credentials(credentials))

@@ -14,7 +14,7 @@ import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.WatchOperationRequest;
 import io.drover.proto.v1.WatchOperationResponse;
-import io.drover.sim.lab.LocalCluster;
+import io.drover.sim.lab.TestCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,13 +28,13 @@ final class ClusteredGuest implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    private final LocalCluster cluster;
+    private final TestCluster cluster;
     private final Client client;
 
     /** One migration as the client saw it, in milliseconds. {@code accepted} is the time until the request was answered. */
     record Moved(String target, double wall, double accepted, OperationStep step) {}
 
-    private ClusteredGuest(LocalCluster cluster) throws IOException {
+    private ClusteredGuest(TestCluster cluster) throws IOException {
         this.cluster = cluster;
         this.client = Client.of(cluster);
     }

@@ -1,6 +1,6 @@
 package io.drover.sim.bench;
 
-import io.drover.sim.lab.LocalCluster;
+import io.drover.sim.lab.TestCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +38,7 @@ final class CommandBench extends Bench {
     void measure(Path folder, RawFile figures) throws IOException, InterruptedException {
         require(runs > 0, "--runs", runs, "> 0");
         String[] options = tls ? new String[] {"--tls"} : new String[0];
-        try (LocalCluster cluster = Bench.startCluster(program(), folder, 3, "sim", 6, options)) {
+        try (TestCluster cluster = Bench.startCluster(program(), folder, 3, "sim", 6, options)) {
             Map<String, ProcessBuilder> commands = new LinkedHashMap<>();
             commands.put("hello", hello(folder));
             commands.put("vm list", cluster.command("vm", "list"));

@@ -9,7 +9,7 @@ import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.maintenance.DrainPolicy;
 import io.drover.model.operation.Operation;
-import io.drover.sim.lab.LocalCluster;
+import io.drover.sim.lab.TestCluster;
 import io.drover.sim.shell.LargeCluster;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
@@ -46,7 +46,7 @@ final class DrainBench extends Bench {
     void measure(Path folder, RawFile figures) throws IOException, InterruptedException {
         require(nodes >= 3 && nodes <= 200, "--nodes", nodes, "3 to 200");
         require(vms > 0 && vms <= Limits.VMS_PER_NODE, "--vms", vms, "1 to " + Limits.VMS_PER_NODE);
-        try (LocalCluster real = Bench.startCluster(program(), folder, 3, "sim", 0)) {
+        try (TestCluster real = Bench.startCluster(program(), folder, 3, "sim", 0)) {
             String connect = ConfigFile.read(real.config("node1")).zookeeper().connect();
             for (int room : List.of((vms + nodes - 2) / (nodes - 1), 0)) {
                 try (ZooKeeperCoordination zookeeper = new ZooKeeperCoordination(

@@ -16,7 +16,7 @@ import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.lab.EmulatorControl;
-import io.drover.sim.lab.LocalCluster;
+import io.drover.sim.lab.TestCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ final class HypervBenchCluster implements AutoCloseable {
     private static final int EVENTS_MAX = 10_000;
 
     private final Setup setup;
-    private final LocalCluster agents;
+    private final TestCluster agents;
     private final EmulatorControl control;
     private final Client client;
     private final String loaded;
@@ -82,7 +82,7 @@ final class HypervBenchCluster implements AutoCloseable {
     /** A registration, as its host has it. */
     record Guest(String node, EnabledState state, Instant since, String vm) {}
 
-    private HypervBenchCluster(Setup setup, LocalCluster agents) throws IOException {
+    private HypervBenchCluster(Setup setup, TestCluster agents) throws IOException {
         this.setup = setup;
         this.agents = agents;
         this.control = agents.emulator();
@@ -96,7 +96,7 @@ final class HypervBenchCluster implements AutoCloseable {
 
     /** Starts the cluster in a new folder, and waits until its VMs run. */
     static HypervBenchCluster up(Setup setup, Path folder) throws IOException, InterruptedException {
-        LocalCluster agents = Bench.startCluster(
+        TestCluster agents = Bench.startCluster(
                 setup.program(),
                 Files.createDirectories(folder),
                 NODES.size(),
@@ -187,7 +187,7 @@ final class HypervBenchCluster implements AutoCloseable {
         return NODES.stream().filter(node -> !node.equals(loaded)).toList();
     }
 
-    LocalCluster agents() {
+    TestCluster agents() {
         return agents;
     }
 

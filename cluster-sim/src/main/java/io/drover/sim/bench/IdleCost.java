@@ -9,7 +9,7 @@ import io.drover.proto.v1.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.lab.EmulatorControl;
-import io.drover.sim.lab.LocalCluster;
+import io.drover.sim.lab.TestCluster;
 import io.drover.sim.lab.Waits;
 import io.grpc.StatusRuntimeException;
 import java.io.File;
@@ -73,7 +73,7 @@ record IdleCost(
         }
     }
 
-    private List<Row> rowsOf(String build, LocalCluster cluster, int vms) throws IOException {
+    private List<Row> rowsOf(String build, TestCluster cluster, int vms) throws IOException {
         String coordinator = awaitVms(cluster, vms);
         List<Row> rows = new ArrayList<>();
         for (int host = 1; host <= hosts; host++) {
@@ -83,13 +83,13 @@ record IdleCost(
         return rows;
     }
 
-    private LocalCluster up(Path program, Path folder, int vms) throws IOException, InterruptedException {
+    private TestCluster up(Path program, Path folder, int vms) throws IOException, InterruptedException {
         int total = hosts * vms;
         if (!hypervisor.equals("hyperv-emulated")) {
             return Bench.startCluster(program, folder, hosts, hypervisor, total);
         }
 
-        LocalCluster cluster = Bench.startCluster(
+        TestCluster cluster = Bench.startCluster(
                 program, folder, hosts, hypervisor, 0, Map.of("DROVER_SIM_EXPECTED_VMS", Integer.toString(total)));
         useDefaultProbes(cluster);
         addRunningVms(cluster, total);
@@ -97,7 +97,7 @@ record IdleCost(
     }
 
     /** A local cluster checks Hyper-V's settings sixty times as often as an installed one. */
-    private void useDefaultProbes(LocalCluster cluster) throws IOException {
+    private void useDefaultProbes(TestCluster cluster) throws IOException {
         YAMLMapper yaml = new YAMLMapper();
         for (int host = 1; host <= hosts; host++) {
             File config = cluster.config("node" + host).toFile();
@@ -123,7 +123,7 @@ record IdleCost(
     }
 
     /** That takes a fraction of the time to start them. */
-    private void addRunningVms(LocalCluster cluster, int total) throws IOException {
+    private void addRunningVms(TestCluster cluster, int total) throws IOException {
         EmulatorControl control = cluster.emulator();
         for (int i = 0; i < total; i++) {
             control.ask(
@@ -145,7 +145,7 @@ record IdleCost(
     }
 
     /** Waits until all VMs run, and returns the coordinator. */
-    private String awaitVms(LocalCluster cluster, int vms) throws IOException {
+    private String awaitVms(TestCluster cluster, int vms) throws IOException {
         try (Client client = Client.of(cluster)) {
             Waits.until("all VMs run", LOOK, LIMIT, () -> Client.runningVms(client.status()) == (long) hosts * vms);
             return client.status().getCoordinator();

@@ -8,7 +8,7 @@ import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
-import io.drover.sim.lab.LocalCluster;
+import io.drover.sim.lab.TestCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -27,7 +27,7 @@ final class LargeHost {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    private final LocalCluster cluster;
+    private final TestCluster cluster;
     private final int vms;
 
     /**
@@ -35,7 +35,7 @@ final class LargeHost {
      *
      * @param vms the number of guests on the host that dies
      */
-    LargeHost(LocalCluster cluster, int vms) {
+    LargeHost(TestCluster cluster, int vms) {
         this.cluster = cluster;
         this.vms = vms;
     }
@@ -142,7 +142,7 @@ final class LargeHost {
                 "RUN", "PROVED s", "ALL GIVEN s", "FIRST s", "LAST s", "STATUS P50 ms", "STATUS MAX ms");
         for (int run = 0; run < runs; run++) {
             Figures found;
-            try (LocalCluster cluster =
+            try (TestCluster cluster =
                     Bench.startCluster(program, Files.createDirectories(folder.resolve("run" + run)), 3, "sim", 0)) {
                 found = new LargeHost(cluster, vms).crash();
             }

@@ -5,7 +5,7 @@ import io.drover.model.node.VoterSet;
 import io.drover.platform.supervision.JavaCommand;
 import io.drover.proto.client.DroverClient;
 import io.drover.runtime.guard.GuardProcess;
-import io.drover.sim.lab.Launcher;
+import io.drover.sim.lab.DroverProgram;
 import io.drover.tls.AuthorityNames;
 import io.drover.tls.TrialKeys;
 import java.io.IOException;
@@ -134,10 +134,10 @@ final class ScaleCluster implements AutoCloseable {
 
     /** Runs a drover command against a node, discards its output, and requires an exit code. */
     void command(String node, String arguments, int exitCode) throws IOException, InterruptedException {
-        ProcessBuilder builder = Launcher.of(program, folder).drover(List.of(arguments.split(" ", -1)));
+        ProcessBuilder builder = DroverProgram.of(program, folder).drover(List.of(arguments.split(" ", -1)));
         builder.environment().put("DROVER_AGENTS", address(node, 0));
         builder.environment().put("DROVER_CREDENTIALS", credentials().toString());
-        Launcher.run(
+        DroverProgram.run(
                 builder.redirectOutput(ProcessBuilder.Redirect.DISCARD),
                 folder.resolve("commands.log"),
                 Duration.ofMinutes(2),

@@ -2,7 +2,7 @@ package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.sim.lab.LocalCluster;
+import io.drover.sim.lab.TestCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ final class StatusBench extends Bench {
     void measure(Path folder, RawFile figures) throws IOException, InterruptedException {
         require(queries > 0, "--queries", queries, "> 0");
         require(vms >= 0, "--vms", vms, ">= 0");
-        try (LocalCluster cluster = Bench.startCluster(program(), folder, 3, "sim", vms)) {
+        try (TestCluster cluster = Bench.startCluster(program(), folder, 3, "sim", vms)) {
             String coordinator;
             try (Client any = new Client(cluster.address("node1"))) {
                 coordinator = any.status().getCoordinator();

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The control port of a {@link LocalCluster}'s emulated Hyper-V hosts. Thread-safe. */
+/** The control port of a {@link TestCluster}'s emulated Hyper-V hosts. Thread-safe. */
 public final class EmulatorControl {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 

@@ -26,13 +26,13 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
- * A {@link LocalCluster} on emulated Hyper-V hosts, with the commands that people type and assertions on their results. HV1 is the
+ * A {@link TestCluster} on emulated Hyper-V hosts, with the commands that people type and assertions on their results. HV1 is the
  * host of node1.
  */
 final class HypervCluster implements AutoCloseable {
     static final List<String> NODES = List.of("node1", "node2", "node3");
-    static final String WITNESS = LocalCluster.WITNESS;
-    static final String FOLDER = LocalCluster.FOLDER;
+    static final String WITNESS = TestCluster.WITNESS;
+    static final String FOLDER = TestCluster.FOLDER;
 
     private static final String HYPERVISOR = "hyperv-emulated";
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -41,7 +41,7 @@ final class HypervCluster implements AutoCloseable {
     private final Path home;
     private final Path directory;
     private final Map<String, String> environment;
-    private final LocalCluster cluster;
+    private final TestCluster cluster;
 
     private volatile boolean usesLauncher;
 
@@ -57,7 +57,7 @@ final class HypervCluster implements AutoCloseable {
     /** Gives the cluster's commands and its emulator further environment variables. */
     HypervCluster(Path home, Map<String, String> variables) throws IOException {
         this.home = home;
-        cluster = new LocalCluster(home, arguments -> usesLauncher ? launcher(arguments) : withTestClasses(arguments));
+        cluster = new TestCluster(home, arguments -> usesLauncher ? launcher(arguments) : withTestClasses(arguments));
         directory = cluster.folder();
         Path program = Files.createDirectory(home.resolve("bin")).resolve("drover-sim");
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs one build's {@code drover} command. */
-public interface Launcher {
+public interface DroverProgram {
     /** Prepares a process without starting it. */
     ProcessBuilder drover(List<String> arguments);
 
     /**
-     * Returns a launcher for a start script.
+     * Returns the program of a start script.
      *
      * @param home takes the place of the account's folder, so that the account's own local cluster is still found
      */
-    static Launcher of(Path program, Path home) {
+    static DroverProgram of(Path script, Path home) {
         return arguments -> {
-            List<String> command = new ArrayList<>(List.of(program.toString()));
+            List<String> command = new ArrayList<>(List.of(script.toString()));
             command.addAll(arguments);
             ProcessBuilder builder = new ProcessBuilder(command);
             builder.environment().put("DROVER_JAVA_OPTS", "-Duser.home=" + home);

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * A cluster of real processes that {@code drover local up} starts on free ports, for benchmarks and tests alike. Its
  * nodes are named {@code node1} and so on, and {@code witness}. Thread-safe.
  */
-public final class LocalCluster implements AutoCloseable {
+public final class TestCluster implements AutoCloseable {
     /** The name of the cluster's folder. */
     static final String FOLDER = "cluster";
 
@@ -30,7 +30,7 @@ public final class LocalCluster implements AutoCloseable {
 
     private final Path parent;
     private final Path folder;
-    private final Launcher launcher;
+    private final DroverProgram program;
     private final Set<ProcessHandle> started = new CopyOnWriteArraySet<>();
 
     /** The agents that {@link #startAgent} has started, by node. */
@@ -46,10 +46,10 @@ public final class LocalCluster implements AutoCloseable {
      *
      * @param parent an existing folder for the cluster's folder and the output of its commands
      */
-    public LocalCluster(Path parent, Launcher launcher) {
+    public TestCluster(Path parent, DroverProgram program) {
         this.parent = parent;
         this.folder = parent.resolve(FOLDER);
-        this.launcher = launcher;
+        this.program = program;
     }
 
     /**
@@ -62,9 +62,9 @@ public final class LocalCluster implements AutoCloseable {
     public void up(int nodes, String hypervisor, int vms, List<String> options)
             throws IOException, InterruptedException {
         Path answer = parent.resolve("up.json");
-        ProcessBuilder up = launcher.drover(upArguments(nodes, hypervisor, vms, options));
+        ProcessBuilder up = program.drover(upArguments(nodes, hypervisor, vms, options));
         try {
-            Launcher.run(up.redirectOutput(answer.toFile()), parent.resolve("up.log"), UP_LIMIT, 0);
+            DroverProgram.run(up.redirectOutput(answer.toFile()), parent.resolve("up.log"), UP_LIMIT, 0);
         } finally {
             // A command that has failed may have left its processes running.
             rememberProcesses();
@@ -184,7 +184,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Prepares a drover command that finds this cluster as an operator's would. */
     public ProcessBuilder command(String... arguments) {
-        return launcher.drover(List.of(arguments));
+        return program.drover(List.of(arguments));
     }
 
     /** Prepares a node's service, such as {@code agent} or {@code zookeeper}, without starting it. */
@@ -212,7 +212,7 @@ public final class LocalCluster implements AutoCloseable {
     public void close() {
         try {
             ProcessBuilder down = command("local", "down", "--directory", folder.toString());
-            Launcher.run(down, parent.resolve("down.log"), DOWN_LIMIT, 0);
+            DroverProgram.run(down, parent.resolve("down.log"), DOWN_LIMIT, 0);
         } catch (IOException e) {
             throw new IllegalStateException("the cluster in " + folder + " could not be taken down", e);
         } catch (InterruptedException e) {
