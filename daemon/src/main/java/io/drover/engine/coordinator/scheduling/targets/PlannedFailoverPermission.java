@@ -8,33 +8,21 @@ import io.drover.model.operation.Purpose;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.problem.PlannedFailoverObstacles;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.VmRecord;
 import java.util.Optional;
 
-/**
- * Where a VM's {@code plannedFailover} or a forced drain lets the cluster choose that kind of move.
- * {@link PlannedFailoverRules} has the obstacles. Pure.
- */
+/** Where a VM's {@code plannedFailover} lets the cluster choose that kind of move. {@link PlannedFailoverRules} has the obstacles. Pure. */
 public final class PlannedFailoverPermission {
     private PlannedFailoverPermission() {}
 
     /** Returns the host of the replica of a VM that is set to move by planned failovers. */
     public static Optional<NodeId> permittedTarget(ClusterView view, VmRecord vm) {
-        return replicaHost(view, vm).filter(host -> vm.spec().plannedFailover());
-    }
-
-    private static Optional<NodeId> replicaHost(ClusterView view, VmRecord vm) {
-        return vm.spec().isWatched() || vm.spec().isProtected() ? Optional.empty() : Replicas.hostOf(view, vm);
-    }
-
-    /** Returns whether an administrator has asked for a host to be emptied, even if that restarts its VMs. */
-    static boolean isForced(ClusterView view, Operation operation) {
-        return operation.emptiesNode()
-                && operation.purpose() == Purpose.REQUEST
-                && operation.policy().force()
-                && view.settings().featureLevel() >= FeatureLevel.PLANNED_FAILOVER;
+        return vm.spec().plannedFailover()
+                        && !vm.spec().isWatched()
+                        && !vm.spec().isProtected()
+                ? Replicas.hostOf(view, vm)
+                : Optional.empty();
     }
 
     /** Returns whether an operation that empties a host may use a planned failover for a VM that does not migrate. */
@@ -43,10 +31,10 @@ public final class PlannedFailoverPermission {
         boolean mayRestart = !operation.isAutomatic()
                 || (operation.purpose() == Purpose.FAILING_HOST
                         && operation.policy().force());
-        Optional<NodeId> target = isForced(view, operation) ? replicaHost(view, vm) : permittedTarget(view, vm);
         return operation.emptiesNode()
                 && mayRestart
-                && target.filter(host -> operation.target().map(host::equals).orElse(true))
+                && permittedTarget(view, vm)
+                        .filter(host -> operation.target().map(host::equals).orElse(true))
                         .isPresent();
     }
 

@@ -166,8 +166,7 @@ public final class PlannedFailoverRules {
     /** The calls are not confirmed on every host, so only a person may have a real VM be the first to try them. */
     private static Optional<Obstacle> ofOperation(ClusterView view, Operation operation, VmRecord vm, NodeView target) {
         NodeView source = vm.phase().node().flatMap(view::node).orElse(null);
-        boolean isRequested = (operation.kind() == OperationKind.MIGRATE && !operation.isAutomatic())
-                || PlannedFailoverPermission.isForced(view, operation);
+        boolean isRequested = operation.kind() == OperationKind.MIGRATE && !operation.isAutomatic();
         if (source == null || !NodeStates.isInContact(source, view)) {
             return Optional.of(
                     Obstacles.ownerOutOfContact(vm.id(), vm.phase().node().orElseThrow()));

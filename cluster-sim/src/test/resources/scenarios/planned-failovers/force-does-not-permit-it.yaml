@@ -1,7 +1,7 @@
-name: a forced drain makes no planned failover at an older functional level
+name: a forced drain leaves a VM alone that is not set to fail over
 nodes: {count: 2}
 registrations: true
-featureLevel: 8 # the last level without planned failovers
+featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
 timeline:
