@@ -23,6 +23,6 @@ timeline:
   - {at: 12.546899037s, byHand: {vm: vm1, action: turn-off}}
   - {at: 12.70233436s, runCopy: {vm: vm1, node: node1, on: true}}
   - {at: 15.219909021s, moveByHand: {vm: vm1, to: node2}}
-repairAt: 122s
+until: 120s
 expect:
-  vms: {vm1: {node: node3, state: running}}
+  vms: {vm1: {state: waiting}}

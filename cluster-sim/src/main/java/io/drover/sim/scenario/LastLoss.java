@@ -7,6 +7,7 @@ import io.drover.model.VmId;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.checks.Excuse;
+import io.drover.sim.checks.RivalCopies;
 import io.drover.sim.checks.Violation;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
@@ -41,7 +42,8 @@ final class LastLoss {
         }
         SortedMap<NodeId, Set<VmId>> safe = new TreeMap<>();
         Validation.of(view.get()).failovers().forEach((vm, outlook) -> {
-            if (outlook.isPossible()) {
+            if (outlook.isPossible()
+                    && !RivalCopies.isAccepted(cluster, view.get().vm(vm).orElseThrow())) {
                 NodeId host = view.get()
                         .vm(vm)
                         .flatMap(record -> record.phase().node())

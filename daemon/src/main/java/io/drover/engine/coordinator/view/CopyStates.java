@@ -110,15 +110,8 @@ public final class CopyStates {
             return !isNew(view, host) && !isRecent(view, copy.since());
         }
         // Until it has read the record, a host takes any guest of that name for the VM.
-        return (host.report().orElseThrow().strays().containsKey(vm.id()) && !isAlsoElsewhere(view, vm, host))
+        return host.report().orElseThrow().strays().containsKey(vm.id())
                 || (vm.phase().nodes().contains(host.id()) && !isNew(view, host));
-    }
-
-    /** A move leaves no VM behind. So while another host has the VM, this one has a copy. */
-    private static boolean isAlsoElsewhere(ClusterView view, VmRecord vm, NodeView host) {
-        return view.nodes().values().stream()
-                .filter(other -> !other.id().equals(host.id()) && NodeStates.isInContact(other, view))
-                .anyMatch(other -> other.guest(vm.id()).isPresent());
     }
 
     /** A former primary may have the VM's path on its own disk. If its host joins again, only the record tells them apart. */

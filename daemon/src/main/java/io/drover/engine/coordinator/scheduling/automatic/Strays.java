@@ -59,9 +59,7 @@ public final class Strays {
 
     private static void follow(Round round, VmRecord vm, NodeView finder) {
         Phase phase = vm.phase();
-        if (phase instanceof Phase.Migrating
-                || phase.nodes().contains(finder.id())
-                || vm.copyOn(finder.id()).isPresent()) {
+        if (phase instanceof Phase.Migrating || phase.nodes().contains(finder.id())) {
             return;
         }
         boolean isOwned = phase instanceof Phase.Placed placed && !isStoredAsGone(round, placed.owner());
@@ -95,6 +93,7 @@ public final class Strays {
         GuestReport guest = finder.guest(vm.id()).orElseThrow();
         boolean wasOff = vm.desired() == DesiredState.OFF;
         if ((wasOff && !guest.isInMemory())
+                || (guest.isInMemory() && Whereabouts.isFoundTwice(round.view(), vm, finder.id()))
                 || (guest.state() == GuestState.OFF && mayBeElsewhere(round.view(), vm, finder))) {
             return;
         }

@@ -141,7 +141,12 @@ public final class Starts {
         Optional<NodeId> last = vm.phase().node();
         Whereabouts found = Whereabouts.of(round.view(), vm.spec(), last);
         if (found instanceof Whereabouts.Runs runs) {
-            return new Answer.Stay(runs);
+            return Whereabouts.isFoundTwice(round.view(), vm, runs.node())
+                    ? new Answer.Waits(
+                            Cause.OUTSIDE_ACT,
+                            "waiting for you to remove a copy: it runs on " + runs.node()
+                                    + ", and is also on another host")
+                    : new Answer.Stay(runs);
         } else if (plannedFailover.isPresent() && !vm.isBlockedByCopy()) {
             return plannedFailover.get();
         } else if (found.isUnsure()) {
