@@ -24,6 +24,7 @@ import io.drover.model.report.HealthReport;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.LeaseReport;
 import io.drover.model.report.NodeReport;
+import io.drover.model.report.PartialReport;
 import io.drover.model.report.PollReport;
 import io.drover.model.report.ResourceReport;
 import io.drover.model.settings.FeatureLevel;
@@ -31,12 +32,15 @@ import io.drover.model.text.Printable;
 import io.drover.model.vm.Vitals;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Cancellation;
+import io.drover.proto.v1.ReportPart;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -112,7 +116,30 @@ public final class ReportCodec {
                 new VmId(order.getVm()), new OperationId(order.getOperation()), order.getAttempt(), order.getReason());
     }
 
+    static ReportRequest toProto(PartialReport report) {
+        ReportRequest.Builder message =
+                builderOf(report.rest()).setBaseSequence(report.base()).addAllChangedGuests(report.changedGuests());
+        report.omitted().forEach(part -> message.addOmitted(Enums.REPORT_PART.toProto(part)));
+        return message.build();
+    }
+
+    /** Decodes a report that may be partial. Throws like {@link #fromProto(ReportRequest)}. */
+    static PartialReport partialFromProto(ReportRequest message) {
+        Set<PartialReport.Part> omitted = EnumSet.noneOf(PartialReport.Part.class);
+        for (ReportPart part : message.getOmittedList()) {
+            omitted.add(Enums.REPORT_PART
+                    .find(part)
+                    .orElseThrow(() -> new IllegalArgumentException("it omits a part that is not known here")));
+        }
+        return new PartialReport(
+                message.getBaseSequence(), omitted, message.getChangedGuestsList(), fromProto(message));
+    }
+
     public static ReportRequest toProto(NodeReport report) {
+        return builderOf(report).build();
+    }
+
+    private static ReportRequest.Builder builderOf(NodeReport report) {
         ReportRequest.Builder message = ReportRequest.newBuilder()
                 .setNode(report.node().value())
                 .setIncarnation(report.incarnation())
@@ -162,7 +189,7 @@ public final class ReportCodec {
         report.lease().renewals().forEach(renewal -> message.addRenewals(toProto(renewal)));
         report.health().probes().forEach(probe -> add(probe, message));
         report.guests().forEach(guest -> message.addGuests(toProto(guest)));
-        return message.build();
+        return message;
     }
 
     private static void add(ProbeStatus probe, ReportRequest.Builder message) {

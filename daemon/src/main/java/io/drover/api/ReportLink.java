@@ -2,6 +2,7 @@ package io.drover.api;
 
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.model.report.NodeReport;
+import io.drover.model.report.SentReports;
 import io.drover.node.port.ReportLine;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;
@@ -14,8 +15,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's report stream to the coordinator. The next report reopens a broken stream. A report that cannot be sent
- * is dropped, because the next one carries the full state. Thread-safe.
+ * This node's report stream to the coordinator. The next report reopens a broken stream, and each stream begins
+ * with a whole report. A report that cannot be sent is dropped, because no later one depends on it. Thread-safe.
  */
 public final class ReportLink implements ReportLine, AutoCloseable {
     private final Function<String, Channel> channels;
@@ -44,7 +45,7 @@ public final class ReportLink implements ReportLine, AutoCloseable {
             ReportServiceGrpc.newStub(channel).withWaitForReady().report(stream);
         }
         stream.orders = orders;
-        stream.send(ReportCodec.toProto(report));
+        stream.send(report);
     }
 
     private synchronized void ended(Stream which) {
@@ -71,7 +72,8 @@ public final class ReportLink implements ReportLine, AutoCloseable {
         private volatile Consumer<NodeOrders> orders;
 
         private @Nullable ClientCallStreamObserver<ReportRequest> out;
-        private @Nullable ReportRequest latest;
+        private final SentReports sent = new SentReports();
+        private @Nullable NodeReport latest;
 
         Stream(Consumer<NodeOrders> orders) {
             this.orders = orders;
@@ -84,14 +86,14 @@ public final class ReportLink implements ReportLine, AutoCloseable {
         }
 
         /** Replaces any unsent report, because only the latest matters. */
-        synchronized void send(ReportRequest report) {
+        synchronized void send(NodeReport report) {
             latest = report;
             flush();
         }
 
         private synchronized void flush() {
             if (out != null && latest != null && out.isReady()) {
-                out.onNext(latest);
+                out.onNext(ReportCodec.toProto(sent.next(latest)));
                 latest = null;
             }
         }
@@ -104,6 +106,11 @@ public final class ReportLink implements ReportLine, AutoCloseable {
 
         @Override
         public void onNext(ReportResponse response) {
+            if (response.getKeptIncarnation() != 0) {
+                synchronized (this) {
+                    sent.acknowledged(response.getKeptIncarnation(), response.getSequence());
+                }
+            }
             orders.accept(ReportCodec.fromProto(response));
         }
 

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.NodeOrders;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.report.NodeReport;
+import io.drover.model.report.ReceivedReports;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;
 import io.drover.proto.v1.ReportServiceGrpc;
@@ -42,6 +43,7 @@ public final class ReportServer extends ReportServiceGrpc.ReportServiceImplBase 
     /** Requests the next report once the previous one has been answered and the answer consumed. */
     private final class Incoming implements StreamObserver<ReportRequest> {
         private final ServerCallStreamObserver<ReportResponse> out;
+        private final ReceivedReports received = new ReceivedReports();
         private boolean isAnswered = true;
         private boolean ended;
 
@@ -62,7 +64,8 @@ public final class ReportServer extends ReportServiceGrpc.ReportServiceImplBase 
         public void onNext(ReportRequest request) {
             NodeReport report;
             try {
-                report = ReportCodec.fromProto(request);
+                report = received.complete(ReportCodec.partialFromProto(request))
+                        .orElseThrow(() -> new IllegalArgumentException("its base is not known"));
             } catch (IllegalArgumentException e) {
                 fail(RequestError.of(
                         ErrorKind.USAGE,
@@ -79,15 +82,16 @@ public final class ReportServer extends ReportServiceGrpc.ReportServiceImplBase 
                             "this node does not coordinate",
                             "report to the coordinator"));
                 } else {
-                    send(request.getSequence(), answer.get());
+                    send(report, answer.get());
                 }
             });
         }
 
-        private synchronized void send(long sequence, Answer answer) {
+        private synchronized void send(NodeReport report, Answer answer) {
             if (!ended) {
                 out.onNext(ReportCodec.toProto(answer.orders())
-                        .setSequence(sequence)
+                        .setSequence(report.sequence())
+                        .setKeptIncarnation(report.incarnation())
                         .setEpoch(answer.epoch())
                         .build());
                 isAnswered = true;

@@ -6,6 +6,9 @@ import io.drover.model.NodeId;
 import io.drover.model.node.VoterSet;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
+import io.drover.model.report.PartialReport;
+import io.drover.model.report.ReceivedReports;
+import io.drover.model.report.SentReports;
 import io.drover.node.port.ReportLine;
 import io.drover.node.port.VoterCalls;
 import io.drover.sim.kernel.Program;
@@ -14,10 +17,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** An agent's calls to other agents over the simulated network. */
 final class AgentCalls implements VoterCalls, ReportLine {
@@ -34,6 +39,14 @@ final class AgentCalls implements VoterCalls, ReportLine {
     private List<GuestReport> reported = List.of();
     private long reportedAt;
     private int hastyRepeats;
+
+    private String coordinator = "";
+    private SentReports sent = new SentReports();
+
+    /** The agent process that got the last report, and what it has kept of this one's reports. */
+    private @Nullable SimAgent receiver;
+
+    private ReceivedReports received = new ReceivedReports();
 
     // For defects only.
     private final List<CompletableFuture<Renewed>> unanswered = new ArrayList<>();
@@ -56,7 +69,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
     public CompletionStage<Renewed> renew(String address, Request request, Duration expected) {
         long version = defects.has(Defect.COUNT_BY_OLD_VOTERS) ? Long.MAX_VALUE : request.votersVersion();
         long askedAt = cluster.world().kernel().now();
-        Request sent = new Request(
+        Request asked = new Request(
                 request.node(),
                 request.incarnation(),
                 version,
@@ -73,7 +86,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
                         address,
                         (other, reply) -> reply.accept(other.lease()
                                 .localVoter()
-                                .renew(sent)
+                                .renew(asked)
                                 .toRenewed()
                                 .at(other.machine().clock().instant())
                                 .from(new Sender(
@@ -194,12 +207,44 @@ final class AgentCalls implements VoterCalls, ReportLine {
     public void send(String address, NodeReport report, Consumer<NodeOrders> orders) {
         failIfRestless(report);
         NodeReport heard = new Misreadings(cluster).report(report);
+        if (!address.equals(coordinator)) {
+            coordinator = address;
+            sent = new SentReports();
+        }
+        SentReports toThisCoordinator = sent;
+        PartialReport partial = sent.next(heard);
         cluster.network()
                 .ask(
                         self,
                         address,
-                        (other, reply) -> other.node().seat().heard(heard).ifPresent(reply),
-                        orders);
+                        (other, reply) -> receive(other, partial, heard, reply),
+                        (Optional<NodeOrders> answer) -> answer.ifPresentOrElse(
+                                found -> {
+                                    toThisCoordinator.acknowledged(heard.incarnation(), heard.sequence());
+                                    orders.accept(found);
+                                },
+                                toThisCoordinator::forget));
+    }
+
+    /**
+     * Replies with nothing if the report's base is not known. Unlike a real stream, this network also loses, repeats
+     * and reorders single reports.
+     */
+    private void receive(
+            SimAgent other, PartialReport partial, NodeReport whole, Consumer<Optional<NodeOrders>> reply) {
+        if (other != receiver) {
+            receiver = other;
+            received = new ReceivedReports();
+        }
+        Optional<NodeReport> completed = received.complete(partial);
+        if (completed.isEmpty()) {
+            reply.accept(Optional.empty());
+        } else if (completed.get().equals(whole)) {
+            other.node().seat().heard(completed.get()).map(Optional::of).ifPresent(reply);
+        } else {
+            throw new IllegalStateException(
+                    "a partial report became " + completed.get() + " (expected: " + whole + ")");
+        }
     }
 
     /** A report whose answer causes the next one breaks no promise, but keeps two real hosts busy for nothing. */

@@ -17,6 +17,7 @@ import io.drover.model.report.DiskAccess;
 import io.drover.model.report.DiskUse;
 import io.drover.model.report.EndpointAnswer;
 import io.drover.model.report.HandleAccess;
+import io.drover.model.report.PartialReport;
 import io.drover.model.report.ShareReach;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FailbackMode;
@@ -83,6 +84,8 @@ public final class Enums {
             new EnumMapping<>(HandleAccess.Status.class, io.drover.proto.v1.HandleAccess.class);
     public static final EnumMapping<HandleAccess.ServerKind, io.drover.proto.v1.FileServerKind> FILE_SERVER_KIND =
             new EnumMapping<>(HandleAccess.ServerKind.class, io.drover.proto.v1.FileServerKind.class);
+    public static final EnumMapping<PartialReport.Part, io.drover.proto.v1.ReportPart> REPORT_PART =
+            new EnumMapping<>(PartialReport.Part.class, io.drover.proto.v1.ReportPart.class);
     public static final EnumMapping<LeaseState, io.drover.proto.v1.LeaseState> LEASE_STATE =
             new EnumMapping<>(LeaseState.class, io.drover.proto.v1.LeaseState.class);
     public static final EnumMapping<NodeState, io.drover.proto.v1.NodeState> NODE_STATE =

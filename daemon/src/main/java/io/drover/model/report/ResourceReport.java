@@ -37,4 +37,8 @@ public record ResourceReport(
         }
         return busy / Math.max(1, cpus);
     }
+
+    ResourceReport withGuestLoads(Map<VmId, Double> loads) {
+        return new ResourceReport(memoryTotal, memoryAvailable, cpus, cpuLoad, networks, loads);
+    }
 }

@@ -4,7 +4,7 @@ import io.drover.engine.coordinator.NodeOrders;
 import io.drover.model.report.NodeReport;
 import java.util.function.Consumer;
 
-/** Sends this node's reports to the coordinator. An undeliverable report is dropped, as the next one repeats it all. */
+/** Sends this node's reports to the coordinator. An undeliverable report is dropped, as no later one depends on it. */
 public interface ReportLine {
     /**
      * Sends a report.
