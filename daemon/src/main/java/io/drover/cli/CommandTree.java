@@ -36,27 +36,58 @@ import io.drover.cli.status.ValidateCommand;
 import io.drover.cli.vm.ReplicaCommand;
 import io.drover.cli.vm.VmCommand;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Loads commands on demand, because reading all their annotations takes longer than most of them run. */
 final class CommandTree {
     private CommandTree() {}
 
-    /** Builds a parser for the command named by the first argument, or for all commands if it names none. */
+    /** Builds a parser for the command that the arguments name, and no more than that needs. */
     static CommandLine of(RootCommand program, String... args) {
         Map<String, Supplier<Object>> commands = commands();
-        String first = args.length == 0 ? "" : args[0];
-        if (!commands.containsKey(first) || first.equals("completion")) {
+        CommandLine root = new CommandLine(program);
+        List<String> words = afterOptions(root.getCommandSpec(), List.of(args));
+        String first = words.isEmpty() ? "" : words.get(0);
+        if (List.of(args).equals(List.of("--version")) || List.of(args).equals(List.of("-V"))) {
+            return root;
+        } else if (words.isEmpty()) {
+            commands.forEach((name, command) -> root.addSubcommand(name, outline(command.get())));
+        } else if (commands.containsKey(first) && !first.equals("completion")) {
+            root.addSubcommand(first, narrowed(commands.get(first).get(), words.size() > 1 ? words.get(1) : ""));
+        } else {
             return whole(program);
         }
-        CommandLine root = new CommandLine(program);
-        root.addSubcommand(first, narrowed(commands.get(first).get(), args.length > 1 ? args[1] : ""));
         return root;
+    }
+
+    /** Skips the global options at the beginning, as far as they are written in the usual ways. */
+    private static List<String> afterOptions(CommandSpec root, List<String> args) {
+        int next = 0;
+        while (next < args.size()) {
+            String[] parts = args.get(next).split("=", 2);
+            OptionSpec option = root.optionsMap().get(parts[0]);
+            // The help lists all commands, even if one follows.
+            if (option == null || (option.usageHelp() && next + 1 < args.size())) {
+                break;
+            }
+            next += parts.length > 1 || option.arity().max() == 0 ? 1 : 2;
+        }
+        return args.subList(Math.min(next, args.size()), args.size());
+    }
+
+    /** Returns as much of a command as the list in the help shows. */
+    private static CommandSpec outline(Object command) {
+        Command annotation = command.getClass().getAnnotation(Command.class);
+        CommandSpec outline = CommandSpec.create().name(annotation.name());
+        outline.usageMessage().description(annotation.description()).hidden(annotation.hidden());
+        return outline;
     }
 
     /** Returns a group of commands with only the one that is named, if it is no command itself. */
