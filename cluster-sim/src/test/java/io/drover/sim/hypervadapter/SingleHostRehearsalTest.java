@@ -250,6 +250,26 @@ class SingleHostRehearsalTest {
                 .containsExactly(Assumption.CRASH_RESTART, Assumption.GUARD_PAUSES, Assumption.GUARD_TERMINATES);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, CONFIRMED", "100, CONTRADICTED"})
+    void theLogonEventsOfAnIdleMinuteAreCounted(int logons, Status expected) throws IOException {
+        IdleAgent agent = new IdleAgent();
+        AtomicInteger ticks = new AtomicInteger();
+        stage.onTick = () -> {
+            if (!agent.guid.isEmpty() && ticks.incrementAndGet() == 6) {
+                for (int i = 0; i < logons; i++) {
+                    stage.hosts.host(SelfTestStage.HOST).healthRecords().addLogon();
+                }
+            }
+        };
+
+        assertThat(stage.testAgent(agent).rows())
+                .filteredOn(row -> row.assumption() == Assumption.LOGON_EVENTS)
+                .singleElement()
+                .satisfies(row -> assertThat(row.status()).isEqualTo(expected))
+                .satisfies(row -> assertThat(row.detail()).startsWith(logons + " logon events"));
+    }
+
     @Test
     void aWorkerThatComesBackIsContradicted() throws IOException {
         IdleAgent agent = new IdleAgent();

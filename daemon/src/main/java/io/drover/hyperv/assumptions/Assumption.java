@@ -91,6 +91,10 @@ public enum Assumption {
             Coverage.REQUIRED,
             "WMI shows event 14070, with the VM's GUID, when a worker process crashes.",
             "Drover mistakes a crash for a shutdown, and does not restart the VM."),
+    LOGON_EVENTS(
+            Coverage.OPTIONAL,
+            "An idle agent causes at most ten logon events a minute.",
+            "The Security log is overwritten sooner. Enlarge it, or forward it."),
     CRASH_RESTART(
             Coverage.REQUIRED, "The agent restarts a VM whose worker process has crashed.", "A crashed VM stays off."),
     GUARD_PAUSES(

@@ -35,6 +35,8 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
         TrialMoves vm = bench.newVm();
         try {
             if (bench.checks.check(Assumption.AGENT_PROTECTS, () -> protect(vm))) {
+                bench.checks.check(
+                        Assumption.LOGON_EVENTS, new LogonEvents(bench.calls, bench.patience)::countWhileIdle);
                 bench.checks.check(Assumption.GUARD_PAUSES, () -> guardPauses(vm));
                 // A VM that is not restarted would leave the guard untested, so the crash comes last.
                 bench.checks.check(Assumption.GUARD_TERMINATES, () -> guardTerminates(vm));

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 public final class HealthRecords {
     private static final String VMMS_LOG = "Microsoft-Windows-Hyper-V-VMMS-Admin";
     private static final String VMMS = "Microsoft-Windows-Hyper-V-VMMS";
+    private static final String AUDITING = "Microsoft-Windows-Security-Auditing";
     private static final long IN_A_POOL = 2;
     private static final long INSUFFICIENT_CAPACITY = 7;
 
@@ -27,11 +28,18 @@ public final class HealthRecords {
         this.host = host;
         // The management service has started.
         entries.add(new Entry(VMMS_LOG, VMMS, 14094, List.of(), Instant.EPOCH));
+        // Windows is starting up.
+        entries.add(new Entry("Security", AUDITING, 4608, List.of(), Instant.EPOCH));
     }
 
     /** Logs an event that happened some time ago. */
     public void add(String source, long code, Duration ago) {
         entries.add(new Entry("System", source, code, List.of(), host.now().minus(ago)));
+    }
+
+    /** Logs a successful logon in the Security log. */
+    public void addLogon() {
+        entries.add(new Entry("Security", AUDITING, 4624, List.of(), host.now()));
     }
 
     /** Logs that a VM's worker process has quit unexpectedly. */
