@@ -73,7 +73,11 @@ final class AgentAccess implements ClusterAccess {
     /** Roughly how long a ZooKeeper leader election takes. No reads are answered during it. */
     private static final Duration ELECTION = Duration.ofSeconds(2);
 
+    private static final Duration IDLE_STATUS_KEPT = Duration.ofSeconds(30);
+
     private record Published(ClusterView view, Instant at) {}
+
+    private record Built(ClusterView view, GetStatusResponse status) {}
 
     private final String cluster;
     private final NodeId self;
@@ -92,6 +96,7 @@ final class AgentAccess implements ClusterAccess {
     private final Turns staleStatuses = new Turns();
     private volatile boolean coordinates;
     private volatile Optional<Published> published = Optional.empty();
+    private Optional<Built> built = Optional.empty();
     private volatile GetStatusResponse lastRead = GetStatusResponse.getDefaultInstance();
 
     AgentAccess(
@@ -172,14 +177,25 @@ final class AgentAccess implements ClusterAccess {
         return statuses.get();
     }
 
-    /** Waits for the status; empty unless this node coordinates. */
+    /**
+     * Waits for the status; empty unless this node coordinates. In an idle cluster, its ages and measurements may be half
+     * a minute old. For one thread.
+     */
     Optional<GetStatusResponse> ownStatus() {
-        return coordinates
-                ? status().thenApply(Optional::of)
-                        .exceptionally(resigned -> Optional.empty())
-                        .toCompletableFuture()
-                        .join()
-                : Optional.empty();
+        if (!coordinates) {
+            return Optional.empty();
+        }
+        return view().handle((view, resigned) -> Optional.ofNullable(view))
+                .toCompletableFuture()
+                .join()
+                .map(view -> {
+                    Built status = built.filter(
+                                    last -> view.now().isBefore(last.view.now().plus(IDLE_STATUS_KEPT))
+                                            && view.isIdleSince(last.view))
+                            .orElseGet(() -> new Built(view, picture(view)));
+                    built = Optional.of(status);
+                    return status.status;
+                });
     }
 
     private CompletionStage<GetStatusResponse> buildStatus() {

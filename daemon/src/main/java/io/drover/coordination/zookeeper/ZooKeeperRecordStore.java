@@ -11,7 +11,11 @@ import io.drover.coordination.UnreadableRecordException;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.RecordCodec;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,6 +37,12 @@ final class ZooKeeperRecordStore implements RecordStore {
 
     /** The announcements as last read. Used only on the adapter thread. */
     private @Nullable Announcements announcements;
+
+    /**
+     * The last listing of each kind, by name. The next one decodes only what has changed. Used only on the adapter
+     * thread.
+     */
+    private final Map<RecordKind<?>, Map<String, Versioned<?>>> listed = new HashMap<>();
 
     /** The folder's contents and the id of the last transaction that created or deleted an entry. */
     private record Announcements(long changed, Listing<?> listing) {}
@@ -102,7 +112,19 @@ final class ZooKeeperRecordStore implements RecordStore {
     }
 
     private <T> CompletableFuture<Optional<Versioned<T>>> fetch(RecordKey<T> key) {
-        return client.get(layout.path(key)).thenApply(stored -> stored.map(found -> versioned(key, found)));
+        return client.get(layout.path(key)).thenApply(stored -> stored.map(found -> decoded(key, found)));
+    }
+
+    @SuppressWarnings("unchecked") // a key's kind fixes the type of its record
+    private <T> Versioned<T> decoded(RecordKey<T> key, Stored stored) {
+        Versioned<T> known =
+                (Versioned<T>) listed.getOrDefault(key.kind(), Map.of()).get(key.name());
+        // Versions recur after a restore or a forced quorum, so the bytes count too.
+        boolean isSame = known != null
+                && known.version() == stored.stat().getVersion()
+                && known.created() == stored.stat().getCzxid()
+                && Arrays.equals(known.stored(), stored.bytes());
+        return isSame ? Objects.requireNonNull(known) : versioned(key, stored);
     }
 
     private <T> CompletableFuture<Listing<T>> fetchAll(RecordKind<T> kind, List<String> names) {
@@ -115,7 +137,12 @@ final class ZooKeeperRecordStore implements RecordStore {
             done = done.thenCompose(previous -> fetchBatch(kind, batch, unreadable))
                     .thenAccept(records::addAll);
         }
-        return done.thenApply(all -> new Listing<>(records, unreadable));
+        return done.thenApply(all -> {
+            Map<String, Versioned<?>> byName = new HashMap<>();
+            records.forEach(record -> byName.put(record.key().name(), record));
+            listed.put(kind, byName);
+            return new Listing<>(records, unreadable);
+        });
     }
 
     private <T> CompletableFuture<List<Versioned<T>>> fetchBatch(

@@ -113,6 +113,19 @@ public record ClusterView(
         return true;
     }
 
+    /**
+     * Whether nothing has happened since an earlier view, and nothing is under way that time alone would soon change:
+     * every node is heard, every VM is where it should be, and no operation runs.
+     */
+    public boolean isIdleSince(ClusterView earlier) {
+        return saysTheSameAs(earlier)
+                && findings.equals(earlier.findings)
+                && vms.unsettledOrAbsent().isEmpty()
+                && nodes.values().stream().allMatch(node -> NodeStates.isHeard(node, now))
+                && operations.values().stream()
+                        .allMatch(operation -> operation.state().isFinal());
+    }
+
     public Optional<NodeView> node(NodeId node) {
         return Optional.ofNullable(nodes.get(node));
     }
