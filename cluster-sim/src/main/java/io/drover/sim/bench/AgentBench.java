@@ -56,6 +56,9 @@ final class AgentBench extends Bench {
     @Option(names = "--hosts", defaultValue = "1", description = "With --vms: the number of hosts. Default: 1.")
     private int hosts;
 
+    @Option(names = "--tls", description = "With --vms: let the cluster use mutual TLS.")
+    private boolean hasTls;
+
     @Mixin
     private BaselineOption baseline = new BaselineOption();
 
@@ -73,7 +76,7 @@ final class AgentBench extends Bench {
             require(hosts > 0, "--hosts", hosts, "> 0");
             Map<String, Path> builds = new LinkedHashMap<>(Map.of("this", program()));
             baseline.program().ifPresent(other -> builds.put("baseline", other));
-            new IdleCost(builds, hypervisor, hosts, Duration.ofSeconds(idleSeconds), out(), figures)
+            new IdleCost(builds, hypervisor, hosts, hasTls, Duration.ofSeconds(idleSeconds), out(), figures)
                     .measure(folder, vms);
             return;
         }

@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.LongSupplier;
 
 /**
  * Measures agents whose VMs run undisturbed. The builds run side by side, so that the machine's state affects them alike.
@@ -34,18 +35,33 @@ import java.util.concurrent.Future;
  * @param time the length of the warm-up, and of the measurement
  */
 record IdleCost(
-        Map<String, Path> builds, String hypervisor, int hosts, Duration time, PrintWriter out, RawFile figures) {
+        Map<String, Path> builds,
+        String hypervisor,
+        int hosts,
+        boolean hasTls,
+        Duration time,
+        PrintWriter out,
+        RawFile figures) {
     private static final Duration LOOK = Duration.ofSeconds(2);
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final long MEMORY = 512L << 20;
 
-    private record Row(String build, String role, ProcessHandle agent) {}
+    /**
+     * One agent.
+     *
+     * @param start its processor time until all VMs ran
+     * @param requests counts what its emulated host has been asked; always 0 with another hypervisor
+     */
+    private record Row(String build, String role, ProcessHandle agent, Duration start, LongSupplier requests) {}
 
     /** Measures new clusters for each number of VMs on a host. */
     void measure(Path folder, List<Integer> sizes) throws IOException, InterruptedException {
         out.printf(
                 "%% of a core over %d s; ALL adds the watchdog process and the ZooKeeper server%n", time.toSeconds());
-        out.printf("%5s  %-9s %-12s %7s %7s %7s %8s%n", "VMS", "BUILD", "ROLE", "PROBES", "AGENT", "ALL", "ALL MiB");
+        out.printf("REQUESTS go to the host's WinRM; START is the agent's processor time until all VMs were added%n");
+        out.printf(
+                "%5s  %-9s %-12s %7s %7s %7s %8s %11s %8s%n",
+                "VMS", "BUILD", "ROLE", "PROBES", "AGENT", "ALL", "ALL MiB", "REQUESTS/s", "START s");
         for (int vms : sizes) {
             List<Row> rows = startAll(folder, vms);
             Waits.pass(time);
@@ -78,19 +94,43 @@ record IdleCost(
         List<Row> rows = new ArrayList<>();
         for (int host = 1; host <= hosts; host++) {
             String node = "node" + host;
-            rows.add(new Row(build, node.equals(coordinator) ? "coordinator" : "member", cluster.agent(node)));
+            ProcessHandle agent = cluster.agent(node);
+            rows.add(new Row(
+                    build,
+                    node.equals(coordinator) ? "coordinator" : "member",
+                    agent,
+                    agent.info().totalCpuDuration().orElseThrow(),
+                    requestsTo(cluster, "HV" + host)));
         }
         return rows;
+    }
+
+    private LongSupplier requestsTo(TestCluster cluster, String host) throws IOException {
+        if (!hypervisor.equals("hyperv-emulated")) {
+            return () -> 0;
+        }
+        EmulatorControl control = cluster.emulator();
+        return () -> control.ask("GET", "calls")
+                .lines()
+                .filter(line -> line.startsWith(host + " "))
+                .mapToLong(line -> Long.parseLong(line.substring(host.length() + 1)))
+                .sum();
     }
 
     private TestCluster up(Path program, Path folder, int vms) throws IOException, InterruptedException {
         int total = hosts * vms;
         if (!hypervisor.equals("hyperv-emulated")) {
-            return Bench.startCluster(program, folder, hosts, hypervisor, total);
+            return Bench.startCluster(program, folder, hosts, hypervisor, total, "--tls=" + hasTls);
         }
 
         TestCluster cluster = Bench.startCluster(
-                program, folder, hosts, hypervisor, 0, Map.of("DROVER_SIM_EXPECTED_VMS", Integer.toString(total)));
+                program,
+                folder,
+                hosts,
+                hypervisor,
+                0,
+                Map.of("DROVER_SIM_EXPECTED_VMS", Integer.toString(total)),
+                "--tls=" + hasTls);
         useDefaultProbes(cluster);
         addRunningVms(cluster, total);
         return cluster;
@@ -157,6 +197,8 @@ record IdleCost(
         for (Row row : rows) {
             meters.add(new AgentMeter(row.agent()));
         }
+        long[] requests =
+                rows.stream().mapToLong(row -> row.requests().getAsLong()).toArray();
         long began = System.nanoTime();
         while (System.nanoTime() - began < time.toNanos()) {
             Waits.pass(AgentMeter.SAMPLE_EVERY);
@@ -165,15 +207,24 @@ record IdleCost(
             }
         }
         for (int i = 0; i < rows.size(); i++) {
-            print(rows.get(i), vms, meters.get(i).cost());
+            double perSecond = (rows.get(i).requests().getAsLong() - requests[i]) * 1e9 / (System.nanoTime() - began);
+            print(rows.get(i), vms, meters.get(i).cost(), perSecond);
         }
     }
 
-    private void print(Row row, int vms, AgentMeter.Cost cost) throws IOException {
+    private void print(Row row, int vms, AgentMeter.Cost cost, double requests) throws IOException {
         long mebibytes = cost.residentBytes() >> 20;
         out.printf(
-                "%5d  %-9s %-12s %7.2f %7.2f %7.2f %8d%n",
-                vms, row.build(), row.role(), cost.probesPercent(), cost.agentPercent(), cost.allPercent(), mebibytes);
+                "%5d  %-9s %-12s %7.2f %7.2f %7.2f %8d %11.2f %8.1f%n",
+                vms,
+                row.build(),
+                row.role(),
+                cost.probesPercent(),
+                cost.agentPercent(),
+                cost.allPercent(),
+                mebibytes,
+                requests,
+                row.start().toMillis() / 1e3);
         out.flush();
         figures.write(figures.line("probes")
                 .put("vms", vms)
@@ -183,6 +234,8 @@ record IdleCost(
                 .put("probes_percent", cost.probesPercent())
                 .put("agent_percent", cost.agentPercent())
                 .put("all_percent", cost.allPercent())
-                .put("all_resident_mib", mebibytes));
+                .put("all_resident_mib", mebibytes)
+                .put("requests_per_s", requests)
+                .put("start_cpu_ms", row.start().toMillis()));
     }
 }
