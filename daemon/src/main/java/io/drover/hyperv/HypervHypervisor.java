@@ -239,15 +239,20 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     @Override
     public HostLoad load() {
         Map<VmId, Double> loads = new HashMap<>();
+        Map<String, Long> used = new HashMap<>();
         double busy = 0;
         for (SystemFacts each : last) {
             double processors = each.load() / PERCENT * each.cpus();
             busy += processors;
+            if (each.hasMemory()) {
+                used.put(each.guid(), each.memory());
+            }
             if (each.hasMemory() && !names.isNamesake(each)) {
                 loads.merge(each.vm(), processors, Double::sum);
             }
         }
-        HostLoad load = capacity.load(busy);
+        HostLoad load = capacity.load(
+                busy, Optional.of(used).filter(unused -> migration.awaited().isEmpty()));
         return new HostLoad(load.memoryFree(), load.cpuLoad(), management.switches(), loads);
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /** Measures the free space in the host's local folder. A hung disk delays no report. Runs on the node's loop. */
 final class LocalCapacity {
-    private static final Duration EVERY = Duration.ofSeconds(2);
+    private static final Duration EVERY = Duration.ofSeconds(15);
 
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 

@@ -297,6 +297,10 @@ final class Reporting {
     }
 
     private void send(NodeReport report) {
+        if (lastSent.filter(last -> last.guests().size() == report.guests().size())
+                .isEmpty()) {
+            windows.ifPresent(WindowsNode::guestsChanged);
+        }
         lastSent = Optional.of(report);
         long number = ++sent;
         Optional<NodeOrders> own = seat.heard(report);

@@ -12,6 +12,7 @@ import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.port.Management;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,11 @@ import java.util.stream.Stream;
  */
 final class WindowsNode {
     private static final Duration AS_MEMBER = Duration.ofSeconds(2);
+
+    /** A poll takes five requests. This pause applies once neither the cluster nor this host has changed for a minute. */
+    private static final Duration WHILE_IDLE = Duration.ofSeconds(6);
+
+    private static final Duration IDLE_AFTER = Duration.ofMinutes(1);
     private static final Duration AS_OUTSIDER = Duration.ofSeconds(15);
     private static final Duration REPEAT_AFTER = Duration.ofSeconds(15);
 
@@ -36,6 +42,8 @@ final class WindowsNode {
     private Optional<WindowsOrder> obeyed = Optional.empty();
     private String refusal = "";
     private boolean isRepeatDue;
+    private Instant changedAt = Instant.MIN;
+    private Instant polledAt = Instant.MIN;
     private List<WindowsCluster.Role> lastRoles = List.of();
 
     WindowsNode(NodeId self, Loop loop, Management host, Log log) {
@@ -54,12 +62,26 @@ final class WindowsNode {
         wanted = order;
     }
 
+    /** Notes that a guest has come or gone, which Windows may have done. */
+    void guestsChanged() {
+        changedAt = loop.instant();
+    }
+
     /** Returns empty if the host is in no Windows cluster. */
     Optional<WindowsMembership> membership() {
         return membership;
     }
 
+    private boolean mayRest() {
+        Instant now = loop.instant();
+        return wanted.isEmpty() && now.isAfter(changedAt.plus(IDLE_AFTER)) && now.isBefore(polledAt.plus(WHILE_IDLE));
+    }
+
     private void next() {
+        if (mayRest()) {
+            loop.pollAfter(AS_MEMBER, this::next);
+            return;
+        }
         if (wanted.isEmpty() || (wanted.equals(obeyed) && !isRepeatDue) || membership.isEmpty()) {
             poll();
             return;
@@ -106,6 +128,7 @@ final class WindowsNode {
 
     private void poll() {
         loop.when(host.windowsCluster(), (found, failure) -> {
+            Optional<WindowsMembership> before = membership;
             if (failure == null) {
                 membership = found.map(cluster -> new WindowsMembership(withLeaving(cluster), obeyed, refusal));
                 lastRoles = found.map(WindowsCluster::roles).orElse(List.of());
@@ -113,6 +136,10 @@ final class WindowsNode {
                 // The last answer must not pass for the present state.
                 membership = membership.map(last -> new WindowsMembership(
                         WindowsCluster.unknown(last.cluster().self(), text(failure)), last.obeyed(), last.refusal()));
+            }
+            polledAt = loop.instant();
+            if (!membership.equals(before)) {
+                changedAt = polledAt;
             }
             loop.pollAfter(membership.isPresent() ? AS_MEMBER : AS_OUTSIDER, this::next);
         });

@@ -23,13 +23,15 @@ final class GuestPolls {
     private final CoreState core;
     private final GuestNaming naming;
     private final RecordReads reads;
+    private final Surveys surveys;
     private final Reading polling = new Reading();
 
     /** The identifiers of the guests that every poll has found. Nobody has brought these here, whatever they are called. */
     private final Set<String> residents = new HashSet<>();
 
-    GuestPolls(CoreState core, ClusteredGuests clustered, RecordReads reads) {
+    GuestPolls(CoreState core, ClusteredGuests clustered, RecordReads reads, Surveys surveys) {
         this.core = core;
+        this.surveys = surveys;
         this.naming = new GuestNaming(core, clustered);
         this.reads = reads;
     }
@@ -138,6 +140,10 @@ final class GuestPolls {
     }
 
     private void changes(TrackedVm vm, @Nullable GuestStatus before) {
+        GuestStatus now = vm.guest();
+        if (before == null || now == null || before.state() != now.state() || before.vitals() != now.vitals()) {
+            surveys.guestChanged();
+        }
         boolean wasThere =
                 before != null && (before.state() == GuestState.RUNNING || before.state() == GuestState.PAUSED);
         if (wasThere && vm.isOff() && (core.lease.isMarked() || !core.lease.isHeld())) {

@@ -19,7 +19,6 @@ import io.drover.model.vm.ProtectedGuests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +93,8 @@ public final class NodeCore {
         clustered = new ClusteredGuests(core);
         Actions actions = new Actions(core);
         reads = new RecordReads(core, clustered, new UnrecordedRestarts(core, actions));
-        polls = new GuestPolls(core, clustered, reads);
+        surveys = new Surveys(core);
+        polls = new GuestPolls(core, clustered, reads, surveys);
         Recoveries recoveries = new Recoveries(core, actions);
         closing = new HandleClosing(core, actions);
         StartObstacles obstacles = new StartObstacles(core, closing);
@@ -102,7 +102,6 @@ public final class NodeCore {
         starts = new StartQueue(core);
         results = new ActionResults(core, recoveries, reads, polls, actions, obstacles, imports, starts);
         selfFencing = new SelfFencing(core, clustered, actions);
-        surveys = new Surveys(core);
         ailing = new UnhealthyGuests(core, clustered);
         DutyDispatch dispatch = new DutyDispatch(core, clustered, reads, actions, recoveries, selfFencing);
         RemovedGuests removed = new RemovedGuests(clustered, selfFencing);
@@ -443,7 +442,7 @@ public final class NodeCore {
     }
 
     /** Returns the known status of each guest on this host, sorted by name. */
-    public Collection<GuestStatus> guests() {
+    public List<GuestStatus> guests() {
         List<GuestStatus> guests = new ArrayList<>(core.vms.size());
         for (TrackedVm vm : core.vms.values()) {
             if (vm.guest() != null) {

@@ -17,8 +17,14 @@ import java.util.stream.Stream;
 
 /** Reads the definitions of the host's VMs now and then, one survey at a time. */
 final class Surveys {
-    /** A survey costs about as much as five polls. */
+    /** The pause between two surveys while guests change or ail. A survey takes about 20 requests. */
     private static final Duration EVERY = Duration.ofSeconds(10);
+
+    /** The pause once no guest has changed for this long. */
+    private static final Duration WHILE_IDLE = Duration.ofMinutes(1);
+
+    /** The same on a host with replicated VMs. Hyper-V Replica sends no more often. */
+    private static final Duration WHILE_REPLICATING = Duration.ofSeconds(30);
 
     /** The pause before the next survey while a guest that has changed waits for one. */
     private static final Duration SOON = Duration.ofSeconds(3);
@@ -33,6 +39,7 @@ final class Surveys {
     private int inVain;
     private Instant lastAt = Instant.MIN;
     private Instant dueAt = Instant.MAX;
+    private Instant changedAt = Instant.MIN;
 
     Surveys(CoreState core) {
         this.core = core;
@@ -41,6 +48,7 @@ final class Surveys {
     }
 
     void start() {
+        changedAt = core.now;
         if (core.hasRegistrations) {
             ask();
         }
@@ -90,7 +98,25 @@ final class Surveys {
                         vm.guest() == null ? null : byIdentifier.get(vm.guest().hypervisorId());
                 core.changed(vm);
             }
+            if (isIdle()) {
+                dueAt = core.in(abilities.replications().isEmpty() ? WHILE_IDLE : WHILE_REPLICATING);
+            }
         });
+    }
+
+    /** Only surveys show whether a guest without a heartbeat still uses its disks, and what a host could not read. */
+    private boolean isIdle() {
+        return core.now.isAfter(changedAt.plus(WHILE_IDLE))
+                && abilities.unread().isEmpty()
+                && core.vms.values().stream()
+                        .map(TrackedVm::guest)
+                        .noneMatch(guest -> guest != null && guest.vitals().isAiling());
+    }
+
+    /** Notes that a guest has come or gone, or that its state or its heartbeat has changed. */
+    void guestChanged() {
+        changedAt = core.now;
+        bringForward(EVERY);
     }
 
     /** Returns whether a survey has begun and been answered since the guest last changed. */
@@ -108,8 +134,12 @@ final class Surveys {
 
     /** Has the next survey come sooner. */
     void hurry() {
+        bringForward(SOON);
+    }
+
+    private void bringForward(Duration pause) {
         if (asked == 0 && answered != 0) {
-            dueAt = TimeOrder.earlier(dueAt, TimeOrder.later(core.now, lastAt.plus(SOON)));
+            dueAt = TimeOrder.earlier(dueAt, TimeOrder.later(core.now, lastAt.plus(pause)));
         }
     }
 

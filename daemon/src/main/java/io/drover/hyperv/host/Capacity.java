@@ -13,14 +13,17 @@ import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.vm.Need;
 import io.drover.model.vm.VmSpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the host's properties and resources. VMs can use the memory that is free on its NUMA nodes. */
 public final class Capacity {
@@ -32,7 +35,28 @@ public final class Capacity {
     private static final String FREE_BLOCKS = "CurrentlyConsumableMemoryBlocks";
     private static final String PROCESSORS = "NumberOfLogicalProcessors";
 
+    /** What Windows itself uses changes slowly. */
+    private static final Duration MEASUREMENT_KEPT = Duration.ofSeconds(20);
+
+    /** Dynamic memory changes all the time. This many bytes of difference are not worth a request. */
+    private static final long TOLERANCE = 256L << MEBI;
+
     private final HostCalls calls;
+    private volatile @Nullable Measurement last;
+
+    /** The NUMA nodes, with what the VMs used when they were read, and the {@link System#nanoTime} of that. */
+    private record Measurement(List<NumaNode> nodes, Optional<Map<String, Long>> used, long at) {
+        boolean holdsFor(Map<String, Long> now) {
+            return System.nanoTime() - at < MEASUREMENT_KEPT.toNanos()
+                    && used.filter(then ->
+                                    then.keySet().equals(now.keySet()) && Math.abs(sum(then) - sum(now)) < TOLERANCE)
+                            .isPresent();
+        }
+
+        private static long sum(Map<String, Long> bytes) {
+            return bytes.values().stream().mapToLong(Long::longValue).sum();
+        }
+    }
 
     public Capacity(HostCalls calls) {
         this.calls = calls;
@@ -76,9 +100,16 @@ public final class Capacity {
      * Returns the free memory and CPU load.
      *
      * @param busyProcessors how many processors the VMs keep busy
+     * @param used the bytes of each VM that is in memory, by its GUID; empty if more may be in use, as for an incoming
+     *     VM. While they stay about the same, the host is asked only now and then
      */
-    public HostLoad load(double busyProcessors) {
-        List<NumaNode> nodes = nodes();
+    public HostLoad load(double busyProcessors, Optional<Map<String, Long>> used) {
+        Measurement known = last;
+        if (known == null || used.filter(known::holdsFor).isEmpty()) {
+            known = new Measurement(nodes(), used, System.nanoTime());
+            last = known;
+        }
+        List<NumaNode> nodes = known.nodes();
         return new HostLoad(memoryFree(nodes), Math.min(1, busyProcessors / processors(nodes)));
     }
 

@@ -79,6 +79,7 @@ public final class GuestKeeper {
     private boolean toldRevoked;
     private boolean toldLate;
     private Optional<Instant> wakesAt = Optional.empty();
+    private boolean hasReportedPoll;
     private boolean isFeeding;
     private boolean isClosed;
     private boolean hasFailed;
@@ -284,6 +285,7 @@ public final class GuestKeeper {
                             .sinceSave(vm, loop.nanos())
                             .ifPresent(ago -> give(new NodeEvent.SaveWasAsked(vm, ago))));
         }
+        List<GuestStatus> before = event instanceof NodeEvent.Looked ? core.guests() : List.of();
         List<NodeDecision> decisions =
                 core.on(event instanceof NodeEvent.Looked looked ? turnOffs.withNotes(looked) : event, loop.instant());
         if (event instanceof NodeEvent.Looked looked) {
@@ -291,13 +293,27 @@ public final class GuestKeeper {
             lease.guestsAre(looked.guests());
         }
         decisions.forEach(this::carryOut);
-        // Each report is answered with the standing orders. If those caused a report, the two would never rest.
-        if (!(event instanceof NodeEvent.Recurring) || !decisions.isEmpty()) {
+        if (isNews(event, decisions, before)) {
             others.changed();
         }
         if (event instanceof NodeEvent.Looked looked) {
+            hasReportedPoll = true;
             lease.heldForLease(looked.guests()).forEach(vm -> give(new NodeEvent.HeldForLease(vm)));
         }
+    }
+
+    /**
+     * Returns whether an event is worth a report before the regular one.
+     *
+     * @param before for a poll, the guests before it
+     */
+    private boolean isNews(NodeEvent event, List<NodeDecision> decisions, List<GuestStatus> before) {
+        if (event instanceof NodeEvent.Looked) {
+            return !decisions.isEmpty() || !hasReportedPoll || !before.equals(core.guests());
+        }
+        // Each report is answered with the standing orders. If those caused a report, the two would never rest.
+        return !(event instanceof NodeEvent.Recurring)
+                || !decisions.stream().allMatch(NodeDecision.Poll.class::isInstance);
     }
 
     private void carryOut(NodeDecision decision) {
