@@ -23,7 +23,6 @@ public enum Excuse {
     STOPPED_BY_A_PERSON("a VM stays off in a cluster that somebody has stopped"),
     HANDLED_BY_A_PERSON("a VM stays as somebody has left it: saved, paused, moved or removed"),
     CONFLICTING_COPY("a copy runs in a VM's place, or has run there since the VM went off"),
-    COPY_ACCEPTED("somebody starts a missing VM whose copy runs, and the ground truth cannot follow the record to it"),
     STARTED_ONLY_BY_A_PERSON("a VM's care or priority leaves its start to a person"),
     FAILS_BY_ITSELF("a VM has itself failed more often than its limits allow, and its next retry is not due yet"),
     NO_ROOM("no host has room for a VM, or its rules forbid each"),

@@ -1,6 +1,5 @@
 package io.drover.sim.checks;
 
-import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.VmId;
@@ -63,21 +62,12 @@ final class HealthyIsTrue extends Invariant {
             if (problems.map(all -> all.stream().anyMatch(fault -> bearsOn(fault, vm)))
                     .orElse(true)) {
                 toldAt.put(vm, now);
-            } else if (now - toldAt.getOrDefault(vm, since) > MINUTE
-                    && !excuses(Excuse.COPY_ACCEPTED, runsAsCopy(vm))) {
+            } else if (now - toldAt.getOrDefault(vm, since) > MINUTE) {
                 broken(vm + " has not worked for a minute, and the status says only "
                         + problems.orElseThrow().stream().map(Fault::key).toList());
                 toldAt.put(vm, now);
             }
         });
-    }
-
-    private boolean runsAsCopy(VmId vm) {
-        return cluster.world()
-                .ensemble()
-                .truth(RecordKey.of(vm))
-                .filter(record -> RivalCopies.isAccepted(cluster, record))
-                .isPresent();
     }
 
     private static boolean bearsOn(Fault fault, VmId vm) {

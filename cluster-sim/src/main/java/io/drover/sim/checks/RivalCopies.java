@@ -84,16 +84,6 @@ public final class RivalCopies {
                         .isEmpty();
     }
 
-    /** Returns whether the record has followed a running copy. The ledger goes on following the original. */
-    public static boolean isAccepted(SimCluster cluster, VmRecord vm) {
-        return vm.phase() instanceof Phase.Placed placed
-                && cluster.ledger().account(vm.id()).wasEverHandled()
-                && cluster.machine(placed.owner()).hypervisor().definitions().copies().stream()
-                        .anyMatch(copy ->
-                                copy.vm().equals(vm.id()) && copy.state() == GuestState.RUNNING && !copy.isReplica())
-                && vm.copyOn(placed.owner()).isEmpty();
-    }
-
     /** Returns whether a copy justifies that a VM does not run. Only one that may be running justifies a pause. */
     public boolean holdBack(VmRecord vm) {
         boolean canContinue = vm.phase() instanceof Phase.Placed placed

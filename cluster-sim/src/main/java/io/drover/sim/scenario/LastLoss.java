@@ -7,7 +7,6 @@ import io.drover.model.VmId;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.checks.Excuse;
-import io.drover.sim.checks.RivalCopies;
 import io.drover.sim.checks.Violation;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
@@ -42,8 +41,7 @@ final class LastLoss {
         }
         SortedMap<NodeId, Set<VmId>> safe = new TreeMap<>();
         Validation.of(view.get()).failovers().forEach((vm, outlook) -> {
-            if (outlook.isPossible()
-                    && !RivalCopies.isAccepted(cluster, view.get().vm(vm).orElseThrow())) {
+            if (outlook.isPossible() && !cluster.runsAsCopy(vm)) {
                 NodeId host = view.get()
                         .vm(vm)
                         .flatMap(record -> record.phase().node())

@@ -23,7 +23,6 @@ import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmState;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.sim.checks.Excuse;
-import io.drover.sim.checks.RivalCopies;
 import io.drover.sim.checks.Seating;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.SimAgent;
@@ -199,9 +198,7 @@ public final class LivenessCheck {
         } else if (hosts.isEmpty()
                 && vm.phase() instanceof Phase.Placed
                 && vm.desired() == DesiredState.RUNNING
-                && (isHeldBack(cluster, vm)
-                        || isSavedThroughPowerLoss(cluster, vm)
-                        || RivalCopies.isAccepted(cluster, vm))) {
+                && (isHeldBack(cluster, vm) || isSavedThroughPowerLoss(cluster, vm) || cluster.runsAsCopy(vm.id()))) {
             return Optional.empty();
         }
         return Optional.of(vm.id() + " is " + vm.phase() + ", wanted " + vm.desired() + ", executes on " + hosts

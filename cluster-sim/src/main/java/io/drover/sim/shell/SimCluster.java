@@ -12,6 +12,7 @@ import io.drover.model.node.LeaseState;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.LeaseTerms;
+import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import io.drover.node.Folder;
@@ -225,7 +226,24 @@ public final class SimCluster {
                 return true;
             }
         }
-        return false;
+        return runsAsCopy(vm);
+    }
+
+    /**
+     * Returns whether somebody has started a missing VM while a copy of it ran, so that the record now names that copy.
+     * The ledger goes on following the original.
+     */
+    public boolean runsAsCopy(VmId vm) {
+        return ledger.account(vm).wasEverHandled()
+                && world.ensemble()
+                        .truth(RecordKey.of(vm))
+                        .filter(record -> record.phase() instanceof Phase.Placed placed
+                                && record.copyOn(placed.owner()).isEmpty()
+                                && machine(placed.owner()).hypervisor().definitions().copies().stream()
+                                        .anyMatch(copy -> copy.vm().equals(vm)
+                                                && copy.state() == GuestState.RUNNING
+                                                && !copy.isReplica()))
+                        .isPresent();
     }
 
     /** Returns the initial plan. */
