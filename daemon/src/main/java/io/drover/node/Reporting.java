@@ -127,7 +127,9 @@ final class Reporting {
         this.storage = ports.guests().management().map(host -> new StorageInspections(loop, host::inspectStorage));
         this.devices = new DeviceTests(
                 self.id(), loop, ports.power(), node -> neighbours.address(node).isPresent());
-        this.windows = ports.guests().management().map(host -> new WindowsNode(self.id(), loop, host, ports.log()));
+        this.windows = ports.guests()
+                .management()
+                .map(host -> new WindowsNode(self.id(), loop, host, ports.log(), this::windowsChanged));
         this.replicas = ports.guests()
                 .replicas()
                 .map(host -> new ReplicaTasks(self.id(), loop, host, ports.log(), this::replicaChanged));
@@ -219,6 +221,10 @@ final class Reporting {
             }
             report();
         });
+    }
+
+    private void windowsChanged() {
+        subject.ifPresent(now -> now.keeper.feed(new NodeEvent.WindowsClusterChanged()));
     }
 
     private void reportWhoIsMissed() {

@@ -37,6 +37,7 @@ final class WindowsNode {
     private final Loop loop;
     private final Management host;
     private final Log log;
+    private final Runnable onChange;
     private Optional<WindowsMembership> membership = Optional.empty();
     private Optional<WindowsOrder> wanted = Optional.empty();
     private Optional<WindowsOrder> obeyed = Optional.empty();
@@ -46,7 +47,8 @@ final class WindowsNode {
     private Instant polledAt = Instant.MIN;
     private List<WindowsCluster.Role> lastRoles = List.of();
 
-    WindowsNode(NodeId self, Loop loop, Management host, Log log) {
+    WindowsNode(NodeId self, Loop loop, Management host, Log log, Runnable onChange) {
+        this.onChange = onChange;
         this.self = self;
         this.loop = loop;
         this.host = host;
@@ -140,6 +142,7 @@ final class WindowsNode {
             polledAt = loop.instant();
             if (!membership.equals(before)) {
                 changedAt = polledAt;
+                onChange.run();
             }
             loop.pollAfter(membership.isPresent() ? AS_MEMBER : AS_OUTSIDER, this::next);
         });

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -38,9 +39,11 @@ class WindowsNodeTest {
     private final TestLoop loop = new TestLoop();
     private final TestLog log = new TestLog();
     private final Host host = new Host();
-    private final WindowsNode node = new WindowsNode(new NodeId("hv1"), loop, host, log);
+    private final AtomicInteger changes = new AtomicInteger();
+    private final WindowsNode node = new WindowsNode(new NodeId("hv1"), loop, host, log, changes::incrementAndGet);
 
     private static final class Host implements Management {
+        int polls;
         final List<WindowsOrder> orders = new ArrayList<>();
         CompletableFuture<Optional<WindowsCluster>> seen = CompletableFuture.completedFuture(Optional.empty());
         final CompletableFuture<Void> answer = new CompletableFuture<>();
@@ -60,6 +63,7 @@ class WindowsNodeTest {
 
         @Override
         public CompletionStage<Optional<WindowsCluster>> windowsCluster() {
+            polls++;
             return seen;
         }
 
@@ -204,5 +208,25 @@ class WindowsNodeTest {
         assertThat(reported().cluster().isEmptied()).isFalse();
         loop.pass(LOOK);
         assertThat(reported().cluster().isEmptied()).isTrue();
+    }
+
+    @Test
+    void anIdleClusterIsAskedLessOftenUntilItChanges() {
+        host.has(WindowsNodeState.UP, "sql");
+        node.start();
+        loop.pass(Duration.ofMinutes(2));
+        host.polls = 0;
+        changes.set(0);
+
+        loop.pass(Duration.ofMinutes(1));
+        assertThat(host.polls).isEqualTo(10);
+        assertThat(changes).hasValue(0);
+
+        host.has(WindowsNodeState.UP, "sql", "web");
+        loop.pass(Duration.ofSeconds(6));
+        assertThat(changes).hasValue(1);
+        host.polls = 0;
+        loop.pass(Duration.ofSeconds(20));
+        assertThat(host.polls).isEqualTo(10);
     }
 }

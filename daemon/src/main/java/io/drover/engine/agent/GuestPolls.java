@@ -142,7 +142,7 @@ final class GuestPolls {
     private void changes(TrackedVm vm, @Nullable GuestStatus before) {
         GuestStatus now = vm.guest();
         if (before == null || now == null || before.state() != now.state() || before.vitals() != now.vitals()) {
-            surveys.guestChanged();
+            surveys.hostChanged();
         }
         boolean wasThere =
                 before != null && (before.state() == GuestState.RUNNING || before.state() == GuestState.PAUSED);

@@ -202,6 +202,8 @@ public final class NodeCore {
             selfFencing.wasHeld(core.tracked(held.vm()));
         } else if (event instanceof NodeEvent.Surveyed surveyed) {
             surveys.answered(surveyed.id(), surveyed.survey());
+        } else if (event instanceof NodeEvent.WindowsClusterChanged) {
+            surveys.hostChanged();
         } else if (event instanceof NodeEvent.HostLeaves leaves) {
             core.isHostLeaving = leaves.isSo();
             core.allChanged();

@@ -122,6 +122,9 @@ public sealed interface NodeEvent {
     /** What the host says about its VMs; empty if it did not answer. */
     record Surveyed(long id, Optional<Survey> survey) implements NodeEvent {}
 
+    /** The host's Windows cluster has changed, and may have made a role of one of its VMs. */
+    record WindowsClusterChanged() implements NodeEvent {}
+
     /** Whether the host has announced that it shuts down. It then saves or stops guests by itself. */
     record HostLeaves(boolean isSo) implements NodeEvent {}
 

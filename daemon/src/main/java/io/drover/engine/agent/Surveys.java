@@ -20,7 +20,7 @@ final class Surveys {
     /** The pause between two surveys while guests change or ail. A survey takes about 20 requests. */
     private static final Duration EVERY = Duration.ofSeconds(10);
 
-    /** The pause once no guest has changed for this long. */
+    /** The pause once nothing has changed for this long. */
     private static final Duration WHILE_IDLE = Duration.ofMinutes(1);
 
     /** The same on a host with replicated VMs. Hyper-V Replica sends no more often. */
@@ -98,13 +98,13 @@ final class Surveys {
                         vm.guest() == null ? null : byIdentifier.get(vm.guest().hypervisorId());
                 core.changed(vm);
             }
-            if (isIdle()) {
+            if (!found.isCounting() && isIdle()) {
                 dueAt = core.in(abilities.replications().isEmpty() ? WHILE_IDLE : WHILE_REPLICATING);
             }
         });
     }
 
-    /** Only surveys show whether a guest without a heartbeat still uses its disks, and what a host could not read. */
+    /** What a host could not read, it is asked for again soon. */
     private boolean isIdle() {
         return core.now.isAfter(changedAt.plus(WHILE_IDLE))
                 && abilities.unread().isEmpty()
@@ -113,8 +113,8 @@ final class Surveys {
                         .noneMatch(guest -> guest != null && guest.vitals().isAiling());
     }
 
-    /** Notes that a guest has come or gone, or that its state or its heartbeat has changed. */
-    void guestChanged() {
+    /** Notes that something else has found a change: a guest has come or gone, changed its state or lost its heartbeat. */
+    void hostChanged() {
         changedAt = core.now;
         bringForward(EVERY);
     }

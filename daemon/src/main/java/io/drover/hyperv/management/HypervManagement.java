@@ -98,20 +98,23 @@ public final class HypervManagement implements HostManagement {
                 .collect(Collectors.toMap(HostedVm::hypervisorId, HostedVm::definition, (one, other) -> one)));
         switches = Optional.of(List.copyOf(connections.names()));
         surveyed = survey.vms();
-        countRequests(survey.vms());
         return new Survey(
                 survey.vms(),
-                survey.abilities().withLostConfigurations(failovers.lost().vms()));
+                survey.abilities().withLostConfigurations(failovers.lost().vms()),
+                countRequests(survey.vms()));
     }
 
-    /** Counters can take seconds to read, which a poll must not. */
-    private void countRequests(List<HostedVm> vms) {
-        if (quiet.areAnyAmong(vms.stream().map(HostedVm::hypervisorId).collect(Collectors.toSet()))) {
+    /** Counters can take seconds to read, which a poll must not. Returns whether any guest had to be counted. */
+    private boolean countRequests(List<HostedVm> vms) {
+        boolean areAnyQuiet =
+                quiet.areAnyAmong(vms.stream().map(HostedVm::hypervisorId).collect(Collectors.toSet()));
+        if (areAnyQuiet) {
             DiskCounters counters = new DiskCounters(calls);
             vms.forEach(vm -> quiet.counted(
                     vm.hypervisorId(),
                     counters.requestsOf(vm.disks().stream().map(DiskSpec::path).toList())));
         }
+        return areAnyQuiet;
     }
 
     /** Returns a guest's vitals. It is silent only once surveys have shown that its disks are idle too. Makes no call. */

@@ -99,6 +99,8 @@ class NodeWorld {
     /** Whether registrations are handed over, once the core has begun. */
     boolean hasRegistrations;
     /** What the hypervisor says to surveys; they fail if it is empty. */
+    int surveys;
+
     Optional<Survey> surveyed = Optional.empty();
     /** What the hypervisor says to the next hand-over; done if empty. */
     Optional<String> handOverFails = Optional.empty();
@@ -324,6 +326,7 @@ class NodeWorld {
                     ? new NodeEvent.RecordNotRead(read.vm(), read.id(), "away")
                     : new NodeEvent.RecordRead(read.vm(), read.id(), Optional.ofNullable(store.get(read.vm())));
         } else if (decision instanceof NodeDecision.TakeSurvey survey) {
+            surveys++;
             return new NodeEvent.Surveyed(survey.id(), surveyed);
         } else if (decision instanceof NodeDecision.Poll poll) {
             return hypervisor.poll(poll);

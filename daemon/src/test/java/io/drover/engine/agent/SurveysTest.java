@@ -2,40 +2,49 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.VmId;
-import io.drover.model.vm.GuestState;
-import io.drover.model.vm.GuestStatus;
-import io.drover.model.vm.Replication;
-import io.drover.model.vm.ReplicationRole;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.Survey;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** How often an agent reads the configurations of its host's VMs. */
 class SurveysTest {
-    @Test
-    void whatVmsNeedIsUnknownAfterTwoSurveysWithoutAnAnswer() {
-        NodeWorld world = new NodeWorld();
+    private final NodeWorld world = new NodeWorld();
+
+    @BeforeEach
+    void becomeIdle() {
         world.hasRegistrations = true;
-        world.runsHere(NodeWorld.vm(1));
-        world.pass(Duration.ofSeconds(12));
-        assertThat(world.core.abilities().unread()).isEmpty();
+        world.surveyed = Optional.of(new Survey(List.of(), HostAbilities.UNKNOWN));
+        world.started().pass(Duration.ofMinutes(3));
+    }
 
-        world.pass(Duration.ofSeconds(12));
-
-        assertThat(world.core.abilities().unread()).hasSize(1);
+    private int surveysIn(Duration time) {
+        world.surveys = 0;
+        world.pass(time);
+        return world.surveys;
     }
 
     @Test
-    void theReplicationOfAPrimaryIsUnknownWhileSurveysFail() {
-        NodeWorld world = new NodeWorld();
-        world.hasRegistrations = true;
-        world.runsHere(NodeWorld.vm(1));
-        world.namesakes.add(new GuestStatus(new VmId("files"), GuestState.RUNNING, 1, false, "", "A", "a.vmcx", false)
-                .withReplicationRole(ReplicationRole.PRIMARY));
+    void anIdleHostIsSurveyedOnceAMinute() {
+        assertThat(surveysIn(Duration.ofMinutes(5))).isEqualTo(5);
+    }
 
-        world.pass(Duration.ofSeconds(24));
+    @Test
+    void aChangeOfTheWindowsClusterHasItSurveyedWithinTenSecondsAndThenOftenForAMinute() {
+        world.give(new NodeEvent.WindowsClusterChanged());
 
-        assertThat(world.core.abilities().replications())
-                .isEqualTo(Map.of("A", Replication.unknown(ReplicationRole.PRIMARY)));
+        assertThat(surveysIn(Duration.ofSeconds(10))).isPositive();
+        assertThat(surveysIn(Duration.ofSeconds(40))).isEqualTo(4);
+    }
+
+    @Test
+    void aHostIsSurveyedOftenWhileTheDisksOfAGuestWithoutAHeartbeatAreWatched() {
+        world.surveyed = Optional.of(new Survey(List.of(), HostAbilities.UNKNOWN, true));
+        world.pass(Duration.ofMinutes(5));
+
+        assertThat(surveysIn(Duration.ofMinutes(1))).isEqualTo(6);
     }
 }
