@@ -352,6 +352,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         } catch (HypervisorException e) {
             throw failovers.lost().explain(vm, e);
         }
+        capacity.memoryTaken();
         statuses.remember(vm.id());
     }
 
@@ -406,6 +407,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
             checkPermit.run();
             execution.restore(vm, saved);
         });
+        capacity.memoryTaken();
     }
 
     @Override

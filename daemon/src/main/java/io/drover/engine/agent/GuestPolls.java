@@ -141,7 +141,11 @@ final class GuestPolls {
 
     private void changes(TrackedVm vm, @Nullable GuestStatus before) {
         GuestStatus now = vm.guest();
-        if (before == null || now == null || before.state() != now.state() || before.vitals() != now.vitals()) {
+        if (before == null
+                || now == null
+                || before.state() != now.state()
+                || before.vitals() != now.vitals()
+                || before.replicationRole() != now.replicationRole()) {
             surveys.hostChanged();
         }
         boolean wasThere =

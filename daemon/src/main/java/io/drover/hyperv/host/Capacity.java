@@ -113,6 +113,11 @@ public final class Capacity {
         return new HostLoad(memoryFree(nodes), Math.min(1, busyProcessors / processors(nodes)));
     }
 
+    /** Makes the next {@link #load} ask the host, because a VM has taken memory that no poll has seen yet. */
+    public void memoryTaken() {
+        last = null;
+    }
+
     /**
      * Returns the free bytes of a folder's volume, or empty if the host has none. A volume may be mounted in a folder of another.
      */
