@@ -30,7 +30,7 @@ advertisedGrpc: hv1.example:7443
 
 # Initial cluster settings, used only if this agent creates the cluster. To change them later, use: drover config set
 # On Hyper-V, lease.pauseBefore is 6s unless it or lease.duration is given here.
-# initialSettings: {lease.blip: 20s}
+# initialSettings: {lease.toleratedInterruption: 20s}
 
 # Listen address for the web UI, the HTTP API, /metrics, /healthz and /readyz. Default: 127.0.0.1:7480
 http: 127.0.0.1:7480
@@ -45,7 +45,7 @@ advertisedHttp: 127.0.0.1:7480
 #   # The folder of the keys. The agent writes to it. Default: tls in dataDirectory
 #   directory: /var/lib/drover/tls
 
-# Web UI logins in a secured cluster; see docs/web-ui.md. Default: only 'drover page' links and client certificates
+# Web UI logins in a secured cluster; see docs/web-ui.md. Default: only links from "drover web-ui" and client certificates
 # page:
 #   # Your organisation's certificate for the name in advertisedHttp: a .pfx file, or PEM. Default: the node's own
 #   certificate: page.pfx

@@ -156,7 +156,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Automatic failover is still suspended'
-          description: 'No VM fails over until you run "drover arm".'
+          description: 'No VM fails over until you run "drover failover resume".'
 
       - alert: DroverClusterStopped
         expr: max by (job, subject) (drover_problem{kind="cluster_stopped"})
@@ -231,7 +231,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Node {{ $labels.subject }} was not updated'
-          description: 'Run "drover maintenance status" for the reason and the time of the last update.'
+          description: 'Run "drover rolling-update status" for the reason and the time of the last update.'
 
       - alert: DroverCredentialsExpiring
         expr: max by (job, subject) (drover_problem{kind="credentials_expiring"})

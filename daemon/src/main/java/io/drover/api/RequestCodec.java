@@ -301,7 +301,10 @@ public final class RequestCodec {
     private static Request disarm(DisarmRequest message) {
         return new Request.Disarm(
                 context(message.getContext()),
-                message.hasLength() ? Optional.of(Times.fromProto(message.getLength())) : Optional.empty());
+                message.hasLength() ? Optional.of(Times.fromProto(message.getLength())) : Optional.empty(),
+                message.hasToleratedInterruption()
+                        ? Optional.of(Times.fromProto(message.getToleratedInterruption()))
+                        : Optional.empty());
     }
 
     private static Request setVm(SetVmRequest message) {

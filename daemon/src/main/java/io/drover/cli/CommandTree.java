@@ -1,11 +1,10 @@
 package io.drover.cli;
 
-import io.drover.cli.cluster.ArmCommand;
 import io.drover.cli.cluster.BackupCommand;
 import io.drover.cli.cluster.CertsCommand;
 import io.drover.cli.cluster.ClusterCommand;
 import io.drover.cli.cluster.ConfigCommand;
-import io.drover.cli.cluster.DisarmCommand;
+import io.drover.cli.cluster.FailoverCommand;
 import io.drover.cli.cluster.IntegrationCommand;
 import io.drover.cli.cluster.OpCommand;
 import io.drover.cli.cluster.PageCommand;
@@ -47,6 +46,10 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Loads commands on demand, because reading all their annotations takes longer than most of them run. */
 final class CommandTree {
+    /** The aliases of the commands' annotations, which are read only once a command is chosen. */
+    private static final Map<String, String> ALIASES =
+            Map.of("page", "web-ui", "maintenance", "rolling-update", "availability", "uptime");
+
     private CommandTree() {}
 
     /** Builds a parser for the command that the arguments name, and no more than that needs. */
@@ -54,7 +57,7 @@ final class CommandTree {
         Map<String, Supplier<Object>> commands = commands();
         CommandLine root = new CommandLine(program);
         List<String> words = afterOptions(root.getCommandSpec(), List.of(args));
-        String first = words.isEmpty() ? "" : words.get(0);
+        String first = words.isEmpty() ? "" : ALIASES.getOrDefault(words.get(0), words.get(0));
         if (List.of(args).equals(List.of("--version")) || List.of(args).equals(List.of("-V"))) {
             return root;
         } else if (words.isEmpty()) {
@@ -98,6 +101,7 @@ final class CommandTree {
                     && command.getAnnotation(Command.class).name().equals(name)) {
                 return CommandSpec.wrapWithoutInspection(group)
                         .name(annotation.name())
+                        .aliases(annotation.aliases())
                         .addSubcommand(name, new CommandLine(command));
             }
         }
@@ -126,7 +130,7 @@ final class CommandTree {
     private static Map<String, Supplier<Object>> commands() {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("status", StatusCommand::new);
-        commands.put("page", PageCommand::new);
+        commands.put("web-ui", PageCommand::new);
         commands.put("cluster", ClusterCommand::new);
         commands.put("node", NodeCommand::new);
         commands.put("vm", VmCommand::new);
@@ -134,7 +138,7 @@ final class CommandTree {
         commands.put("balance", BalanceCommand::new);
         commands.put("capacity", CapacityCommand::new);
         commands.put("validate", ValidateCommand::new);
-        commands.put("maintenance", MaintenanceCommand::new);
+        commands.put("rolling-update", MaintenanceCommand::new);
         commands.put("op", OpCommand::new);
         commands.put("quorum", QuorumCommand::new);
         commands.put("rules", RulesCommand::new);
@@ -142,11 +146,12 @@ final class CommandTree {
         commands.put("config", ConfigCommand::new);
         commands.put("certs", CertsCommand::new);
         commands.put("host", HostCommand::new);
-        commands.put("arm", ArmCommand::new);
-        commands.put("disarm", DisarmCommand::new);
+        commands.put("failover", FailoverCommand::new);
+        commands.put("arm", FailoverCommand.Arm::new);
+        commands.put("disarm", FailoverCommand.Disarm::new);
         commands.put("events", EventsCommand::new);
         commands.put("incident", IncidentCommand::new);
-        commands.put("availability", AvailabilityCommand::new);
+        commands.put("uptime", AvailabilityCommand::new);
         commands.put("support-bundle", SupportBundleCommand::new);
         commands.put("integration", IntegrationCommand::new);
         commands.put("notify", NotifyCommand::new);

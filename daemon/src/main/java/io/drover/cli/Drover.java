@@ -6,6 +6,7 @@ import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.ProcessText;
 import io.drover.cli.shell.Sizes;
 import io.drover.cli.shell.Surroundings;
+import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -82,20 +83,30 @@ public final class Drover {
             program.note(at.getUsageMessage());
         }
         StringBuilder text = new StringBuilder("drover: ").append(e.getMessage());
-        for (String suggestion : suggestions(e)) {
-            text.append("\n  to do: did you mean '").append(suggestion).append("'?");
-        }
-        if (isGroup && isMistyped && suggestions(e).isEmpty()) {
-            text.append("\n  to do: choose one of ")
-                    .append(String.join(", ", at.getSubcommands().keySet()));
+        if (e instanceof CommandLine.UnmatchedArgumentException unmatched) {
+            remedies(unmatched).forEach(remedy -> text.append("\n  to do: ").append(remedy));
         }
         text.append("\n  help:  ").append(at.getCommandSpec().qualifiedName()).append(" --help");
         program.note(text.toString());
         return ExitCode.USAGE.number();
     }
 
-    private static List<String> suggestions(ParameterException e) {
-        return e instanceof CommandLine.UnmatchedArgumentException unmatched ? unmatched.getSuggestions() : List.of();
+    /** Lists the commands in place of picocli's guesses, which go by pairs of letters and are mostly wrong. */
+    private static List<String> remedies(CommandLine.UnmatchedArgumentException e) {
+        List<String> commands = e.getCommandLine().getSubcommands().values().stream()
+                .map(CommandLine::getCommandSpec)
+                .filter(command -> !command.usageMessage().hidden())
+                .map(CommandLine.Model.CommandSpec::name)
+                .distinct()
+                .sorted()
+                .toList();
+        if (e.isUnknownOption() || commands.isEmpty()) {
+            return e.getSuggestions().stream()
+                    .map(option -> "did you mean '" + option + "'?")
+                    .toList();
+        }
+        return List.of("choose one of " + String.join(", ", commands)
+                + NearMiss.hint(e.getUnmatched().get(0), commands));
     }
 
     private int failed(Exception e, CommandLine at, CommandLine.ParseResult parsed) {

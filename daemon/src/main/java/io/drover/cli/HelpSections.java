@@ -17,12 +17,12 @@ final class HelpSections {
     private static final List<Group> GROUPS = List.of(
             new Group(
                     "Monitoring and troubleshooting",
-                    List.of("status", "page", "events", "incident", "availability", "validate", "support-bundle")),
+                    List.of("status", "web-ui", "events", "incident", "uptime", "validate", "support-bundle")),
             new Group("Hosts and VMs", List.of("node", "host", "vm", "op")),
             new Group("Placement", List.of("balance", "capacity", "rules", "rack")),
             new Group(
                     "Maintenance and recovery",
-                    List.of("maintenance", "disarm", "arm", "quorum", "replica", "backup", "restore", "upgrade")),
+                    List.of("rolling-update", "failover", "quorum", "replica", "backup", "restore", "upgrade")),
             new Group("Setup", List.of("cluster", "config", "certs", "integration", "notify", "local", "completion")),
             new Group(
                     "Internal commands, used by the installer and the services",
@@ -39,11 +39,11 @@ final class HelpSections {
     /** Each example appears in the help of its command, and of the parent command. */
     private static final List<String> EXAMPLES = List.of(
             "drover status --watch",
-            "drover page --role viewer",
+            "drover web-ui --role viewer",
             "drover events --since 2h --severity warning",
             "drover events --vm sql1 --follow",
             "drover incident --list --since 7d",
-            "drover availability sql1 --since 30d",
+            "drover uptime sql1 --since 30d",
             "drover validate sql1 web1",
             "drover support-bundle support.zip --config agent.yaml",
             "drover node drain hv1 --dry-run",
@@ -52,17 +52,20 @@ final class HelpSections {
             "drover node confirm-dead hv1 --reason \"power cables removed\"",
             "drover node token hv4",
             "drover node join TOKEN",
+            "drover node evict hv1",
             "drover node replace hv1 --with hv4",
             "drover node leave --for-good --config agent.yaml",
             "drover host verify --node hv1",
-            "drover host rehearse hv1 hv2",
+            "drover host test-failover hv1 hv2",
             "drover vm add --all --dry-run",
             "drover vm add sql1 --priority high",
             "drover vm set sql1 priority=high startAfter=dc1",
+            "drover vm set sql1 protection=migration-only",
             "drover vm start sql1 --wait",
             "drover vm stop \"test*\" --wait",
             "drover vm migrate sql1 --to hv2 --wait",
             "drover vm explain sql1",
+            "drover vm repair sql1 --dry-run",
             "drover replica failover --node hv1 --dry-run",
             "drover replica failover dc1 sql1 --wait",
             "drover replica test --node hv1 --wait",
@@ -70,19 +73,20 @@ final class HelpSections {
             "drover balance --dry-run",
             "drover rules add controllers separate dc1 dc2 --enforced",
             "drover rack set rack1 hv1 hv2 --site north",
-            "drover maintenance start --dry-run",
-            "drover maintenance start --at \"sat 02:00\" --until 4h",
-            "drover maintenance run --command ./update-host --nodes hv1,hv2",
-            "drover disarm --for 2h --reason \"storage maintenance\"",
+            "drover rolling-update start --dry-run",
+            "drover rolling-update start --at \"sat 02:00\" --until 4h",
+            "drover rolling-update run --command ./update-host --nodes hv1,hv2",
+            "drover failover suspend --for 2h --reason \"storage maintenance\"",
+            "drover failover suspend --for 1h --tolerate 5m --reason \"switch firmware\"",
             "drover backup prod.backup",
             "drover restore prod.backup --dry-run",
             "drover cluster create prod --hosts hv2,hv3",
             "drover cluster stop --deadline 5m",
-            "drover config get lease.blip",
+            "drover config get lease.toleratedInterruption",
             "drover config set placement.spareHosts=1",
             "drover certs issue alice --role operator",
-            "drover integration set bmc hv1 url=https://hv1-bmc user=drover --ask password",
-            "drover integration set email ops server=mail:25 from=hv@corp to=ops@corp",
+            "drover integration set bmc hv1 url=hv1-bmc user=drover --ask password",
+            "drover integration set email ops server=mail from=hv@corp to=ops@corp",
             "drover integration set webhook teams --ask url",
             "drover integration set domain corp.example administrators=HV-Admins",
             "drover notify test agent.yaml",
@@ -122,9 +126,9 @@ final class HelpSections {
                     new Column(NAME_WIDTH, 2, Column.Overflow.SPAN),
                     new Column(width - NAME_WIDTH, 0, Column.Overflow.WRAP));
             for (String name : group.commands()) {
-                Help command = help.subcommands().get(name);
+                CommandLine command = help.commandSpec().subcommands().get(name);
                 if (command != null) {
-                    table.addRowValues(name, firstSentence(command.commandSpec()));
+                    table.addRowValues(name, firstSentence(command.getCommandSpec()));
                 }
             }
             text.append(help.createHeading("%n%s:%n", group.heading())).append(table);

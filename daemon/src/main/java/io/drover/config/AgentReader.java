@@ -131,7 +131,8 @@ final class AgentReader {
     private static ClusterSettings initialSettings(Section section, boolean isHyperv) {
         Map<String, String> texts = new TreeMap<>();
         for (SettingDefinition setting : ClusterSettings.SETTINGS.all()) {
-            section.optional(setting.name(), ValueKind.of(setting)).ifPresent(text -> texts.put(setting.name(), text));
+            String key = section.has(setting.term()) ? setting.term() : setting.name();
+            section.optional(key, ValueKind.of(setting)).ifPresent(text -> texts.put(setting.name(), text));
         }
         section.finish();
         try {

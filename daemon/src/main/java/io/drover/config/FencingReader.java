@@ -38,7 +38,7 @@ final class FencingReader {
             "url", "system", "uuid", "serial", "user", "passwordFile", "caFile", "fingerprint", "program", "options");
 
     private static final ValueKind<URI> SERVICE =
-            new ValueKind<>("https://host or https://host:port", URI.create("https://x"), FencingReader::service);
+            new ValueKind<>("host, host:port or an https URL", URI.create("https://x"), FencingReader::service);
     private static final ValueKind<String> RESOURCE =
             new ValueKind<>("an absolute path, such as /redfish/v1/Systems/1", "/x", FencingReader::resource);
     private static final ValueKind<UUID> SYSTEM_UUID =
@@ -184,10 +184,11 @@ final class FencingReader {
         return value;
     }
 
-    private static URI service(String text) {
+    /** Takes a BMC's address with or without the scheme, and with or without the path of its Redfish service. */
+    static URI service(String text) {
         URI uri;
         try {
-            uri = new URI(text);
+            uri = new URI(text.contains("://") ? text : "https://" + text);
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException("'" + text + "' is not a URL: " + e.getReason(), e);
         }
@@ -197,7 +198,7 @@ final class FencingReader {
         if (uri.getHost() == null || uri.getUserInfo() != null) {
             throw new IllegalArgumentException("'" + text + "' has no plain host");
         }
-        boolean bare = (uri.getRawPath().isEmpty() || uri.getRawPath().equals("/"))
+        boolean bare = uri.getRawPath().matches("(?i)(/redfish(/v1)?)?/?")
                 && uri.getRawQuery() == null
                 && uri.getRawFragment() == null;
         if (!bare) {

@@ -2,6 +2,7 @@ package io.drover.config;
 
 import io.drover.config.YamlNode.Place;
 import io.drover.model.settings.Integration;
+import io.drover.model.settings.Mailbox;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -22,6 +23,16 @@ import java.util.stream.Stream;
 public record IntegrationReader(Integration integration, Optional<Path> caFile) {
     private static final Path NO_FOLDER = Path.of("");
     private static final Set<String> LISTS = Set.of("to", "servers", "administrators", "operators", "viewers");
+
+    /** Returns a BMC's address in the one form that all releases read, or else the text as it is. */
+    public static String usualBmcAddress(String text) {
+        try {
+            return FencingReader.service(text).toString();
+        } catch (IllegalArgumentException e) {
+            // Reading the whole integration reports this beside its other errors.
+            return text;
+        }
+    }
 
     public FencingConfig.Redfish bmc() {
         return read(Map.of(), section -> new FencingReader(NO_FOLDER).redfish(section, 1));
@@ -47,6 +58,10 @@ public record IntegrationReader(Integration integration, Optional<Path> caFile) 
         values.keySet().retainAll(integration.type().keys());
         values.putAll(implied);
         values.remove("ca");
+        String senderName = values.remove("fromName");
+        if (senderName != null) {
+            values.computeIfPresent("from", (key, address) -> new Mailbox(senderName, address).toString());
+        }
         caFile.ifPresent(file -> values.put("caFile", file.toAbsolutePath().toString()));
         integration.type().secretKeys().stream()
                 .filter(integration.secretNames()::contains)

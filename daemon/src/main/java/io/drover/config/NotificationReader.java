@@ -6,6 +6,7 @@ import io.drover.config.NotificationConfig.OAuth;
 import io.drover.config.NotificationConfig.Route;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
+import io.drover.model.settings.Mailbox;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,6 +52,12 @@ final class NotificationReader {
         }
         return text;
     });
+
+    private static final ValueKind<String> SENDER =
+            new ValueKind<>("an address such as hv@example.org, or Drover <hv@example.org>", "", text -> {
+                Mailbox sender = Mailbox.of(text);
+                return new Mailbox(sender.name(), ADDRESS.reader().apply(sender.address())).toString();
+            });
 
     private final ValueKind<Path> file;
 
@@ -120,13 +127,23 @@ final class NotificationReader {
             section.reject("to", "names nobody", "one address or a list of them");
         }
         return new Email(
-                section.required("server", SERVER),
+                section.required("server", mailServer(encryption, section.has("user"))),
                 encryption,
                 section.optional("user", ValueKind.TEXT),
                 section.optional("passwordFile", file),
                 section.section("oauth").map(NotificationReader::oauth),
-                section.required("from", ADDRESS),
+                section.required("from", SENDER),
                 to);
+    }
+
+    /** Without a port, it is the usual one: for TLS, for a login, or for a relay. */
+    private static ValueKind<HostPort> mailServer(Encryption encryption, boolean hasLogin) {
+        int usualPort = encryption == Encryption.TLS ? 465 : (hasLogin ? 587 : 25);
+        return new ValueKind<>("host or host:port", SERVER.standIn(), text -> {
+            String server = text.replaceAll("(?i)^smtp://|/$", "");
+            boolean hasPort = server.lastIndexOf(':') > server.lastIndexOf(']');
+            return SERVER.reader().apply(hasPort ? server : server + ":" + usualPort);
+        });
     }
 
     private static OAuth oauth(Section section) {

@@ -80,7 +80,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Hyper-V on one host. It creates the parts of the adapter, and passes each call to the one that does the work.
- * Only a {@link Retirement} destroys a clustered VM's registration, because that deletes files which another host may be using.
+ * Of these calls, only a {@link Retirement} destroys a clustered VM's registration, because that deletes files which another host may be using.
  */
 public final class HypervHypervisor implements Hypervisor, LocalVms {
     private static final Logger LOG = LoggerFactory.getLogger(HypervHypervisor.class);

@@ -39,7 +39,7 @@ final class JoinProblems {
                         ErrorKind.REFUSED,
                         what,
                         "the cluster has reached its limit of " + Limits.NODES + " nodes",
-                        "remove a node that is gone with 'drover node remove'",
+                        "evict a node that is gone with 'drover node evict'",
                         "join another cluster");
             case REMOVED ->
                 RequestError.of(

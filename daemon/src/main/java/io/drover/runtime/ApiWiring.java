@@ -15,6 +15,7 @@ import io.drover.runtime.maintenance.AgentMaintenance;
 import io.drover.runtime.process.Closing;
 import io.drover.transport.InventoryServer;
 import io.grpc.BindableService;
+import io.grpc.Channel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +92,11 @@ record ApiWiring(
                 integrations.peers(),
                 new ReportServer(node),
                 lease.serve(),
-                new EnsembleServiceServer(context -> ensemble.thenCompose(own -> own.force(context))),
+                new EnsembleServiceServer(
+                        context -> ensemble.thenCompose(own -> own.force(context)),
+                        () -> lease.parts().access().otherAddresses().stream()
+                                .<Channel>map(host.channels()::to)
+                                .toList()),
                 AgentMaintenance.of(config, node.node(), host.loop(), access, agent.reasons()),
                 new HostServer(node)));
         if (!config.isWitness()) {

@@ -18,6 +18,7 @@ import io.drover.runtime.process.EventLoop;
 import io.drover.runtime.process.Reasons;
 import io.drover.runtime.process.Workers;
 import io.drover.runtime.rehearsal.RehearsalServer;
+import io.drover.runtime.rehearsal.RepairServer;
 import io.drover.runtime.rehearsal.ScratchServer;
 import io.grpc.BindableService;
 import java.time.Duration;
@@ -27,7 +28,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Wires up an agent's part in test failovers and verifications, and applies the test results to real failovers.
+ * Wires up an agent's part in test failovers, verifications and repairs, and applies the test results to real failovers.
  * Thread-safe.
  */
 final class Rehearsals {
@@ -89,6 +90,7 @@ final class Rehearsals {
         return List.of(
                 new ScratchServer(host, acts),
                 leader,
+                new RepairServer(cluster, records, leader::hosts, host, new Irreversible(reasons), leaders, acts),
                 new HostCheckServer(hyperv(), acts),
                 new VerificationServer(leader::hosts, cluster::agent, leaders));
     }

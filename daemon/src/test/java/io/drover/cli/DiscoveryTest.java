@@ -109,8 +109,8 @@ class DiscoveryTest {
 
     @Test
     void rolesAreAddedOnlyToBeWatchedOrTakenOver() {
-        drover("vm add --all --care watched");
-        drover("vm add --all --take-over");
+        drover("vm add --all --protection monitor-only");
+        drover("vm add --all --adopt");
 
         assertThat(added()).containsExactly("files", "dc1", "erp", "files", "dc1", "erp");
     }

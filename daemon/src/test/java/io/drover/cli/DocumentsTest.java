@@ -225,7 +225,8 @@ class DocumentsTest {
     void completionScriptsKnowTheCommands() {
         assertThat(new Run(home).drover("completion", "bash").out())
                 .contains("function _picocli_drover_node_drain()", "--deadline")
-                .contains("function _picocli_drover_quorum_removevoter()", "function _picocli_drover_disarm()")
+                .contains(
+                        "function _picocli_drover_quorum_removevoter()", "function _picocli_drover_failover_suspend()")
                 .contains("\"live\" \"quick\" \"restart\"", "\"together\" \"separate\"", "\"priority=\"");
         assertThat(new Run(home).drover("completion", "zsh").out()).contains("bashcompinit");
         assertThat(new Run(home).drover("completion", "powershell").out())
@@ -234,7 +235,7 @@ class DocumentsTest {
                 .contains("'quorum' = '--agents", " add-voter force remove-voter show'")
                 .contains(
                         " separate together'",
-                        " priority= readyAfter= readyWhen= resetAfter= restartAfterShutdown= startAfter='");
+                        " priority= protection= readyAfter= readyWhen= resetAfter= restartAfterShutdown= startAfter='");
         assertThat(new Run(home).drover("completion", "fish").exit()).isEqualTo(2);
     }
 

@@ -18,8 +18,10 @@ class HelpSectionsTest {
         Run run = new Run(home);
         String help = run.drover("--help").out();
 
-        assertThat(commands().getSubcommands().keySet())
-                .allSatisfy(name -> assertThat(help).containsOnlyOnce("\n  " + name + " "));
+        assertThat(commands().getSubcommands().values())
+                .map(CommandLine::getCommandSpec)
+                .filteredOn(command -> !command.usageMessage().hidden())
+                .allSatisfy(command -> assertThat(help).containsOnlyOnce("\n  " + command.name() + " "));
         assertThat(help)
                 .containsSubsequence(
                         "Monitoring", "\n  status ", "Setup:", "Internal commands", "\n  guard ", "Examples:");

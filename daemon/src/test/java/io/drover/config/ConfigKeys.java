@@ -13,6 +13,7 @@ public final class ConfigKeys {
         tls: {}
         page: {directory: {}}
         maintenance: {}
+        leaseAddresses: []
         watchdog: {}
         notifications: {targets: [{type: webhook}, {type: email, user: x, oauth: {}}]}
         zookeeper: {embedded: {servers: {1: {}}}}
@@ -24,6 +25,7 @@ public final class ConfigKeys {
             "{type: qemu}",
             "{type: simulated}",
             "{type: hyperv, liveMigration: {}, switches: {NAME: x}, smbServers: {NAME: {}}}",
+            "{type: hyperv, fileServers: {NAME: x}, mounts: {PATH: x}}",
             "{type: hyperv, authentication: certificate}",
             "{type: hyperv, authentication: basic}");
 
@@ -52,6 +54,8 @@ public final class ConfigKeys {
         read().expected()
                 .forEach((key, values) ->
                         keys.putIfAbsent(key.replaceAll("\\[\\d]", "[]").replace(".1.", ".ID."), values));
+        // Its keys are the cluster's settings, which have their own reference.
+        keys.put("initialSettings.NAME", "as for drover config set");
         return keys;
     }
 }

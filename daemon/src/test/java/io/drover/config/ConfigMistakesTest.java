@@ -213,9 +213,9 @@ class ConfigMistakesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    https://b          | http://b           | url: 'http://b' is not https (expected: https://host or https://host:port)
+                    https://b          | http://b           | url: 'http://b' is not https (expected: host, host:port or an https URL)
                     https://b          | https://u:p@b      | url: 'https://u:p@b' has no plain host
-                    https://b          | https://b/redfish  | url: 'https://b/redfish' says more than a host and a port
+                    https://b          | https://b/login    | url: 'https://b/login' says more than a host and a port
                     https://b          | '"https://b?x"'    | url: 'https://b?x' says more than a host and a port
                     https://b          | '"https://a b"'    | url: 'https://a b' is not a URL
                     'serial: S, '      | ''                 | uuid: missing, and so is serial (expected: at least one of them

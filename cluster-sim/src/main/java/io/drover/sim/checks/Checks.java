@@ -127,7 +127,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         }
     }
 
-    /** What {@code drover availability} says. All times are virtual, in nanoseconds. */
+    /** What {@code drover uptime} says. All times are virtual, in nanoseconds. */
     public interface Availability {
         /** Lets the agents update their histories. */
         void update(long now);

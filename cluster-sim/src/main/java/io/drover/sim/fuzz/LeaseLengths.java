@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Lengthens leases and shortens them again, as administrators do for network maintenance. */
@@ -36,8 +37,14 @@ final class LeaseLengths {
         Duration longer = Duration.ofSeconds(dice.between(4, 30));
         long back = at + dice.between(5 * SECOND, 40 * SECOND);
         List<Scenario.Moment> all = new ArrayList<>();
-        all.add(at(at, lasting(longer)));
-        all.add(at(back, lasting(USUAL)));
+        // Derived from the values above, so that other histories keep their random numbers.
+        if (longer.toSeconds() % 3 == 0) {
+            Optional<Duration> length = Optional.of(Duration.ofMillis((back - at) / MILLI));
+            all.add(at(at, new Act.Disarm(length, "work on a switch", Optional.of(longer))));
+        } else {
+            all.add(at(at, lasting(longer)));
+            all.add(at(back, lasting(USUAL)));
+        }
         if (dice.chance(0.5)) {
             all.add(at(back + dice.between(0, 5 * SECOND), commands.vote(chance.node(), false)));
             all.add(at(back + dice.between(4 * SECOND, 15 * SECOND), commands.vote(chance.node(), true)));

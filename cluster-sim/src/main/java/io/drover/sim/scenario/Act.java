@@ -491,7 +491,12 @@ public sealed interface Act {
     record Arm() implements Command {}
 
     /** Disable automatic actions. */
-    record Disarm(Optional<Duration> length, String reason) implements Command {}
+    record Disarm(Optional<Duration> length, String reason, Optional<Duration> tolerate) implements Command {
+        /** Leaves the lease as it is. */
+        public Disarm(Optional<Duration> length, String reason) {
+            this(length, reason, Optional.empty());
+        }
+    }
 
     /** What happens to a process. */
     enum ProcessAct {

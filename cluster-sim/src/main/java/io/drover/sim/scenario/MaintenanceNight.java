@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Stands for one process of {@code drover maintenance}: carries out in virtual time what {@link NextStep} decides. */
+/** Stands for one process of {@code drover rolling-update}: carries out in virtual time what {@link NextStep} decides. */
 final class MaintenanceNight {
     private static final long SECOND = 1_000_000_000L;
     private static final long ROUND_TRIP = SECOND / 20;

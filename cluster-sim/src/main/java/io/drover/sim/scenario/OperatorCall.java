@@ -216,6 +216,7 @@ public record OperatorCall<Q>(MethodDescriptor<Q, ?> method, Q request) {
         if (command instanceof Act.Disarm disarm) {
             DisarmRequest.Builder request = DisarmRequest.newBuilder();
             disarm.length().map(Times::toProto).ifPresent(request::setLength);
+            disarm.tolerate().map(Times::toProto).ifPresent(request::setToleratedInterruption);
             return of(
                     ClusterServiceGrpc.getDisarmMethod(),
                     request,

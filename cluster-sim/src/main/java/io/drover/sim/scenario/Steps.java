@@ -307,7 +307,8 @@ final class Steps {
                 "disarm",
                 Act.Disarm.class,
                 Field.optional("for", ScenarioValues.MOMENT),
-                Field.optional("reason", ValueKind.TEXT, "planned work"));
+                Field.optional("reason", ValueKind.TEXT, "planned work"),
+                Field.optional("tolerate", ScenarioValues.MOMENT));
         add("arm", Act.Arm.class);
         add("forceQuorum", Act.ForceQuorum.class, Field.optional("node", cluster.node));
         add("commitUpgrade", Act.CommitUpgrade.class);

@@ -34,7 +34,7 @@ class AdministrationLabTest {
         String coordinator = lab.status().getCoordinator();
         String other = lab.nodesBut(coordinator).get(0).name();
         assertEnds(USAGE, "needs confirmation", "node", "fence", other);
-        assertEnds(REFUSED, "the coordinator, which cannot fence itself", "node", "fence", coordinator, "--yes");
+        assertEnds(REFUSED, "it is reachable and has no fencing device", "node", "fence", coordinator, "--yes");
         assertEnds(REFUSED, "it is reachable and has no fencing device", "node", "fence", other, "--yes");
         assertEnds(REFUSED, "it is alive", "node", "confirm-dead", other, "--yes", "--force", "--reason", "test");
         assertEnds(REFUSED, "it is not down", "node", "remove", other, "--yes");

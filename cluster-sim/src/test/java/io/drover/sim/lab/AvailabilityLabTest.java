@@ -11,7 +11,7 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** {@code drover availability} on real agents, held against the ticks that the guests write. */
+/** {@code drover uptime} on real agents, held against the ticks that the guests write. */
 @WithClusters
 class AvailabilityLabTest {
     private static Lab lab;

@@ -29,7 +29,7 @@ class HypervAbsentAgentTest {
         cluster = clusters.hyperv(0, LeaseTerms.DEFAULTS.duration().plusSeconds(2));
         for (String node : HypervCluster.NODES) {
             cluster.add(vmOf(node), node, "");
-            cluster.run("vm set " + vmOf(node) + " care=protected --yes");
+            cluster.run("vm set " + vmOf(node) + " protection=highly-available --yes");
         }
         awaitWell();
 

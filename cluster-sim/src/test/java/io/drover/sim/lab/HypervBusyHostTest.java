@@ -48,7 +48,7 @@ class HypervBusyHostTest {
         for (int i = 0; i < VMS; i++) {
             cluster.create("vm" + i, "node1", "&recovers=false");
         }
-        cluster.run("vm add --all --care protected --yes --timeout 3m");
+        cluster.run("vm add --all --protection highly-available --yes --timeout 3m");
         awaitAllRunning();
 
         for (int i = 0; i < LOOPS; i++) {

@@ -37,7 +37,7 @@ class HypervFailoverAgainTest {
         cluster.control("host?host=hv2&keys-of=hv1");
         for (String vm : VMS) {
             cluster.add(vm, "node1", vm.equals("tpm") ? "&with=tpm" : "");
-            cluster.run("vm set " + vm + " care=protected maxRestarts=1 maxRelocates=10 --yes");
+            cluster.run("vm set " + vm + " protection=highly-available maxRestarts=1 maxRelocates=10 --yes");
         }
         try {
             // Five kinds and two hosts, so each host fails once in each way.

@@ -84,7 +84,7 @@ class HypervInDomainTest {
         cluster.create(VM, "node1", "");
         cluster.awaitUnclustered(VM, "node1");
         cluster.run("vm add " + VM);
-        cluster.run("vm set " + VM + " care=protected --yes");
+        cluster.run("vm set " + VM + " protection=highly-available --yes");
         awaitHealthy("the start");
     }
 

@@ -89,7 +89,7 @@ class HypervOnSambaTest {
         cluster.create(VM, "node1", "&mib=" + (MEMORY >> 20));
         cluster.awaitUnclustered(VM, "node1");
         cluster.run("vm add " + VM);
-        cluster.run("vm set " + VM + " care=protected --yes");
+        cluster.run("vm set " + VM + " protection=highly-available --yes");
         cluster.awaitRunning(VM, "node1");
     }
 

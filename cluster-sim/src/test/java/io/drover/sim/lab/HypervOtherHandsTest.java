@@ -200,7 +200,7 @@ class HypervOtherHandsTest {
 
         cluster.control("host?host=hv2&keys-of=hv3");
 
-        cluster.until(() -> assertThat(cluster.events("vault")).contains("care=protected from now on"));
+        cluster.until(() -> assertThat(cluster.events("vault")).contains("protection=highly-available from now on"));
     }
 
     private void aNewVmIsToldOrAddedAndItsDeletionIsTold() throws Exception {
@@ -226,7 +226,7 @@ class HypervOtherHandsTest {
         cluster.until(() -> assertThat(
                         cluster.tryRun("vm migrate sealed --to node3 --dry-run").code())
                 .isZero());
-        cluster.run("vm set sealed care=protected");
+        cluster.run("vm set sealed protection=highly-available");
         assertThat(cluster.tryRun("vm migrate sealed --to node2 --dry-run").all())
                 .contains("lacks the key of its TPM");
         cluster.control("file-server?seconds=75");

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code drover host rehearse} with whole agents on emulated hosts. */
+/** {@code drover host test-failover} with whole agents on emulated hosts. */
 @WithClusters
 class HypervRehearsalTest {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -13,7 +13,7 @@ class HypervReplicaTest {
         cluster.create("files", "node1", "&folder=D:\\vms\\files");
         cluster.control("vm/copy?vm=files&as=replica&to=hv2");
         cluster.control("vm/replication?vm=files&seconds=7200");
-        cluster.run("vm add files --care watched");
+        cluster.run("vm add files --protection monitor-only");
 
         cluster.awaitStatus("files +failing +primary +replicating +HV2 +2 ?h");
         assertThat(cluster.status()).contains("Degraded", "the replica of files is not kept current");

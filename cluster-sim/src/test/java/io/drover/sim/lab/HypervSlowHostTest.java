@@ -57,7 +57,7 @@ class HypervSlowHostTest {
             cluster.create("vm" + i, "node1", "&recovers=false");
         }
         cluster.awaitUnclustered("vm" + (VMS - 1), "node1");
-        cluster.run("vm add --all --care protected --yes --timeout 3m");
+        cluster.run("vm add --all --protection highly-available --yes --timeout 3m");
         cluster.control("queue?calls=2&ms=27");
         cluster.control("pause-time?ms=2000");
         awaitAllRunning();

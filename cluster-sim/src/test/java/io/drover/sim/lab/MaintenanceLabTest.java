@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code drover maintenance}, {@code capacity} and {@code rack} on real agents and guests. */
+/** {@code drover rolling-update}, {@code capacity} and {@code rack} on real agents and guests. */
 @WithClusters
 @SharesCluster
 class MaintenanceLabTest {

@@ -76,8 +76,8 @@ class ReplacedCaLabTest {
         cluster = clusters.hyperv(0, LEASE, "--tls");
         cluster.add("vm1", "node1", "");
         cluster.add("vm2", "node2", "");
-        cluster.run("vm set vm1 care=protected --yes");
-        cluster.run("vm set vm2 care=protected --yes");
+        cluster.run("vm set vm1 protection=highly-available --yes");
+        cluster.run("vm set vm2 protection=highly-available --yes");
         cluster.run("certs issue ups --role operator --for 2d --out "
                 + clusters.folder().resolve("ups.pem"));
         cluster.awaitStatus("credentials of ups");

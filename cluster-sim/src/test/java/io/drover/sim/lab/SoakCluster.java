@@ -75,7 +75,7 @@ record SoakCluster(HypervCluster cluster, Kdc kdc, Map<String, SwitchedHost> hos
         }
         for (String vm : VMS) {
             cluster.awaitUnclustered(vm, firstNodeOf(vm));
-            cluster.run("vm add " + vm + " --set care=protected --yes");
+            cluster.run("vm add " + vm + " --set protection=highly-available --yes");
         }
         awaitHealthy();
     }

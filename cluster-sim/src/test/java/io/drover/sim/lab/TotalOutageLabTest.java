@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Outages that no coordinator sees appear in {@code drover availability} afterwards. */
+/** Outages that no coordinator sees appear in {@code drover uptime} afterwards. */
 @WithClusters
 class TotalOutageLabTest {
     private static final String VM = "app";

@@ -24,7 +24,7 @@ class TwoHostsLabTest {
         lab.setSetting("shutdownTimeout", "2s");
         lab.setSetting("failover.quarantineAfter", "0");
         lab.addGuest("fixed", "node2", 32, 1);
-        lab.succeeds("vm", "set", "fixed", "care=moved", "possibleOwners=node2");
+        lab.succeeds("vm", "set", "fixed", "protection=migration-only", "possibleOwners=node2");
         Path disk = Files.createDirectories(lab.node("node1").localFolder()).resolve("files.img");
         Files.write(disk, new byte[1 << 20]);
         String image = lab.status().getVms(0).getSpec().getBootImage();

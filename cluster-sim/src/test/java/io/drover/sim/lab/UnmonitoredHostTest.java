@@ -78,7 +78,7 @@ class UnmonitoredHostTest {
         awaitHealthy();
         // The share has no room for a copy of its saved state.
         cluster.add(VM, "node1", "");
-        cluster.run("vm set " + VM + " care=protected --yes");
+        cluster.run("vm set " + VM + " protection=highly-available --yes");
         awaitHealthy();
     }
 

@@ -74,7 +74,7 @@ class WindowsClusterLabTest {
         assertThat(cluster.run("vm add --all"))
                 .containsPattern("role-0 +LeftOut")
                 .doesNotContain("Added");
-        cluster.run("vm add role-0 --care watched");
+        cluster.run("vm add role-0 --protection monitor-only");
         cluster.awaitRunning("role-0", "node1");
     }
 
@@ -139,7 +139,7 @@ class WindowsClusterLabTest {
         role("dc2", "node3", "&priority=1000&apart=Domain Controllers");
 
         cluster.awaitStatus("(?s)(role +dc. +online.*){2}");
-        cluster.run("vm add dc1 dc2 --take-over");
+        cluster.run("vm add dc1 dc2 --adopt");
 
         cluster.awaitField("dc1", "care", "Protected");
         cluster.awaitField("dc2", "care", "Protected");
@@ -153,7 +153,7 @@ class WindowsClusterLabTest {
         cluster.awaitTruth("dc1", "restarts 0 hosts HV1>HV2");
 
         cluster.run("rules remove apart-Domain-Controllers");
-        cluster.run("vm set dc2 care=watched");
+        cluster.run("vm set dc2 protection=monitor-only");
         cluster.control("cluster/role?vm=dc2");
         cluster.run("vm remove dc2");
 

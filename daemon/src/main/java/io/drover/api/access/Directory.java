@@ -104,7 +104,7 @@ public final class Directory {
                 ErrorKind.UNREACHABLE,
                 NO_LOGIN,
                 "no domain controller is reachable; the agent's log says why",
-                "get a link from 'drover page' on a host"));
+                "get a link from 'drover web-ui' on a host"));
     }
 
     /**

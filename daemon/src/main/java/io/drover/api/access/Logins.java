@@ -140,7 +140,7 @@ public final class Logins {
                         ErrorKind.REFUSED,
                         NO_LOGIN,
                         "the link was used already, has expired, was revoked, or is incomplete",
-                        "get another from 'drover page' on a host")));
+                        "get another from 'drover web-ui' on a host")));
         return begin(admission, "with a link, from " + address);
     }
 
@@ -157,7 +157,7 @@ public final class Logins {
                 ErrorKind.REFUSED,
                 NO_LOGIN,
                 "Active Directory logins are not configured on this host",
-                "get a link from 'drover page' on a host")));
+                "get a link from 'drover web-ui' on a host")));
         try {
             return begin(admit(asked.identify(user, password), Optional.empty()), "from " + address);
         } catch (RequestException e) {

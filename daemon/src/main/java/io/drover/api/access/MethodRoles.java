@@ -12,6 +12,7 @@ import io.drover.proto.v1.InventoryServiceGrpc;
 import io.drover.proto.v1.LeaseServiceGrpc;
 import io.drover.proto.v1.MigrationServiceGrpc;
 import io.drover.proto.v1.RehearsalServiceGrpc;
+import io.drover.proto.v1.RepairServiceGrpc;
 import io.drover.proto.v1.ReportServiceGrpc;
 import io.drover.proto.v1.ScratchServiceGrpc;
 import io.drover.proto.v1.VerificationServiceGrpc;
@@ -99,6 +100,7 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getSetVmMethod(),
                 HostServiceGrpc.getLeaveMethod(),
                 RehearsalServiceGrpc.getRehearseMethod(),
+                RepairServiceGrpc.getRevertConfigurationMethod(),
                 VerificationServiceGrpc.getVerifyHostsMethod(),
                 AccessServiceGrpc.getIssueCertificateMethod(),
                 AccessServiceGrpc.getListCertificatesMethod(),

@@ -15,6 +15,7 @@ final class PageFiles {
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
     private static final List<String> MODULES = List.of(
+            "command-line",
             "page",
             "live",
             "format",

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.drover.config.NotificationConfig.Email;
 import io.drover.config.NotificationConfig.Encryption;
 import io.drover.config.NotificationConfig.OAuth;
+import io.drover.model.settings.Mailbox;
 import io.drover.platform.remote.BoundedBody;
 import io.drover.platform.remote.RemoteText;
 import io.drover.tls.ServerTrust;
@@ -14,6 +15,7 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.SendFailedException;
 import jakarta.mail.Session;
 import jakarta.mail.Transport;
+import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -34,7 +36,9 @@ record MailSender(Email email, ServerTrust trust, WebClient client, Secrets secr
     public void deliver(Notification notification) throws IOException {
         try {
             MimeMessage message = new MimeMessage(Session.getInstance(settings()));
-            message.setFrom(email.from());
+            Mailbox sender = Mailbox.of(email.from());
+            message.setFrom(
+                    new InternetAddress(sender.address(), sender.name().isEmpty() ? null : sender.name(), "UTF-8"));
             message.setRecipients(Message.RecipientType.TO, String.join(",", email.to()));
             message.setSentDate(Date.from(notification.at()));
             message.setSubject(notification.title(), "UTF-8");
@@ -92,7 +96,7 @@ record MailSender(Email email, ServerTrust trust, WebClient client, Secrets secr
 
     private Properties settings() throws IOException {
         Properties settings = new Properties();
-        settings.put("mail.from", email.from());
+        settings.put("mail.from", Mailbox.of(email.from()).address());
         settings.put("mail.smtp.host", email.server().host());
         settings.put("mail.smtp.port", email.server().port());
         settings.put("mail.smtp.connectiontimeout", (int) STEP_TIMEOUT.toMillis());

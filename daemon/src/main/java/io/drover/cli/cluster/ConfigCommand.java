@@ -12,7 +12,6 @@ import io.drover.cli.output.ConfigView;
 import io.drover.cli.output.Printer;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
-import io.drover.model.text.Words;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.SetConfigRequest;
@@ -53,15 +52,12 @@ public final class ConfigCommand {
         }
 
         private static Setting named(String name, List<Setting> settings) {
-            return settings.stream()
-                    .filter(setting ->
-                            Words.find(name, List.of(setting.getName())).isPresent())
-                    .findFirst()
+            return ConfigView.find(name, settings)
                     .orElseThrow(() -> CommandException.of(
                             ExitCode.USAGE,
                             "unknown setting '" + name + "'",
                             "the settings are "
-                                    + settings.stream().map(Setting::getName).collect(Collectors.joining(", ")),
+                                    + settings.stream().map(ConfigView::term).collect(Collectors.joining(", ")),
                             "list them with: drover config get"));
         }
     }

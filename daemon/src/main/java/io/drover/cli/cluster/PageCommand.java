@@ -24,9 +24,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code drover page}. */
+/** {@code drover web-ui}. */
 @Command(
-        name = "page",
+        name = "web-ui",
+        aliases = "page",
         description = "Prints a one-time login link for the web UI."
                 + " For an unauthenticated cluster, prints the address of the web UI.",
         subcommands = {PageCommand.ListLogins.class, PageCommand.LogOut.class})
@@ -82,7 +83,7 @@ public final class PageCommand extends BaseCommand.Client {
                 .build();
     }
 
-    /** {@code drover page logins}. */
+    /** {@code drover web-ui logins}. */
     @Command(name = "logins", description = "Lists the users who are logged in to the web UI.")
     static final class ListLogins extends BaseCommand.Client {
         @Override
@@ -106,7 +107,7 @@ public final class PageCommand extends BaseCommand.Client {
         }
     }
 
-    /** {@code drover page logout}. */
+    /** {@code drover web-ui logout}. */
     @Command(
             name = "logout",
             description = "Logs a user out of the web UI, and withdraws their unopened links."
@@ -114,7 +115,7 @@ public final class PageCommand extends BaseCommand.Client {
     static final class LogOut extends WriteCommand {
         @Parameters(
                 paramLabel = "NAME",
-                description = "The user, as listed by 'drover page logins' or as named in a link.")
+                description = "The user, as listed by 'drover web-ui logins' or as named in a link.")
         private String name = "";
 
         @Override

@@ -24,7 +24,8 @@ import picocli.CommandLine.Command;
         name = "force",
         description = {
             "Forces quorum, so that the remaining nodes can run the cluster after a majority has"
-                    + " failed. Use it only as a last resort.",
+                    + " failed. Use it only as a last resort."
+                    + " The cluster continues with the best remaining copy of its database.",
             "Power off every unresponsive host first."
                     + " If one is still running, its VMs will run on two hosts at once (split brain).",
             "Requires --reason, and --yes when run without a terminal."
@@ -32,7 +33,7 @@ import picocli.CommandLine.Command;
         })
 final class QuorumForceCommand extends WriteCommand {
     private static final String CONFIRMATION = "force";
-    private static final Duration WITH_ELECTION = Duration.ofSeconds(30);
+    private static final Duration WITH_ELECTION = Duration.ofSeconds(50);
 
     @Override
     protected ExitCode run(ClusterClient client) {
@@ -64,7 +65,9 @@ final class QuorumForceCommand extends WriteCommand {
                     + " twice (split brain)";
         }
         return planned.getAcceptsDamage()
-                ? text + "\n  - the remaining server's data is damaged: all changes after the damage are lost"
+                ? text + "\n  - no server's data is intact, so the most recent copy is used"
+                        + (planned.getNode().isEmpty() ? "" : ", that of " + planned.getNode())
+                        + ": all changes after its damage are lost"
                 : text;
     }
 

@@ -281,7 +281,7 @@ public final class RestoreCommand extends WriteCommand {
                     ExitCode.REFUSED,
                     "the cluster stays in safe mode",
                     "part of the backup was not restored",
-                    "run this command again, or leave safe mode without the missing entries: drover arm");
+                    "run this command again, or leave safe mode without the missing entries: drover failover resume");
         }
         write(
                 client,

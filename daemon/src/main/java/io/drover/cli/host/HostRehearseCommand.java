@@ -29,9 +29,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code drover host rehearse}. */
+/** {@code drover host test-failover}. */
 @Command(
-        name = "rehearse",
+        name = "test-failover",
+        aliases = "rehearse",
         description = {
             "Runs a test failover between two Hyper-V hosts."
                     + " Uses temporary test VMs to check live migration, pausing, failover and the removal"
@@ -128,7 +129,7 @@ final class HostRehearseCommand extends WriteCommand {
     private RehearseRequest request(GetStatusResponse status) {
         if (watch != null && !restartsService) {
             throw CommandException.of(
-                    ExitCode.USAGE, "--watch needs --restart-service", "", "drover host rehearse --help");
+                    ExitCode.USAGE, "--watch needs --restart-service", "", "drover host test-failover --help");
         }
         RehearseRequest.Builder request = RehearseRequest.newBuilder()
                 .setFirst(host(status, first))

@@ -30,9 +30,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code drover maintenance}. The cluster keeps the progress; it leads the run itself, or this process does. */
+/** {@code drover rolling-update}. The cluster keeps the progress; it leads the run itself, or this process does. */
 @Command(
-        name = "maintenance",
+        name = "rolling-update",
+        aliases = "maintenance",
         description = "Starts and manages rolling updates of the hosts."
                 + " A rolling update drains, updates, reboots and resumes one host at a time."
                 + " To put a single host into maintenance mode, use 'drover node drain'.",
@@ -58,7 +59,7 @@ public final class MaintenanceCommand {
                         ExitCode.REFUSED,
                         "nothing was changed",
                         "no rolling update is in progress",
-                        "drover maintenance status");
+                        "drover rolling-update status");
             }
             return run;
         }
@@ -85,7 +86,7 @@ public final class MaintenanceCommand {
         }
     }
 
-    /** {@code drover maintenance run}. */
+    /** {@code drover rolling-update run}. */
     @Command(
             name = "run",
             description = {
@@ -116,8 +117,8 @@ public final class MaintenanceCommand {
                         ExitCode.REFUSED,
                         "the rolling update was not started",
                         "the previous rolling update has " + Quantities.count(last.getPendingCount(), "host") + " left",
-                        "resume it: drover maintenance resume --command C",
-                        "or cancel it: drover maintenance cancel");
+                        "resume it: drover rolling-update resume --command C",
+                        "or cancel it: drover rolling-update cancel");
             }
             List<String> hosts = hosts(client.status());
             Maintenance first = MaintenanceCodec.fromProto(last)
@@ -158,7 +159,7 @@ public final class MaintenanceCommand {
         }
     }
 
-    /** {@code drover maintenance resume}. */
+    /** {@code drover rolling-update resume}. */
     @Command(
             name = "resume",
             description = "Resumes a paused or stopped rolling update, from any machine."
@@ -214,7 +215,7 @@ public final class MaintenanceCommand {
         }
     }
 
-    /** {@code drover maintenance pause}. */
+    /** {@code drover rolling-update pause}. */
     @Command(name = "pause", description = "Pauses the rolling update after the current host has returned to service.")
     static final class Pause extends Change {
 
@@ -224,7 +225,7 @@ public final class MaintenanceCommand {
         }
     }
 
-    /** {@code drover maintenance cancel}. */
+    /** {@code drover rolling-update cancel}. */
     @Command(
             name = "cancel",
             description = "Cancels the rolling update. The current host returns to service, unless its update"
@@ -237,7 +238,7 @@ public final class MaintenanceCommand {
         }
     }
 
-    /** {@code drover maintenance status}. */
+    /** {@code drover rolling-update status}. */
     @Command(
             name = "status",
             description = "Shows the current or last rolling update, and when each host was last updated.")

@@ -9,7 +9,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code drover maintenance dismiss}. */
+/** {@code drover rolling-update dismiss}. */
 @Command(
         name = "dismiss",
         description = "Stops reporting missed updates as problems, for example after you have updated a host yourself.")

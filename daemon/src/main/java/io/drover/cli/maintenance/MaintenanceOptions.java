@@ -61,14 +61,14 @@ final class MaintenanceOptions {
                     ExitCode.USAGE,
                     "nothing was changed",
                     "--reboots cannot be combined with --reboot-command",
-                    "drover maintenance run --help");
+                    "drover rolling-update run --help");
         }
         if (line.isBlank() || maxFailures < 0) {
             throw CommandException.of(
                     ExitCode.USAGE,
                     "nothing was changed",
                     "--command is missing, or --max-failures is negative",
-                    "drover maintenance run --help");
+                    "drover rolling-update run --help");
         }
         Reboots otherwise = rebootLine.isBlank() ? Reboots.NEVER : Reboots.ON_REQUEST;
         return new MaintenanceTerms(staying.policy(), reboots ? Reboots.ALWAYS : otherwise, maxFailures, limit);

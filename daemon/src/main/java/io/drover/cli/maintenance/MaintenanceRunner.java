@@ -165,14 +165,14 @@ final class MaintenanceRunner {
                         ExitCode.FAILED,
                         "this process has stopped orchestrating the rolling update",
                         "the rolling update was cancelled, or another process now orchestrates it",
-                        "drover maintenance status");
+                        "drover rolling-update status");
             case HOST_IS_NEEDED ->
                 throw CommandException.of(
                         ExitCode.REFUSED,
                         "the rolling update stopped before updating " + record.current(),
                         end.why(),
                         "drover status",
-                        "then: drover maintenance resume --command C");
+                        "then: drover rolling-update resume --command C");
             case FINISHED, PAUSED, TOO_LATE -> MaintenanceCommand.Status.show(program, client);
             case TOO_MANY_FAILURES -> {
                 MaintenanceCommand.Status.show(program, client);

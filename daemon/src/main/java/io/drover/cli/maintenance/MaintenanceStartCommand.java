@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code drover maintenance start}. */
+/** {@code drover rolling-update start}. */
 @Command(
         name = "start",
         description = {
@@ -96,7 +96,7 @@ final class MaintenanceStartCommand extends WriteCommand {
         ExitCode code =
                 carryOutChange(client, "start a rolling update", call, StartMaintenanceResponse::getEffectsList);
         if (code == ExitCode.DONE && !isDryRun()) {
-            program().note("to follow the progress: drover maintenance status");
+            program().note("to follow the progress: drover rolling-update status");
         }
         return isDryRun() && !obstacles.isEmpty() ? ExitCode.REFUSED : code;
     }
@@ -104,7 +104,7 @@ final class MaintenanceStartCommand extends WriteCommand {
     private StartMaintenanceRequest.Builder request(ClusterClient client) {
         if (maxFailures < 0) {
             throw CommandException.of(
-                    ExitCode.USAGE, "--max-failures is negative", "", "drover maintenance start --help");
+                    ExitCode.USAGE, "--max-failures is negative", "", "drover rolling-update start --help");
         }
         Surroundings here = program().surroundings();
         StartMaintenanceRequest.Builder request =

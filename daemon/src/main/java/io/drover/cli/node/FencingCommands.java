@@ -78,7 +78,9 @@ final class FencingCommands {
     static final class ConfirmDead extends WriteCommand.OfNode {
         @Option(
                 names = "--force",
-                description = "Confirm even if the coordinator cannot check whether the node still responds.")
+                description =
+                        "Confirm even if the host shows signs of life, such as an answer on WinRM or a fencing device"
+                                + " that reports power, or if the coordinator cannot check that.")
         private boolean force;
 
         @Override
@@ -128,8 +130,9 @@ final class FencingCommands {
     @Command(
             name = "remove",
             description = {
-                "Evicts a node from the cluster. The node must be down, own no VMs and not be a voter.",
-                "The node rejoins if its agent is started again."
+                "Removes only a node's record, so the node rejoins if its agent is started again."
+                        + " To remove a failed node for good, use 'drover node evict'.",
+                "The node must be down, own no VMs and not be a voter."
             })
     static final class Remove extends WriteCommand.OfNode {
         @Option(names = "--force", description = "Evict the node even if unclustered VMs may still be running on it.")
@@ -195,7 +198,7 @@ final class FencingCommands {
 
     private static String unlessDisarmed(GetStatusResponse status) {
         return status.getSettings().getFailover().getDisarmed()
-                ? " (only after 'drover arm', because automatic failover is suspended)"
+                ? " (only after 'drover failover resume', because automatic failover is suspended)"
                 : "";
     }
 }

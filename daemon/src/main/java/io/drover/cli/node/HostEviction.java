@@ -131,7 +131,7 @@ final class HostEviction {
                 Files.delete(tls.authority());
             });
         }
-        removal.planRevocation("admin@" + name, AccessRole.ADMINISTRATOR);
+        removal.planAdministratorRevocation();
         if (removal.certificatesOf(name, AccessRole.AGENT).isEmpty()) {
             removal.plan(
                     "revoke the certificate in " + tls.identity(),

@@ -43,6 +43,7 @@ import picocli.CommandLine.Parameters;
             ClusterCommand.Token.class,
             ClusterCommand.Join.class,
             NodeLeaveCommand.class,
+            NodeEvictCommand.class,
             NodeReplaceCommand.class,
             FencingCommands.Fence.class,
             FencingCommands.ConfirmDead.class,

@@ -1,10 +1,11 @@
 package io.drover.cli.node;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.api.json.ProtoJson;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.CommandSteps;
+import io.drover.cli.command.Lookup;
 import io.drover.cli.command.OperationWatch;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.local.ClusterPoller;
@@ -12,6 +13,7 @@ import io.drover.cli.output.Quantities;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.model.problem.RefusalCode;
+import io.drover.model.text.NameMatch;
 import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.DrainNodeRequest;
@@ -27,9 +29,7 @@ import io.drover.proto.v1.RemoveVoterRequest;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.RevokeCertificateRequest;
 import io.drover.tls.AccessRole;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -41,15 +41,10 @@ import java.util.function.BiPredicate;
  * cluster would refuse.
  */
 final class NodeRemoval {
-    /** A change on the cluster or this host. */
-    interface Action {
-        void run() throws IOException;
-    }
+    /** Allows for several changes of the voters, a lease apart. */
+    private static final Duration LIMIT = Duration.ofMinutes(5);
 
-    private record Step(String text, Action action) {}
-
-    private final List<Step> steps = new ArrayList<>();
-    private final BaseCommand command;
+    private final CommandSteps steps;
     private final RootCommand program;
     private final ClusterClient client;
     private final String name;
@@ -58,11 +53,56 @@ final class NodeRemoval {
 
     /** Takes, beside its parts, the node's name and the limit for each wait. */
     NodeRemoval(BaseCommand command, ClusterClient client, String name, Duration limit) {
-        this.command = command;
+        this.steps = new CommandSteps(command);
         this.program = command.program();
         this.client = client;
         this.name = name;
         this.limit = limit;
+    }
+
+    /**
+     * Plans the eviction of a node that is down, up to the revocation of its agent's certificates.
+     *
+     * @param done the word for what the command does to the node, such as "evicted"
+     */
+    static NodeRemoval ofFailed(BaseCommand command, ClusterClient client, String typed, String done) {
+        // After an interruption, only the certificates may still know the name.
+        String name = NameMatch.ofNode(typed, Lookup.nodeNames(client.status()))
+                .or(() -> NameMatch.ofNode(
+                        typed,
+                        certificates(client).stream()
+                                .map(CertificateStatus::getName)
+                                .distinct()
+                                .toList()))
+                .orElse(typed);
+        NodeRemoval removal = new NodeRemoval(command, client, name, LIMIT);
+        Optional<NodeStatus> node = removal.node();
+        if (node.isPresent()) {
+            requireDown(node.get(), done);
+            removal.requireNoVms(node.get());
+            removal.planVote(node.get());
+            removal.planRemoval(node.get());
+        } else if (removal.certificatesOf(name, AccessRole.AGENT).isEmpty()) {
+            throw CommandException.of(
+                    ExitCode.USAGE, "unknown node '" + name + "'", "", "list them with: drover node list");
+        }
+        removal.planRevocation(name, AccessRole.AGENT);
+        return removal;
+    }
+
+    private static void requireDown(NodeStatus node, String done) {
+        if (node.getState() != NodeState.NODE_STATE_DOWN) {
+            throw CommandException.of(
+                    ExitCode.REFUSED,
+                    "node " + node.getName() + " was not " + done,
+                    "the node is not down",
+                    "if the node still works: run 'drover node leave --for-good' on it",
+                    "if the node is permanently off: drover node confirm-dead " + node.getName() + " --reason TEXT");
+        }
+    }
+
+    String name() {
+        return name;
     }
 
     /** Returns the node as the coordinator sees it; empty if it is removed. */
@@ -88,8 +128,8 @@ final class NodeRemoval {
                 .findFirst();
     }
 
-    void plan(String text, Action action) {
-        steps.add(new Step(text, action));
+    void plan(String text, CommandSteps.Action action) {
+        steps.plan(text, action);
     }
 
     void planDrain(NodeStatus node) {
@@ -195,7 +235,7 @@ final class NodeRemoval {
     }
 
     /** Throws the cluster's refusal, which says how to release them, if the node still owns VMs. */
-    void requireNoVms(NodeStatus node) {
+    private void requireNoVms(NodeStatus node) {
         if (node.getVmsCount() > 0) {
             remove(true);
         }
@@ -248,6 +288,11 @@ final class NodeRemoval {
         }
     }
 
+    /** Plan this last: these may be the caller's own credentials. */
+    void planAdministratorRevocation() {
+        planRevocation("admin@" + name, AccessRole.ADMINISTRATOR);
+    }
+
     /** Takes a name or a serial number. Forces it, because an agent may not have noticed yet that the node is gone. */
     void revoke(String certificate) {
         RevokeCertificateRequest request = RevokeCertificateRequest.newBuilder()
@@ -280,34 +325,12 @@ final class NodeRemoval {
     boolean carryOut(boolean isDryRun) {
         remaining.forEach(
                 vm -> program.note("VM " + vm.getName() + " is still registered on " + name + ": " + vm.getNote()));
-        if (isDryRun || program.asks()) {
-            steps.forEach(step -> program.note(step.text));
-        }
-        if (isDryRun) {
-            program.note("nothing was changed; run it without --dry-run to apply the changes");
-            return true;
-        } else if (program.asks() && !command.confirmed()) {
-            return false;
-        }
-        for (Step step : steps) {
-            try {
-                step.action.run();
-            } catch (IOException e) {
-                throw CommandException.of(
-                        ExitCode.FAILED,
-                        "not done: " + step.text,
-                        e.toString(),
-                        "fix the cause, then run this command again");
-            }
-            program.note("done: " + step.text);
-        }
-        return true;
+        return steps.carryOut(isDryRun);
     }
 
     /** Returns the steps and the remaining VMs for {@code -o json}. */
     ObjectNode effects() {
-        ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        steps.stream().map(Step::text).forEach(answer.putArray("effects")::add);
+        ObjectNode answer = steps.effects();
         answer.set("remainingVms", ProtoJson.array(remaining));
         return answer;
     }

@@ -1,19 +1,12 @@
 package io.drover.cli.node;
 
 import io.drover.cli.client.ClusterClient;
-import io.drover.cli.command.Lookup;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
-import io.drover.model.text.NameMatch;
-import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.GetConfigRequest;
-import io.drover.proto.v1.NodeState;
-import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.Rack;
-import io.drover.tls.AccessRole;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +22,6 @@ import picocli.CommandLine.Option;
             "Safe to run again after an interruption."
         })
 final class NodeReplaceCommand extends WriteCommand.OfNode {
-    /** Allows for several changes of the voters, a lease apart. */
-    private static final Duration LIMIT = Duration.ofMinutes(5);
-
     @Option(
             names = "--with",
             paramLabel = "NAME",
@@ -42,26 +32,8 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
 
     @Override
     protected ExitCode run(ClusterClient client) {
-        // After an interruption, only the certificates may still know the name.
-        name = NameMatch.ofNode(name, Lookup.nodeNames(client.status()))
-                .or(() -> NameMatch.ofNode(
-                        name,
-                        NodeRemoval.certificates(client).stream()
-                                .map(CertificateStatus::getName)
-                                .distinct()
-                                .toList()))
-                .orElse(name);
-        NodeRemoval removal = new NodeRemoval(this, client, name, LIMIT);
-        Optional<NodeStatus> node = removal.node();
-        if (node.isPresent()) {
-            requireDead(node.get());
-            removal.requireNoVms(node.get());
-            removal.planVote(node.get());
-            removal.planRemoval(node.get());
-        } else if (removal.certificatesOf(name, AccessRole.AGENT).isEmpty()) {
-            throw CommandException.of(
-                    ExitCode.USAGE, "unknown node '" + name + "'", "", "list them with: drover node list");
-        }
+        NodeRemoval removal = NodeRemoval.ofFailed(this, client, name, "replaced");
+        name = removal.name();
         String next = successor == null ? name : successor;
         Optional<String> manualJoin = joinWithoutToken(client, next);
         // Asked now, because the caller's credentials may be revoked by the end.
@@ -70,13 +42,11 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
         Optional<String> secrets = NodeRemoval.adviceOnSecrets(client, name);
         List<String> leftOut =
                 Inheritance.leftOut(name, next, racks, client.status().getVmsList());
-        removal.planRevocation(name, AccessRole.AGENT);
         if (manualJoin.isEmpty()) {
             removal.plan(
                     "create a token for 'drover node join' on " + next, () -> token = createToken(client, next, false));
         }
-        // These may be the caller's own credentials.
-        removal.planRevocation("admin@" + name, AccessRole.ADMINISTRATOR);
+        removal.planAdministratorRevocation();
         if (!removal.carryOut(isDryRun())) {
             return ExitCode.FAILED;
         }
@@ -89,18 +59,6 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
                         () -> removal.effects().put("token", token),
                         () -> token.lines().toList());
         return ExitCode.DONE;
-    }
-
-    private void requireDead(NodeStatus node) {
-        if (node.getState() != NodeState.NODE_STATE_DOWN) {
-            throw CommandException.of(
-                    ExitCode.REFUSED,
-                    "node " + name + " was not replaced",
-                    "the node is not down",
-                    "if the node still works: add the new host, then run 'drover node leave --for-good'"
-                            + " on the old host",
-                    "if the node is permanently off: drover node confirm-dead " + name + " --reason TEXT");
-        }
     }
 
     /** Says how the new host joins a cluster that issues no tokens; empty if a token can be created. */

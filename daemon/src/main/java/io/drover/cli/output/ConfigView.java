@@ -1,10 +1,13 @@
 package io.drover.cli.output;
 
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.SettingDefinition;
 import io.drover.model.text.Words;
 import io.drover.proto.v1.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Renders cluster settings. */
 public final class ConfigView {
@@ -17,7 +20,7 @@ public final class ConfigView {
         for (Setting setting : settings) {
             boolean usual = setting.getValue().equals(setting.getDefaultValue());
             table.row(
-                    setting.getName(),
+                    term(setting),
                     new Table.Cell(setting.getValue(), usual ? Colour.PLAIN : Colour.BOLD),
                     setting.getDefaultValue(),
                     setting.getMeaning());
@@ -29,7 +32,7 @@ public final class ConfigView {
     public static List<String> show(Setting setting) {
         List<String> lines = new ArrayList<>();
         Details details = new Details(lines);
-        details.line("setting", setting.getName());
+        details.line("setting", term(setting));
         details.line("value", setting.getValue());
         details.line("default", setting.getDefaultValue());
         details.line("meaning", setting.getMeaning());
@@ -40,11 +43,7 @@ public final class ConfigView {
     public static String changes(Map<String, String> values, List<Setting> settings) {
         StringBuilder text = new StringBuilder();
         values.forEach((name, value) -> {
-            Setting before = settings.stream()
-                    .filter(setting ->
-                            Words.find(name, List.of(setting.getName())).isPresent())
-                    .findFirst()
-                    .orElse(Setting.getDefaultInstance());
+            Setting before = find(name, settings).orElse(Setting.getDefaultInstance());
             String after = value.isEmpty() ? before.getDefaultValue() + " (the default)" : value;
             text.append("\n  ")
                     .append(name)
@@ -54,5 +53,21 @@ public final class ConfigView {
                     .append(after);
         });
         return text.toString();
+    }
+
+    /** Returns the glossary's name of a setting. A newer agent may have settings that this version does not know. */
+    public static String term(Setting setting) {
+        return ClusterSettings.SETTINGS
+                .find(setting.getName())
+                .map(SettingDefinition::term)
+                .orElse(setting.getName());
+    }
+
+    /** Finds the setting that somebody has typed. */
+    public static Optional<Setting> find(String typed, List<Setting> settings) {
+        return settings.stream()
+                .filter(setting -> Words.find(typed, List.of(setting.getName(), term(setting)))
+                        .isPresent())
+                .findFirst();
     }
 }

@@ -19,7 +19,7 @@ public final class DiscoveryView {
                 .numbers("CPUS")
                 .column("MANAGER")
                 .column("GUEST")
-                .column("BEST CARE")
+                .column("BEST PROTECTION")
                 .column("BECAUSE");
         for (DiscoveredVm vm : vms) {
             table.row(
@@ -50,7 +50,7 @@ public final class DiscoveryView {
             details.line("node", vm.getNode());
             details.line("state", StateLabels.of(vm.getState()));
             details.line("manager", StateLabels.of(vm.getManager()));
-            details.line("best care", bestCare(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + because(vm)));
+            details.line("best protection", bestCare(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + because(vm)));
             details.line("memory", vm.getMemory() == 0 ? "" : Quantities.bytes(vm.getMemory()));
             details.line("processors", vm.getCpus() == 0 ? "" : Integer.toUnsignedString(vm.getCpus()));
             vm.getDisksList().forEach(disk -> details.line("disk", disk.getPath()));
@@ -78,6 +78,6 @@ public final class DiscoveryView {
     }
 
     private static String bestCare(DiscoveredVm vm) {
-        return vm.getBestCareValue() == 0 ? "None" : StateLabels.of(vm.getBestCare());
+        return vm.getBestCareValue() == 0 ? "none" : StateLabels.protection(StateLabels.of(vm.getBestCare()));
     }
 }

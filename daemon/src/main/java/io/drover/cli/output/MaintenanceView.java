@@ -72,7 +72,7 @@ public record MaintenanceView(GetConfigResponse config, Instant now, ZoneId zone
         MaintenanceOrder order = lead.getOrder();
         List<String> parts = new ArrayList<>();
         if (run.getRunner().isEmpty()) {
-            parts.add("stopped: drover maintenance resume" + (lead.hasOrder() ? "" : " --command C"));
+            parts.add("stopped: drover rolling-update resume" + (lead.hasOrder() ? "" : " --command C"));
         } else {
             parts.add("orchestrated by " + run.getRunner());
             if (lead.hasHeardAt()) {

@@ -49,7 +49,7 @@ public final class RehearsalView {
                 DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(zone);
         Table table = new Table()
                 .column("NODE")
-                .column("REHEARSED")
+                .column("TESTED")
                 .column("WHEN")
                 .column("SHARE")
                 .column("MEANING");
@@ -79,7 +79,7 @@ public final class RehearsalView {
 
     private static String meaning(RehearsalResult result) {
         return switch (result.getOutcome()) {
-            case REHEARSAL_OUTCOME_NEVER -> "run a test failover with: drover host rehearse";
+            case REHEARSAL_OUTCOME_NEVER -> "run a test failover with: drover host test-failover";
             case REHEARSAL_OUTCOME_FAILED ->
                 "the host imports failed-over VMs in place, so they cannot move back to their former hosts";
             case REHEARSAL_OUTCOME_TAKEOVERS ->

@@ -2,6 +2,7 @@ package io.drover.cli.output;
 
 import com.google.protobuf.ProtocolMessageEnum;
 import io.drover.api.json.ProtoWords;
+import io.drover.model.vm.ProtectionLevel;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.FencingState;
@@ -16,6 +17,7 @@ import io.drover.proto.v1.StepState;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Labels and colours for states. */
 public final class StateLabels {
@@ -176,5 +178,14 @@ public final class StateLabels {
     /** Says how a failover that is possible would go. */
     public static String failover(Outlook outlook) {
         return outlook.getByWindows() ? "by Windows" : "to " + outlook.getTarget();
+    }
+
+    /** Returns the glossary's term for a protection level as JSON names it. Any other text stays as it is. */
+    public static String protection(String care) {
+        return Stream.of(ProtectionLevel.values())
+                .filter(level -> level.name().equalsIgnoreCase(care))
+                .map(ProtectionLevel::term)
+                .findFirst()
+                .orElse(care);
     }
 }

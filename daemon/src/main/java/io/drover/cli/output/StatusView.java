@@ -278,7 +278,7 @@ public final class StatusView {
         FailoverPolicy policy = status.getSettings().getFailover();
         boolean over = policy.hasArmedAgainAt()
                 && !Quantities.instant(policy.getArmedAgainAt()).isAfter(at);
-        return policy.getDisarmed() && !over ? ", " + Colour.YELLOW.paint("disarmed", colours) : "";
+        return policy.getDisarmed() && !over ? ", " + Colour.YELLOW.paint("automatic failover suspended", colours) : "";
     }
 
     private String voters(QuorumStatus quorum) {

@@ -38,7 +38,10 @@ public final class VmDetails {
                                 ? ", since " + Quantities.duration(Quantities.between(vm.getSince(), at))
                                 : ""));
         details.line("desired", StateLabels.of(vm.getDesired()));
-        details.line("care", StateLabels.care(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + vm.getObstacle()));
+        details.line(
+                "protection",
+                StateLabels.protection(StateLabels.care(vm))
+                        + (vm.getObstacle().isEmpty() ? "" : ": " + vm.getObstacle()));
         details.line("message", vm.getMessage());
         details.line("detail", vm.getDetail());
         details.line("node", VmHosts.of(vm).isEmpty() ? "none" : VmHosts.of(vm));
@@ -113,8 +116,8 @@ public final class VmDetails {
         values.values().removeIf(List.of()::equals);
         // As "vm set" takes them.
         List<String> settings = values.entrySet().stream()
-                .map(value ->
-                        value.getKey() + "=" + SETTINGS.named(value.getKey()).format(value.getValue()))
+                .map(value -> SETTINGS.named(value.getKey()).term() + "="
+                        + SETTINGS.named(value.getKey()).show(value.getValue()))
                 .toList();
         for (int i = 0; i < settings.size(); i++) {
             details.line(i == 0 ? "settings" : "", settings.get(i));

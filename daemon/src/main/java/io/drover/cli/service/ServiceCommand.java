@@ -1,12 +1,17 @@
 package io.drover.cli.service;
 
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.RequiredPath;
+import io.drover.cli.output.Printer;
+import io.drover.cli.output.StatusView;
 import io.drover.cli.setup.WindowsService;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.config.ConfigFile;
+import io.drover.proto.v1.GetStatusResponse;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -22,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "service",
         description = "Manages the agent's service on Windows.",
-        subcommands = ServiceCommand.Install.class)
+        subcommands = {ServiceCommand.Install.class, ServiceCommand.Status.class})
 public final class ServiceCommand {
     /** {@code drover service install}. */
     @Command(
@@ -124,6 +129,32 @@ public final class ServiceCommand {
             return code == 0
                     ? Optional.empty()
                     : Optional.of(command.get(0) + " " + command.get(1) + " exited with " + code + ": " + output);
+        }
+    }
+
+    /** {@code drover service status}. */
+    @Command(
+            name = "status",
+            description = "Shows the nodes as this host's agent sees them. It uses the agent's own keys, so an upgrade"
+                    + " works under any administrator's account.")
+    static final class Status extends BaseCommand {
+        @Option(
+                names = "--config",
+                required = true,
+                paramLabel = "FILE",
+                description = "The agent's configuration file.")
+        private @Nullable Path config;
+
+        @Override
+        protected ExitCode run() {
+            AgentFile file = AgentFile.read(RequiredPath.of(config));
+            try (ClusterClient client =
+                    program().client(file.agent(program().surroundings().clock()))) {
+                GetStatusResponse status = client.status();
+                Printer printer = program().printer();
+                printer.print(() -> ProtoJson.tree(status), () -> new StatusView(status, printer.colours()).nodes());
+                return ExitCode.DONE;
+            }
         }
     }
 }

@@ -129,16 +129,23 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
         config.toFile().setReadable(true, false);
     }
 
-    /** Points this account's commands at the node, unless it has a client file already. Returns what to tell the user. */
+    /** Points this account's commands at the node, unless its client file is for another one. Returns what to tell the user. */
     public String pointClient(Path clientFile) throws IOException {
         String text = "agents: [" + ConfigText.quoted(grpc()) + "]\ncredentials: "
                 + ConfigText.quoted(tls().administrator()) + "\n";
-        if (Files.exists(clientFile)) {
+        if (Files.exists(clientFile) && !usesOwnCredentials(clientFile)) {
             return clientFile + " was not changed; to use this cluster, it must contain:\n" + text.strip();
         }
         Files.createDirectories(clientFile.resolveSibling(""));
         Files.writeString(clientFile, text);
         return "wrote " + clientFile + ", which lets this account administer the cluster";
+    }
+
+    /** Such a file is from an earlier installation on this host, which may have had another name. */
+    private boolean usesOwnCredentials(Path clientFile) throws IOException {
+        return Files.readString(clientFile, StandardCharsets.ISO_8859_1)
+                .lines()
+                .anyMatch(("credentials: " + ConfigText.quoted(tls().administrator()))::equals);
     }
 
     private static CommandException refused(ExitCode code, String why, String... remedies) {

@@ -21,9 +21,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code drover availability}. */
+/** {@code drover uptime}. */
 @Command(
-        name = "availability",
+        name = "uptime",
+        aliases = "availability",
         description = {
             "Shows each VM's monthly uptime percentage and its outages. The history is kept for 400 days.",
             "Planned downtime is excluded from the percentage."

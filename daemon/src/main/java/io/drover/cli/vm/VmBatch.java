@@ -164,7 +164,7 @@ final class VmBatch {
         boolean wantsRoles = template.getTakeOver() || template.getSpec().getCare() == Care.CARE_WATCHED;
         return vm.getManager() == Manager.MANAGER_WINDOWS_CLUSTER && !wantsRoles
                 ? Optional.of(vm.getObstacle()
-                        + ", which fails it over; to monitor it: --care watched; to adopt it: --take-over")
+                        + ", which fails it over; to monitor it: --protection monitor-only; to adopt it: --adopt")
                 : Optional.empty();
     }
 
@@ -233,10 +233,14 @@ final class VmBatch {
                 .column("VM")
                 .column("RESULT")
                 .column("NODE")
-                .column("CARE")
+                .column("PROTECTION")
                 .column("NOTE");
-        outcomes.forEach(each ->
-                table.row(each.name(), each.result().word, each.node(), each.care(), String.join("; ", each.notes())));
+        outcomes.forEach(each -> table.row(
+                each.name(),
+                each.result().word,
+                each.node(),
+                StateLabels.protection(each.care()),
+                String.join("; ", each.notes())));
         return table.isEmpty()
                 ? List.of("no matching unclustered VM was found on the hosts")
                 : table.lines(command.program().colours());

@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
             VmCommand.Remove.class,
             VmSetCommand.class,
             VmKeepCommand.class,
+            VmRepairCommand.class,
             VmExplainCommand.class,
             VmConsoleCommand.class,
             VmCommand.Start.class,

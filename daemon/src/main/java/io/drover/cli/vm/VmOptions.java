@@ -53,14 +53,14 @@ final class VmOptions {
     private String memory = "";
 
     @Option(
-            names = "--care",
+            names = {"--protection", "--care"},
             paramLabel = "LEVEL",
-            description = "The protection level: watched (monitor only), moved (migration only) or protected"
-                    + " (highly available). Default: protected if the VM can fail over, otherwise moved.")
+            description = "The protection level: monitor-only, migration-only or highly-available."
+                    + " Default: highly-available if the VM can fail over, otherwise migration-only.")
     private String care = "";
 
     @Option(
-            names = "--take-over",
+            names = {"--adopt", "--take-over"},
             description = "Adopt a role from a Windows failover cluster, with its priority, owners and"
                     + " anti-affinity. The VM keeps running.")
     private boolean takeOver;
@@ -207,6 +207,7 @@ final class VmOptions {
             fillIn(settings, entry, setting.name(), setting);
         }
         fillIn(settings, entry, "preferred", SETTINGS.named("preferredOwners"));
+        fillIn(settings, entry, "protection", SETTINGS.named("care"));
         fillIn(settings, entry, "possible", SETTINGS.named("possibleOwners"));
         if (entry.optional("no-live", ValueKind.TRUTH, false)) {
             settings.putIfAbsent("liveMigratable", "false");

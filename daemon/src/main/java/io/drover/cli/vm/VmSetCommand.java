@@ -45,7 +45,7 @@ final class VmSetCommand extends WriteCommand {
         @Override
         public CommandSpec transform(CommandSpec command) {
             Stream<String> settings = VmSpec.SETTINGS.all().stream()
-                    .map(setting -> setting.name() + ": " + setting.meaning() + "." + byDefault(setting));
+                    .map(setting -> setting.term() + ": " + setting.meaning() + "." + byDefault(setting));
             command.usageMessage()
                     .description(Stream.concat(Stream.of(command.usageMessage().description()), settings)
                             .toArray(String[]::new));
@@ -53,7 +53,9 @@ final class VmSetCommand extends WriteCommand {
         }
 
         private static String byDefault(SettingDefinition setting) {
-            return setting.defaultText().isEmpty() ? "" : " Default: " + setting.defaultText() + ".";
+            return setting.defaultText().isEmpty()
+                    ? ""
+                    : " Default: " + setting.show(setting.byDefault().orElseThrow()) + ".";
         }
     }
 
@@ -62,7 +64,7 @@ final class VmSetCommand extends WriteCommand {
         @Override
         public Iterator<String> iterator() {
             return VmSpec.SETTINGS.all().stream()
-                    .map(setting -> setting.name() + "=")
+                    .map(setting -> setting.term() + "=")
                     .iterator();
         }
     }

@@ -12,6 +12,7 @@ import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.settings.FailoverPolicyBuilder;
 import io.drover.model.settings.LeaseTerms;
+import io.drover.model.settings.RaisedLease;
 import io.drover.model.settings.RuleScope;
 import io.drover.platform.messages.SettingFields;
 import io.drover.platform.messages.Times;
@@ -58,6 +59,10 @@ public final class PolicyCodec {
                     .setReason(policy.disarmReason());
         }
         policy.armedAgainAt().map(Times::toProto).ifPresent(message::setArmedAgainAt);
+        policy.raisedLease()
+                .ifPresent(lease -> message.getRaisedLeaseBuilder()
+                        .setUsual(Times.toProto(lease.usual()))
+                        .setRaised(Times.toProto(lease.raised())));
         return FAILOVER.write(FailoverPolicy.SETTINGS.values(policy), message).build();
     }
 
@@ -71,6 +76,10 @@ public final class PolicyCodec {
                                 : Optional.empty())
                 .disarmReason(message.getDisarmReason())
                 .acceptedEpoch(message.getAcceptedEpoch())
+                .raisedLease(Optional.of(message.getRaisedLease())
+                        .filter(unused -> message.hasRaisedLease())
+                        .map(lease ->
+                                new RaisedLease(Times.fromProto(lease.getUsual()), Times.fromProto(lease.getRaised()))))
                 .build();
     }
 

@@ -109,6 +109,11 @@ public final class EnsembleForcing {
         return all;
     }
 
+    /** Returns the ID of the last transaction that this host's server has intact; 0 if that is unknown. */
+    public long lastTransaction() throws IOException {
+        return AcknowledgedFile.read(folder).map(Acknowledged::lastZxid).orElse(0L);
+    }
+
     /** Rewrites this host's server, which must be stopped and be one of the new members. The others follow it. */
     public void carryOut(Shrinking shrinking) throws IOException {
         files.force(shrinking.after(), server);

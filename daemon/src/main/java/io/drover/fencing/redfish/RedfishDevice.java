@@ -171,13 +171,14 @@ public final class RedfishDevice implements FencingDevice {
                 .filter(system -> system.mismatch(config.identity()).isEmpty())
                 .toList();
         if (found.size() != 1) {
-            throw new FencingException(found.size() + " of its " + all.size()
-                    + " systems say that they are the configured one (expected: one that has " + expected()
-                    + "); it has "
-                    + all.stream()
-                            .limit(NAMED_MAX)
-                            .map(ComputerSystem::identity)
-                            .collect(Collectors.joining("; ")));
+            throw new FencingException(
+                    (found.isEmpty() ? "it belongs to another server" : "several of its systems match")
+                            + " (expected: one system that has " + expected()
+                            + "); it has "
+                            + all.stream()
+                                    .limit(NAMED_MAX)
+                                    .map(ComputerSystem::identity)
+                                    .collect(Collectors.joining("; ")));
         }
         foundAt = found.get(0).path();
         return found.get(0);

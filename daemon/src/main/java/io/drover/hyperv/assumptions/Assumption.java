@@ -357,7 +357,7 @@ public enum Assumption {
         REPLICA("no", "needs a Replica server"),
         PLANNED_FAILOVER(
                 "no; the test of a planned failover",
-                "needs two Replica servers, and drover host rehearse --planned-failover"),
+                "needs two Replica servers, and drover host test-failover --planned-failover"),
         CLUSTER("no", "needs a second host and a share");
 
         private final String summary;

@@ -21,7 +21,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Removes a host's registration of an earlier definition. Nothing else in Drover destroys a VM that it has not made. */
+/**
+ * Removes a host's registration of an earlier definition. Besides a {@link Reversion}, nothing else destroys a VM that
+ * Drover has not made.
+ */
 public final class Retirement {
     private static final Duration REMOVAL = Duration.ofMinutes(1);
 

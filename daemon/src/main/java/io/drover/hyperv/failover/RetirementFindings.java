@@ -47,9 +47,7 @@ public record RetirementFindings(
             return hindrance(
                     "somebody has restored its files", "see \"Restore a VM after a failover\" in docs/recovery.md");
         } else if (successor.get() == FirstStart.REFUSED) {
-            return hindrance(
-                    "the VM cannot start from its new folder",
-                    "see \"Go back to the previous configuration\" in docs/recovery.md");
+            return hindrance("the VM cannot start from its new folder", "run drover vm repair");
         } else if (successor.get() == FirstStart.AWAITED && !stale.isHostNeeded()) {
             // If no other host starts the VM, this one has to, and its registration would prevent that.
             return hindrance("the VM has not yet started from its new folder", "start the VM");
@@ -62,8 +60,7 @@ public record RetirementFindings(
                 ", ", checkpointDisks.stream().map(ShareFiles::nameOf).toList());
         return hindrance(
                 "removing it could merge the checkpoints " + names,
-                "delete the checkpoints that the VM had at its failover, or run drover host rehearse"
-                        + " --restart-service; see \"Stale registrations\" in docs/hyperv.md");
+                "delete the checkpoints that the VM had at its failover, or run drover vm repair");
     }
 
     /** Returns whether it could be removed if only its files were gone. */

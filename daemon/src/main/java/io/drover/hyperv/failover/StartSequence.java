@@ -87,7 +87,8 @@ public final class StartSequence {
                         HypervisorException.Kind.FAILED,
                         "VM '" + vm.id() + "' has its " + setting + " in " + root + " (expected: " + copy.folder()
                                 + ")",
-                        "see \"How a failover works\" in docs/hyperv.md");
+                        "return it to its previous configuration: drover vm repair "
+                                + vm.id().argument());
             }
         });
     }

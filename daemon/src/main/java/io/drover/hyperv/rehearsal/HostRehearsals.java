@@ -6,17 +6,22 @@ import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervConnection;
 import io.drover.hyperv.failover.FailoverParts;
+import io.drover.hyperv.failover.Rehearsed;
+import io.drover.hyperv.failover.Reversion;
+import io.drover.hyperv.files.RefusedCopy;
 import io.drover.hyperv.host.Capacity;
 import io.drover.hyperv.management.HostOffers;
 import io.drover.hyperv.rehearsal.RehearsalHost.Portrait;
 import io.drover.hyperv.rehearsal.RehearsalHost.Readiness;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.WsmanExchange;
+import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.ScratchRemovals;
 import io.drover.model.vm.ScratchNames;
 import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -273,6 +278,32 @@ public final class HostRehearsals implements PlannedFailoverHost, AutoCloseable 
     @Override
     public void keepPlannedFailoverResult(boolean hasPassed) {
         results.plannedFailover().keep(hasPassed);
+    }
+
+    public Reversion reversion() {
+        return new Reversion(calls, parts.files());
+    }
+
+    /**
+     * Does this host's part in a {@link Reversion}, and returns whether that is complete. The refusal is what a test
+     * failover would have found, so it counts as one, unless this host has passed a test and was not the one to refuse.
+     */
+    public boolean revert(VmSpec vm, RefusedCopy copy, Announcer acts) {
+        String build = HostOffers.read(calls).windows();
+        results.buildIs(build);
+        Reversion.Outcome outcome;
+        synchronized (turn) {
+            outcome = reversion().run(copy, acts);
+        }
+        if (outcome.hadCopy() || results.of(vm) == Rehearsed.NEVER) {
+            results.keep(new HostResult(
+                    Shares.of(vm.definition()).orElse(""),
+                    build,
+                    Rehearsed.FAILED,
+                    parts.clock().instant(),
+                    "VM " + vm.id() + " could not start from the folder of its failover"));
+        }
+        return outcome.isReverted();
     }
 
     /** Cleans up the rehearsal in the note, whichever process began it. */

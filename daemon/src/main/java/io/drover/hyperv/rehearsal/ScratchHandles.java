@@ -82,7 +82,7 @@ final class ScratchHandles {
             listener.accept(folder, open);
             return UncPath.normalize(open.path()).equals(scratch.onServer(folder));
         };
-        parts.files().write(file, "A test file of drover host rehearse.\r\n");
+        parts.files().write(file, "A test file of drover host test-failover.\r\n");
         FileChannel handle = FileChannel.open(parts.mounts().localPath(file).orElseThrow(), StandardOpenOption.WRITE);
         ClosedHandles closed;
         try {

@@ -96,7 +96,7 @@ final class ScratchWork implements AutoCloseable {
                 parts.files()
                         .write(
                                 asked.definition(note.folder()).root() + "\\about.txt",
-                                "A test VM of drover host rehearse.\r\n");
+                                "A test VM of drover host test-failover.\r\n");
                 vm = create(asked);
                 text = addExtras(vm, argument);
             }

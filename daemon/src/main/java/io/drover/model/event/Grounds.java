@@ -45,6 +45,8 @@ public enum Grounds implements Labelled {
     /** The files of a configuration are deleted, because the VM runs from a later one. */
     DEFINITION_REPLACED("the VM runs from a later configuration"),
 
+    /** A failover's registration is removed on request, because the VM cannot start from it and has no checkpoints. */
+    NEVER_STARTED("the VM cannot start from there, it has no checkpoints, and its repair was requested"),
     /** A backup's checkpoint is merged, because the VM has been taken from the host that made it. */
     BACKUP_BROKEN_OFF("the backup that made it ended with the VM's former host"),
 

@@ -45,7 +45,7 @@ public final class FaultCatalog {
                     + " add a witness on any third machine: drover node token NAME";
 
     /** The command that makes all roles of Windows clusters monitor only. */
-    public static final String MONITOR_ROLES = "drover vm add --all --care watched";
+    public static final String MONITOR_ROLES = "drover vm add --all --protection monitor-only";
 
     /** What to do about a host on which Hyper-V may start VMs that have failed over to their replicas. */
     public static final String KEEP_OLD_COPIES_OFF = "disconnect that host from the network before you switch it on,"
@@ -295,7 +295,7 @@ public final class FaultCatalog {
     public static Fault vmUnprotected(VmSpec vm) {
         String text = "VM " + vm.id() + " is not protected: "
                 + vm.traits().pin().map(MobilityLimit::text).orElse("") + "; to accept that: drover vm set "
-                + vm.id().argument() + " care=" + Words.of(vm.degree());
+                + vm.id().argument() + " protection=" + vm.degree().word();
         return Fault.of(FaultKind.VM_UNPROTECTED, vm.id(), text);
     }
 
@@ -391,7 +391,7 @@ public final class FaultCatalog {
         return Fault.of(
                         FaultKind.MAINTENANCE_STOPPED,
                         "",
-                        "the maintenance run has stopped at " + run.current() + explained(why))
+                        "the rolling update has stopped at " + run.current() + explained(why))
                 .affecting(run.pending(), List.of());
     }
 
@@ -420,12 +420,12 @@ public final class FaultCatalog {
     public static Fault maintenanceEnded(Maintenance run, Instant at) {
         Instant second = at.truncatedTo(ChronoUnit.SECONDS);
         boolean isComplete = run.failed().isEmpty() && run.pending().isEmpty();
-        String text = "the maintenance run has " + (run.pending().isEmpty() ? "ended" : "stopped") + " at " + second
+        String text = "the rolling update has " + (run.pending().isEmpty() ? "ended" : "stopped") + " at " + second
                 + " with " + Summaries.count(run.done().size(), "host") + " updated"
                 + (isComplete
                         ? ""
                         : ", " + run.failed().size() + " failed, "
-                                + run.pending().size() + " left") + "; see: drover maintenance status";
+                                + run.pending().size() + " left") + "; see: drover rolling-update status";
         return Fault.of(FaultKind.MAINTENANCE_ENDED, second, text)
                 .because(isComplete ? Cause.NONE : Cause.UPDATE_FAILED)
                 .affecting(run.pending(), List.of());
@@ -461,7 +461,7 @@ public final class FaultCatalog {
                 "wait a minute for the automatic repair; if no server has the lost changes, continue"
                         + " without them: drover quorum force";
             case BRING_VOTER_BACK -> "bring the missing voter back before you take another host down";
-            case ARM -> "when the work is done, resume automatic failover: drover arm";
+            case ARM -> "when the work is done, resume automatic failover: drover failover resume";
             case RESTART_AGENT -> restartAgent(subject);
             case START_HOST -> "start the host and its agent; it rejoins by itself";
             case REJOIN_HOST ->
@@ -499,16 +499,16 @@ public final class FaultCatalog {
             case CHECK_VOLUME ->
                 "check the storage and the paths to it; to see each node's access: Get-ClusterSharedVolumeState";
             case RESUME_MAINTENANCE ->
-                "to continue: drover maintenance resume; to end the rolling update: drover maintenance cancel";
+                "to continue: drover rolling-update resume; to end the rolling update: drover rolling-update cancel";
             case RENEW_CREDENTIALS ->
                 "if they are still needed, install new ones from 'drover certs issue' or your PKI;"
                         + " then: drover certs revoke SERIAL";
             case UPDATE_HOST ->
                 fault.cause() == Cause.UPDATE_FAILED
-                        ? "fix the host or remove the patch; to allow rolling updates again: drover maintenance"
+                        ? "fix the host or remove the patch; to allow rolling updates again: drover rolling-update"
                                 + " dismiss "
                                 + fault.subject()
-                        : "fix the cause, then: drover maintenance start; or accept it: drover maintenance dismiss";
+                        : "fix the cause, then: drover rolling-update start; or accept it: drover rolling-update dismiss";
             case CHOOSE_COPY ->
                 "turn off the copy that you do not want, then name the host of the other: drover vm keep "
                         + argument(subject) + " --on NODE";

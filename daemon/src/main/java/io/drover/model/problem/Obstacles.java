@@ -489,8 +489,8 @@ public final class Obstacles {
                 .orElseGet(() -> of(
                         ObstacleKind.NOT_PROTECTED,
                         care,
-                        "it is not highly available (care=" + care + ")",
-                        "drover vm set " + vm.id().argument() + " care=protected"))
+                        "it is not highly available, but " + vm.care().term(),
+                        "drover vm set " + vm.id().argument() + " protection=highly-available"))
                 .holding(vm.id());
     }
 
@@ -537,7 +537,7 @@ public final class Obstacles {
     }
 
     public static Obstacle disarmed() {
-        return of(ObstacleKind.DISARMED, "", "automatic failover is suspended", "drover arm");
+        return of(ObstacleKind.DISARMED, "", "automatic failover is suspended", "drover failover resume");
     }
 
     public static Obstacle noQuorum(NodeId host) {

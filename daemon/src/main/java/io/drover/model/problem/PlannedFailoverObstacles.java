@@ -31,14 +31,15 @@ public final class PlannedFailoverObstacles {
         return of(
                 "not_rehearsed",
                 "a planned failover between " + source + " and " + target + " has not been tested",
-                "drover host rehearse " + source + " " + target + " --planned-failover");
+                "drover host test-failover " + source + " " + target + " --planned-failover");
     }
 
     public static Obstacle highlyAvailable(VmId vm) {
         return of(
                 "highly_available",
                 "it is highly available, and would no longer be so on its replica's host",
-                "migrate it to another host, or accept that: drover vm set " + vm.argument() + " care=moved");
+                "migrate it to another host, or accept that: drover vm set " + vm.argument()
+                        + " protection=migration-only");
     }
 
     public static Obstacle extended() {

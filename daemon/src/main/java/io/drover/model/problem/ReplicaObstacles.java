@@ -106,7 +106,7 @@ public final class ReplicaObstacles {
                 ObstacleKind.HIGHLY_AVAILABLE,
                 "",
                 "it is highly available, so it fails over from its shared storage without losing data",
-                "if that storage is lost: drover vm set " + vm.argument() + " care=moved");
+                "if that storage is lost: drover vm set " + vm.argument() + " protection=migration-only");
     }
 
     public static Obstacle watched(VmId vm) {
@@ -114,7 +114,7 @@ public final class ReplicaObstacles {
                 ObstacleKind.WATCHED,
                 "",
                 Obstacles.watched(vm).why(),
-                "drover vm set " + vm.argument() + " care=moved");
+                "drover vm set " + vm.argument() + " protection=migration-only");
     }
 
     /** Is for a VM that runs on its host, or is about to. */

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param failback applies to VMs that are set to {@link FailbackMode#POLICY}. {@code IMMEDIATE} returns them at once,
  *     the others only when a node is resumed
  * @param acceptedEpoch records older than this epoch have been explicitly accepted; 0 if never needed
+ * @param raisedLease present until the lease is as short as before the planned work again
  */
 @RecordBuilder
 public record FailoverPolicy(
@@ -80,7 +81,8 @@ public record FailoverPolicy(
                         + " reach it")
         boolean strictFencing,
 
-        long acceptedEpoch) {
+        long acceptedEpoch,
+        Optional<RaisedLease> raisedLease) {
 
     /** Whether the cluster acts by itself. Unless it is armed, it fences, starts and moves only when asked. */
     public enum Mode {
@@ -100,7 +102,8 @@ public record FailoverPolicy(
     public static final SettingTable<FailoverPolicy> SETTINGS = new SettingTable<>(FailoverPolicy.class, "failover.");
 
     /** The defaults. Three departures in an hour and two hours of quarantine are those of Windows Server. */
-    public static final FailoverPolicy DEFAULTS = SETTINGS.defaults(Mode.ARMED, Optional.empty(), "", 0L);
+    public static final FailoverPolicy DEFAULTS =
+            SETTINGS.defaults(Mode.ARMED, Optional.empty(), "", 0L, Optional.empty());
 
     /** The policy where none is stored. A cluster from before {@link #closeHandles} existed has to opt in. */
     public static final FailoverPolicy UNSTORED = SETTINGS.with(DEFAULTS, Map.of("failover.closeHandles", false));
@@ -133,6 +136,10 @@ public record FailoverPolicy(
     /** Returns a copy that accepts the records even though nodes have seen this epoch. */
     public FailoverPolicy accepting(long epoch) {
         return FailoverPolicyBuilder.builder(this).acceptedEpoch(epoch).build();
+    }
+
+    public FailoverPolicy withRaisedLease(Optional<RaisedLease> raised) {
+        return FailoverPolicyBuilder.builder(this).raisedLease(raised).build();
     }
 
     private FailoverPolicy with(Mode mode, Optional<Instant> until, String reason) {

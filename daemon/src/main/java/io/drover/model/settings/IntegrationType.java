@@ -49,7 +49,7 @@ public enum IntegrationType {
     public List<String> keys() {
         Stream<String> others = switch (this) {
             case BMC -> Stream.of("serial", "uuid", "system", "timeout");
-            case EMAIL -> Stream.of("from", "to", "severity");
+            case EMAIL -> Stream.of("from", "fromName", "to", "severity");
             case WEBHOOK -> Stream.of("card", "severity");
             case DOMAIN -> Stream.of("administrators", "operators", "viewers");
         };

@@ -21,7 +21,8 @@ public record LeaseTerms(
                 byDefault = "12250ms",
                 least = "1ms",
                 most = "1h",
-                help = "length of the lease that a voter grants with each renewal; follows from lease.blip, and is at"
+                help = "length of the lease that a voter grants with each renewal; follows from"
+                        + " lease.toleratedInterruption, and is at"
                         + " least four times lease.renewEvery")
         Duration duration,
 
@@ -146,6 +147,7 @@ public record LeaseTerms(
     /** Returns the longest outage that pauses no VM; zero if any may. */
     @Setting(
             label = "Tolerated network interruption",
+            term = "toleratedInterruption",
             byDefault = "10s",
             most = "50m",
             help = "the longest interruption of a network that pauses no VM; sets"

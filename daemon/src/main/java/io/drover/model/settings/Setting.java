@@ -22,6 +22,9 @@ public @interface Setting {
     /** What a form calls it, such as "Preferred hosts". */
     String label();
 
+    /** The glossary's name, where it differs from the released one, which programs get. Operators may type either. */
+    String term() default "";
+
     /** What it means, as a phrase. The range is added to it. */
     String help();
 

@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.MaintenanceWindow;
 import io.drover.model.text.DurationText;
+import io.drover.model.text.GlossaryTerm;
 import io.drover.model.text.RateText;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;
@@ -61,9 +62,19 @@ public final class SettingDefinition {
                 : Optional.empty();
     }
 
-    /** Returns the name that operators type, with its group's name before it. */
+    /** Returns the name in messages to programs and in JSON, with its group's name before it. */
     public String name() {
         return name;
+    }
+
+    /** Returns the name that people are shown. It differs from {@link #name} only if the glossary has another. */
+    public String term() {
+        return entry.term().isEmpty() ? name : name.substring(0, name.lastIndexOf('.') + 1) + entry.term();
+    }
+
+    /** Returns a value as people are shown it. {@link #parse} reads that too. */
+    public String show(Object value) {
+        return value instanceof GlossaryTerm term ? term.word() : format(value);
     }
 
     /** Returns what a form calls it. */
@@ -112,7 +123,7 @@ public final class SettingDefinition {
         } else if (FORMS.containsKey(type)) {
             return FORMS.get(type).expected();
         }
-        List<String> words = choices();
+        List<String> words = type.isEnum() ? shownChoices() : choices();
         return String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.get(words.size() - 1);
     }
 
@@ -150,7 +161,7 @@ public final class SettingDefinition {
     /** Returns the error for a wrong value, with the setting's name and the values that it takes. */
     IllegalArgumentException refusal(String why) {
         return new IllegalArgumentException(
-                name + ": " + why + (why.contains("(expected: ") ? "" : " (expected: " + expected() + ")"));
+                term() + ": " + why + (why.contains("(expected: ") ? "" : " (expected: " + expected() + ")"));
     }
 
     /** Returns text that {@link #parse} reads as exactly this value. */
@@ -203,8 +214,16 @@ public final class SettingDefinition {
         } else if (FORMS.containsKey(type)) {
             return FORMS.get(type).reader().apply(text);
         }
-        List<String> words = Words.of(constants());
-        return constants()[words.indexOf(Words.oneOf(text, words))];
+        List<String> released = choices();
+        List<String> shown = shownChoices();
+        int index = Words.find(text, released)
+                .map(released::indexOf)
+                .orElseGet(() -> shown.indexOf(Words.oneOf(text, shown)));
+        return constants()[index];
+    }
+
+    private List<String> shownChoices() {
+        return Stream.of(constants()).map(this::show).toList();
     }
 
     private Enum<?>[] constants() {

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 
 /** The {@link Setting}s of a record type, in the order of its components. Immutable. */
@@ -83,11 +83,25 @@ public final class SettingTable<R extends Record> {
      * @throws IllegalArgumentException if there is none; the message suggests the nearest
      */
     public SettingDefinition named(String written) {
-        return Words.find(written, all.keySet())
-                .map(all::get)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "setting '" + written + "': unknown" + NearMiss.hint(written, all.keySet())
-                                + " (expected: one of " + String.join(", ", new TreeSet<>(all.keySet())) + ")"));
+        return find(written).orElseThrow(() -> {
+            Set<String> terms = byTerm().keySet();
+            return new IllegalArgumentException("setting '" + written + "': unknown" + NearMiss.hint(written, terms)
+                    + " (expected: one of " + String.join(", ", terms) + ")");
+        });
+    }
+
+    /** Finds a setting by its name or its term, in any spelling of {@link Words}. */
+    public Optional<SettingDefinition> find(String written) {
+        return Words.find(written, all.keySet()).map(all::get).or(() -> {
+            Map<String, SettingDefinition> terms = byTerm();
+            return Words.find(written, terms.keySet()).map(terms::get);
+        });
+    }
+
+    private SortedMap<String, SettingDefinition> byTerm() {
+        SortedMap<String, SettingDefinition> terms = new TreeMap<>();
+        all.values().forEach(setting -> terms.put(setting.term(), setting));
+        return terms;
     }
 
     /**
@@ -101,7 +115,7 @@ public final class SettingTable<R extends Record> {
         texts.forEach((written, text) -> {
             SettingDefinition setting = named(written);
             if (values.containsKey(setting.name())) {
-                throw new IllegalArgumentException(setting.name() + " is given twice (expected: each setting once)");
+                throw new IllegalArgumentException(setting.term() + " is given twice (expected: each setting once)");
             }
             try {
                 values.put(setting.name(), setting.parse(text));
@@ -175,7 +189,7 @@ public final class SettingTable<R extends Record> {
                 reflect(() -> type.getMethod(setter, getter.getReturnType()).invoke(record, value)));
         values(next).forEach((other, result) -> {
             if (!given.getOrDefault(other, result).equals(result)) {
-                throw new IllegalArgumentException(name + ": it makes " + other + " "
+                throw new IllegalArgumentException(named(name).term() + ": it makes " + other + " "
                         + named(other).format(result) + " (expected: only one of the two)");
             }
         });

@@ -125,8 +125,8 @@ public record VmSpec(
         @Setting(
                 label = "Protection level",
                 byDefault = "protected",
-                help = "the protection level: monitor only (watched), migration only (moved) or highly"
-                        + " available (protected)")
+                term = "protection",
+                help = "what Drover does for the VM")
         ProtectionLevel care,
 
         @Setting(

@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.node.VoterSet;
 import io.drover.node.port.VoterCalls;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,5 +74,13 @@ public final class VoterAccess {
                 .map(call)
                 .orElseGet(() -> CompletableFuture.failedFuture(
                         new IllegalStateException("the address of " + voter + " is unknown")));
+    }
+
+    /** Returns the last known addresses of the other voters. They are kept on disk, and need no ZooKeeper. */
+    public List<String> otherAddresses() {
+        return addresses.entrySet().stream()
+                .filter(voter -> !voter.getKey().equals(self))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 }

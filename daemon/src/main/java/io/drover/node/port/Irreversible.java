@@ -162,6 +162,11 @@ public final class Irreversible implements ScratchRemovals {
         };
     }
 
+    /** Returns what logs an adapter's acts on a VM. */
+    public Announcer announcer(VmId vm) {
+        return (act, grounds) -> tell(Severity.WARNING, EventKind.VM, vm, act, grounds);
+    }
+
     @Override
     public void aboutToRemove(String name, String act) {
         tell(Severity.INFO, EventKind.VM, name, act, Grounds.MADE_BY_REHEARSAL);

@@ -225,6 +225,16 @@ public final class CoordinatorSeat implements Election.Listener {
                 "uses a clock that is off by "
                         + found.minus(clockAhead).abs().toSeconds()
                         + " s; the next coordinator uses the time of most voters")));
+        queueAgain();
+    }
+
+    private void handOver(String why) {
+        stepDown(why);
+        queueAgain();
+    }
+
+    /** Goes to the back of the election's queue. */
+    private void queueAgain() {
         election.ifPresent(anew -> {
             anew.close();
             anew.campaign(this);
@@ -383,7 +393,7 @@ public final class CoordinatorSeat implements Election.Listener {
         Optional<WaitingRequests.Waiting> request = requests.next();
         if (request.isPresent()) {
             WaitingRequests.Waiting waiting = request.get();
-            requests.decide(waiting, view().orElseThrow(), loop.instant())
+            requests.decide(waiting, view().orElseThrow(), loop.instant(), this::handOver)
                     .ifPresentOrElse(
                             accepted -> store(
                                     accepted.proposal(), outcome -> requests.conclude(waiting, accepted, outcome)),

@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * The coordinator's FIFO queue of unanswered requests. Requests that need upcoming host reports are deferred. Runs on
@@ -89,8 +90,12 @@ final class WaitingRequests {
         unanswered.forEach(waiting -> waiting.answer.completeExceptionally(why));
     }
 
-    /** Decides a request. Returns the verdict if it has to be stored first; {@link #conclude} then answers it. */
-    Optional<Verdict.Accepted> decide(Waiting waiting, ClusterView view, Instant now) {
+    /**
+     * Decides a request. Returns the verdict if it has to be stored first; {@link #conclude} then answers it.
+     *
+     * @param stepDown lets another node coordinate, for the given reason
+     */
+    Optional<Verdict.Accepted> decide(Waiting waiting, ClusterView view, Instant now, Consumer<String> stepDown) {
         Request request = References.resolve(view, waiting.request());
         if (now.isBefore(waiting.patientUntil()) && AwaitedReports.isAwaited(view, request)) {
             aside.add(new Waiting(request, waiting.answer, waiting.patientUntil, waiting.tries));
@@ -99,6 +104,9 @@ final class WaitingRequests {
         Verdict verdict = Intake.answer(view, request);
         if (verdict instanceof Verdict.Refused refused) {
             waiting.answer().completeExceptionally(new RequestException(refused.problem()));
+        } else if (verdict instanceof Verdict.ForNextCoordinator next) {
+            stepDown.accept(next.why());
+            waiting.answer().completeExceptionally(noCoordinator("another node is becoming the coordinator"));
         } else if (verdict instanceof Verdict.Planned planned) {
             waiting.answer().complete(new AcceptedRequest(Optional.empty(), planned.plan(), planned.effects()));
         } else if (verdict instanceof Verdict.Accepted accepted) {

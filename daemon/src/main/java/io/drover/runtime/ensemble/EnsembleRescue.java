@@ -87,6 +87,9 @@ final class EnsembleRescue {
         ForceEnsembleResponse.Builder answer = ForceEnsembleResponse.newBuilder()
                 .addAllDropped(plan.get().dropped())
                 .setAcceptsDamage(plan.get().acceptsDamage());
+        if (plan.get().acceptsDamage()) {
+            answer.setNode(config.node().value()).setLastTransaction(forcing.lastTransaction());
+        }
         if (!context.getDryRun()) {
             List<String> lost = new ArrayList<>(plan.get().dropped());
             if (plan.get().acceptsDamage()) {
@@ -152,7 +155,7 @@ final class EnsembleRescue {
     private RequestException notHere() {
         return refusal(
                 ErrorKind.NO_COORDINATOR,
-                "it does not answer, and " + config.node() + " runs none of its servers, or a damaged one",
+                "it does not answer, and " + config.node() + " reaches no agent whose server could go on",
                 "run the command on a host with an intact server",
                 "repair an external ensemble with its own tools");
     }

@@ -61,7 +61,7 @@ record SelfTestAgent(Path configFile) implements AgentUnderTest {
     @Override
     public void protect(String guid) {
         create("--start-timeout=2m");
-        require(ask("vm", "add", guid, "--care=protected"));
+        require(ask("vm", "add", guid, "--protection=highly-available"));
     }
 
     @Override

@@ -72,7 +72,7 @@ public record IntegrationChecks(IntegrationFiles files, IntegrationPeers peers, 
             PowerReading reading = device.read(deadline);
             if (reading.power() != PowerState.ON) {
                 throw new IOException(
-                        config.url() + " does not report " + draft.name + " as powered on: " + reading.words());
+                        reading.words() + ", so " + config.url() + " does not report " + draft.name + " as powered on");
             }
             return answer.addEffects(identity)
                     .addEffects("the login works, and the power is on")

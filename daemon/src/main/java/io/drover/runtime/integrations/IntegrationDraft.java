@@ -1,10 +1,12 @@
 package io.drover.runtime.integrations;
 
+import io.drover.config.IntegrationReader;
 import io.drover.config.NotificationConfig;
 import io.drover.model.Limits;
 import io.drover.model.node.NodeHome;
 import io.drover.model.settings.Integration;
 import io.drover.model.settings.IntegrationType;
+import io.drover.model.settings.Mailbox;
 import io.drover.model.text.Printable;
 import io.drover.model.text.Words;
 import io.drover.tls.Pem;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -38,6 +41,12 @@ final class IntegrationDraft {
                 throw new IllegalArgumentException(
                         key + ": has a user or a password in it (expected: only the address)");
             }
+        });
+        values.computeIfPresent("url", (key, text) -> IntegrationReader.usualBmcAddress(text));
+        // Releases up to 0.6.0 read only a plain address, and ignore the key of the name.
+        Optional.ofNullable(values.get("from")).map(Mailbox::of).ifPresent(sender -> {
+            values.put("from", sender.address());
+            values.merge("fromName", sender.name(), (given, typed) -> typed.isEmpty() ? given : typed);
         });
         newSecrets.forEach((typed, text) -> {
             String key = known(typed, type.secretKeys(), "secret");
@@ -76,6 +85,13 @@ final class IntegrationDraft {
         secrets.values().removeIf(String::isEmpty);
         if ((type == IntegrationType.BMC || values.containsKey("user")) && !secrets.containsKey("password")) {
             throw new IllegalArgumentException("the password is missing");
+        } else if (type == IntegrationType.EMAIL
+                && new IntegrationReader(integration(), Optional.empty())
+                                .target()
+                                .route()
+                        instanceof NotificationConfig.Email email) {
+            // Releases up to 0.6.0 need the port.
+            values.put("server", email.server().toString());
         } else if (type == IntegrationType.WEBHOOK) {
             try {
                 NotificationConfig.Webhook.parse(secrets.getOrDefault("url", ""));

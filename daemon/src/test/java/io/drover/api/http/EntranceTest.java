@@ -97,7 +97,7 @@ class EntranceTest {
         HttpResponse<String> first = send(at("/"));
 
         assertThat(first.statusCode()).isEqualTo(401);
-        assertThat(first.body()).contains("drover page", "<form hidden>").doesNotContain("node1");
+        assertThat(first.body()).contains("drover web-ui", "<form hidden>").doesNotContain("node1");
         for (String path : List.of(
                 "/status.json", "/metrics", "/live", "/healthz", "/page.js", "/api/v1/openapi.json", "/nothing")) {
             assertThat(send(at(path)).statusCode()).as(path).isEqualTo(401);

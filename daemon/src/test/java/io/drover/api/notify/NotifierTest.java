@@ -248,7 +248,7 @@ class NotifierTest {
         assertThat(messages)
                 .map(Notification::title)
                 .containsExactly(
-                        "[prod] INFO: the maintenance run has ended at 1970-01-01T00:00:00Z with 1 host updated");
+                        "[prod] INFO: the rolling update has ended at 1970-01-01T00:00:00Z with 1 host updated");
     }
 
     @Test
@@ -280,7 +280,7 @@ class NotifierTest {
 
         assertThat(messages).singleElement().satisfies(message -> {
             assertThat(message.title()).isEqualTo("[prod] CRITICAL: The update of hv9 has failed");
-            assertThat(message.text()).contains(why, "drover maintenance dismiss hv9");
+            assertThat(message.text()).contains(why, "drover rolling-update dismiss hv9");
         });
     }
 

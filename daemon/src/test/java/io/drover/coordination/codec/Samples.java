@@ -47,6 +47,7 @@ import io.drover.model.settings.LeaseTerms;
 import io.drover.model.settings.PlacementPolicy;
 import io.drover.model.settings.Rack;
 import io.drover.model.settings.Racks;
+import io.drover.model.settings.RaisedLease;
 import io.drover.model.settings.ReadySign;
 import io.drover.model.settings.RuleScope;
 import io.drover.model.settings.ShutdownPolicy;
@@ -348,7 +349,8 @@ final class Samples {
                                 Duration.ofHours(4),
                                 true,
                                 true,
-                                0)
+                                0,
+                                Optional.of(new RaisedLease(Duration.ofSeconds(10), Duration.ofMinutes(5))))
                         .accepting(9))
                 .rules(List.of(new AffinityRule(
                         "apart",

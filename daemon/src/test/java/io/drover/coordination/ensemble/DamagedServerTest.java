@@ -122,6 +122,21 @@ class DamagedServerTest {
         awaitRecords(2, "early");
     }
 
+    @Test
+    void damagedServersTellWhichHasMoreLeft() throws IOException {
+        ensemble = TestEnsemble.start(directory, 2);
+        List.of("early", "late", "last").forEach(name -> create(1, name));
+        List.of(1, 2).forEach(ensemble::stop);
+        zeroLogFrom(1, "late");
+        zeroLogFrom(2, "last");
+        List.of(1, 2).forEach(ensemble::restart);
+        List.of(1, 2).forEach(id -> awaitCondition(id, ServerCondition.DAMAGED));
+
+        assertThat(forcing(2).lastTransaction()).isGreaterThan(forcing(1).lastTransaction());
+        force(2);
+        awaitRecords(2, "early", "late");
+    }
+
     private void force(int id) throws IOException {
         EnsembleForcing.Shrinking plan = forcing(id).plan().orElseThrow();
         ensemble.stop(id);

@@ -90,6 +90,7 @@ class SettingTableTest {
     @Test
     void aBlipAndALeaseThatDisagreeAreRefused() {
         assertThatThrownBy(() -> ClusterSettings.DEFAULTS.with(Map.of("lease.blip", "5s", "lease.duration", "30s")))
-                .hasMessage("lease.blip: it makes lease.duration 7s250ms (expected: only one of the two)");
+                .hasMessage(
+                        "lease.toleratedInterruption: it makes lease.duration 7s250ms (expected: only one of the two)");
     }
 }

@@ -37,7 +37,7 @@ class FaultMessagesTest {
                 .build();
 
         assertThat(FaultMessages.completed(status).getToDoList())
-                .containsExactly("", "when the work is done, resume automatic failover: drover arm");
+                .containsExactly("", "when the work is done, resume automatic failover: drover failover resume");
     }
 
     @Test

@@ -39,7 +39,7 @@ public enum OrdinaryEvent {
     /** Hyper-V's guests are down this long before Windows stops the agent, and the host goes off as much later. */
     private static final Duration SHUTDOWN_STEP = Duration.ofSeconds(10);
 
-    /** The default of {@code drover maintenance}. */
+    /** The default of {@code drover rolling-update}. */
     private static final Duration UPDATE_LIMIT = Duration.ofHours(3);
 
     /** What a rate counts for. */

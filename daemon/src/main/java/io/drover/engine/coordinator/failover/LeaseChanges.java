@@ -33,7 +33,10 @@ public final class LeaseChanges {
     public static void advance(Round round) {
         ClusterSettings settings = round.view().settings();
         LeaseTerms longest = settings.longestLease();
-        boolean isArming = !settings.failover().armed() && round.isArmed();
+        // Arming writes the settings in such a round.
+        boolean isArming = round.isArmed()
+                && (!settings.failover().armed()
+                        || settings.failover().raisedLease().isPresent());
         if (longest.equals(settings.lease()) || isArming) {
             return;
         }

@@ -40,7 +40,7 @@ public final class SafeMode {
         String why = "safe mode: the records are older than what " + newer.get().node()
                 + " remembers, so the cluster database was lost or restored from an old backup, or a forced quorum"
                 + " lacks its last changes. VMs that are missing from it keep running. Add them again (drover"
-                + " restore, or drover vm add), then resume automatic failover with 'drover arm'";
+                + " restore, or drover vm add), then resume automatic failover with 'drover failover resume'";
         ClusterSettings next = view.vms().isEmpty() ? withDefaults(settings) : settings;
         round.put(
                 next.withFailover(next.failover().inSafeMode(why)),

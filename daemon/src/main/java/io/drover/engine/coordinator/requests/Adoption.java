@@ -213,8 +213,8 @@ public final class Adoption {
                             asked.name(),
                             ErrorKind.REFUSED,
                             copy.obstacle() + ", and a VM can have only one manager",
-                            "to show it in the status: add --care watched",
-                            "to adopt the role while the VM runs: add --take-over");
+                            "to show it in the status: add --protection monitor-only",
+                            "to adopt the role while the VM runs: add --adopt");
         }
         if (featureLevel < FeatureLevel.CARE) {
             return refused(

@@ -14,10 +14,14 @@ import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.LeaseTerms;
+import io.drover.model.settings.RaisedLease;
+import io.drover.model.text.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Turns automatic action off for planned work, and back on by request or after a set time. */
@@ -25,7 +29,7 @@ public final class Arming {
 
     private Arming() {}
 
-    /** Records that the disarm period has ended. */
+    /** Records that the suspension has ended, and then shortens a lease that was raised for it. */
     public static void advance(Round round) {
         FailoverPolicy policy = round.view().settings().failover();
         if (!policy.armed() && policy.isArmed(round.view().now())) {
@@ -37,7 +41,48 @@ public final class Arming {
                                     Reason.CLUSTER,
                                     "has resumed automatic failover: the suspension has expired")
                             .by(Operation.SELF));
+        } else if (policy.armed()) {
+            policy.raisedLease().ifPresent(raised -> restoreLease(round, raised));
         }
+    }
+
+    /** Waits while a node could miss the change. The longer lease only delays a failover meanwhile. */
+    private static void restoreLease(Round round, RaisedLease raised) {
+        ClusterSettings settings = round.view().settings();
+        LeaseTerms lease = settings.lease();
+        ClusterSettings next = settings.withFailover(settings.failover().withRaisedLease(Optional.empty()))
+                .withLease(lease.blip().equals(raised.raised()) ? lease.withBlip(raised.usual()) : lease);
+        if (SettingRequests.hindrance(round.view(), next).isEmpty()) {
+            round.put(
+                    next,
+                    Reason.of(
+                                    Severity.INFO,
+                                    EventKind.SETTINGS_CHANGED,
+                                    Reason.CLUSTER,
+                                    tolerance(next) + ", because the planned work is over")
+                            .by(Operation.SELF));
+        }
+    }
+
+    /** A second suspension keeps the usual value from the first. No suspension shortens the lease. */
+    private static ClusterSettings tolerating(ClusterSettings settings, Duration interruption) {
+        Duration now = settings.lease().blip();
+        if (interruption.compareTo(now) <= 0) {
+            return settings;
+        }
+        ClusterSettings next = ClusterSettings.SETTINGS.with(settings, Map.of("lease.blip", interruption));
+        Duration usual = settings.failover()
+                .raisedLease()
+                .filter(earlier -> earlier.raised().equals(now))
+                .map(RaisedLease::usual)
+                .orElse(now);
+        return next.withFailover(next.failover()
+                .withRaisedLease(Optional.of(new RaisedLease(usual, next.lease().blip()))));
+    }
+
+    private static String tolerance(ClusterSettings settings) {
+        return "tolerates network interruptions of "
+                + DurationText.format(settings.lease().blip());
     }
 
     static Verdict disarm(ClusterView view, Request.Disarm request) {
@@ -48,28 +93,38 @@ public final class Arming {
                     "automatic failover is not suspended",
                     "for: the duration is too short (expected: more than 0s)"));
         }
-        FailoverPolicy policy = view.settings().failover();
+        ClusterSettings settings;
+        try {
+            settings = request.toleratedInterruption()
+                    .map(interruption -> tolerating(view.settings(), interruption))
+                    .orElse(view.settings());
+        } catch (IllegalArgumentException e) {
+            return new Verdict.Refused(RequestError.of(
+                    ErrorKind.USAGE, "automatic failover is not suspended", String.valueOf(e.getMessage())));
+        }
+        FailoverPolicy policy = settings.failover();
         if (policy.mode() == FailoverPolicy.Mode.SAFE_MODE) {
             // Planned work must neither hide the loss of records nor set a time at which it is forgotten.
             return changed(
-                    view,
+                    settings,
                     request.context(),
                     policy,
                     Severity.WARNING,
                     "stays in safe mode, with automatic failover suspended, until you run 'drover restore'"
-                            + " or 'drover arm'"
+                            + " or 'drover failover resume'"
                             + Verdicts.because(request.context()));
         }
         Optional<Instant> until = length.map(view.now()::plus);
         FailoverPolicy next = policy.disarmed(until, request.context().reason());
         String reason = request.context().reason();
         return changed(
-                view,
+                settings,
                 request.context(),
                 next,
                 Severity.WARNING,
                 "has suspended automatic failover" + until.map(Arming::until).orElse("")
                         + ": automatic fencing, starts and moves are off"
+                        + (request.toleratedInterruption().isPresent() ? ", and it " + tolerance(settings) : "")
                         + (reason.isEmpty() ? "" : " (" + reason + ")"));
     }
 
@@ -86,12 +141,12 @@ public final class Arming {
                     "drover status");
         }
         FailoverPolicy next = view.settings().failover().rearmed().accepting(SafeMode.accepted(view));
-        return changed(view, request.context(), next, Severity.INFO, "has resumed automatic failover");
+        return changed(view.settings(), request.context(), next, Severity.INFO, "has resumed automatic failover");
     }
 
     private static Verdict changed(
-            ClusterView view, Request.Context context, FailoverPolicy next, Severity severity, String text) {
-        ClusterSettings settings = view.settings().withFailover(next);
+            ClusterSettings before, Request.Context context, FailoverPolicy next, Severity severity, String text) {
+        ClusterSettings settings = before.withFailover(next);
         return new Verdict.Accepted(
                 new Proposal(
                         Optional.empty(),

@@ -19,10 +19,12 @@ import io.drover.model.node.NodeRecordBuilder;
 import io.drover.model.node.ProofKind;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.model.settings.IntegrationType;
 import io.drover.model.text.Summaries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Handles the fence, confirm-dead and clear-quarantine requests. */
 final class FencingRequests {
@@ -41,6 +43,9 @@ final class FencingRequests {
                 settled(record, what).filter(unused -> !mayStillBeOn).or(() -> fenceRefusal(view, found.get(), what));
         if (refusal.isPresent()) {
             return refusal.get();
+        }
+        if (isCoordinator(view, record.id()) && !request.context().dryRun()) {
+            return new Verdict.ForNextCoordinator("it is to be fenced, and cannot do that itself");
         }
         String who = "requested by " + request.context().actor() + Verdicts.because(request.context());
         return Verdicts.put(
@@ -69,23 +74,46 @@ final class FencingRequests {
                     what,
                     "it is being fenced already: " + NodeStates.fencingProgress(node, view),
                     "drover node show " + id));
-        } else if (view.findings().self().equals(Optional.of(id))) {
+        } else if (isCoordinator(view, id) && !hasSuccessor(view)) {
             return Optional.of(Verdicts.refused(
-                    what,
-                    "it is the coordinator, which cannot fence itself",
-                    "stop the agent on " + id + ", and ask again once another node coordinates"));
+                    what, "it is the coordinator, and no other host could take that over", "drover node list"));
         } else if (node.record().witness()) {
             return Optional.of(
                     Verdicts.refused(what, "it is a witness and runs no VMs", "drover quorum remove-voter " + id));
         }
         boolean lives = NodeStates.isHeard(node, view.now());
-        return lives && !view.findings().fenceable().contains(id)
+        return lives && !mayHaveDevice(view, id)
                 ? Optional.of(Verdicts.refused(
                         what,
                         "it is reachable and has no fencing device, so it would rejoin at once",
                         "drover node drain " + id,
                         "switch the host off, then ask again"))
                 : Optional.empty();
+    }
+
+    /** No node uses its own device. The next coordinator knows for certain whether this one has any. */
+    private static boolean mayHaveDevice(ClusterView view, NodeId node) {
+        Set<NodeId> known = view.findings().fenceable();
+        return isCoordinator(view, node)
+                ? !known.isEmpty()
+                        || view.settings()
+                                .integrations()
+                                .find(IntegrationType.BMC, node.value())
+                                .isPresent()
+                : known.contains(node);
+    }
+
+    private static boolean isCoordinator(ClusterView view, NodeId node) {
+        return view.findings().self().equals(Optional.of(node));
+    }
+
+    private static boolean hasSuccessor(ClusterView view) {
+        return view.nodes().values().stream()
+                .anyMatch(other -> !isCoordinator(view, other.id())
+                        && !other.record().witness()
+                        && other.record().fencing() == FencingState.CLEAR
+                        && other.live().isPresent()
+                        && NodeStates.isHeard(other, view.now()));
     }
 
     static Verdict confirmDead(ClusterView view, Request.ConfirmDead request) {

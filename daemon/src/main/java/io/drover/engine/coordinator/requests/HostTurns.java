@@ -87,8 +87,8 @@ public final class HostTurns {
         boolean isOverridden =
                 new UpdatedHost(view, host).turn().isPresent() && !host.record().isPausedByUpdate();
         return isOutOfTurn || isOverridden
-                ? Optional.of(
-                        Verdicts.refused(what, "the rolling update no longer works on it", "drover maintenance status"))
+                ? Optional.of(Verdicts.refused(
+                        what, "the rolling update no longer works on it", "drover rolling-update status"))
                 : Optional.empty();
     }
 

@@ -99,7 +99,7 @@ final class KeepRequests {
             ClusterView view, VmRecord before, VmRecord after, Request.KeepVm request, String choice) {
         List<String> texts = new ArrayList<>(List.of(choice + Verdicts.because(request.context())));
         if (after.spec().care() != before.spec().care()) {
-            texts.add("has care=moved, because a replica cannot be highly available until replication is"
+            texts.add("is migration only, because a replica cannot be highly available until replication is"
                     + " reversed or removed");
         }
         for (OtherCopy copy : after.otherCopies()) {

@@ -137,8 +137,8 @@ public final class MaintenanceOrders {
                             .map(at -> "another rolling update is planned for " + at.truncatedTo(ChronoUnit.SECONDS))
                             .orElse("the previous rolling update has not ended: "
                                     + last.run().counts()),
-                    "drover maintenance status",
-                    "to end it: drover maintenance cancel"));
+                    "drover rolling-update status",
+                    "to end it: drover rolling-update cancel"));
         }
         return last.leftDrained().stream()
                 .findFirst()
@@ -157,7 +157,7 @@ public final class MaintenanceOrders {
                 .map(node -> Verdicts.refused(
                         NOT_BEGUN,
                         node + " did not work after its last update, and the same patch could break the next host",
-                        "fix the host, then: drover maintenance dismiss " + node));
+                        "fix the host, then: drover rolling-update dismiss " + node));
     }
 
     private static Optional<Verdict> unlessFuture(ClusterView view, Request.StartMaintenance request) {
@@ -200,7 +200,7 @@ public final class MaintenanceOrders {
                     "the cluster functional level is too low for the cluster to orchestrate a rolling update",
                     "once all nodes run this version: drover upgrade commit"));
         } else if (!view.settings().failover().isArmed(view.now())) {
-            return Optional.of(Verdicts.refused(what, "automatic failover is suspended", "drover arm"));
+            return Optional.of(Verdicts.refused(what, "automatic failover is suspended", "drover failover resume"));
         }
         List<NodeId> unable = hosts.stream()
                 .filter(node ->
@@ -212,7 +212,7 @@ public final class MaintenanceOrders {
                         what,
                         "no update command is configured on " + Summaries.names(unable),
                         "on Windows: Install-Drover.ps1 -WindowsUpdate; on Linux: drover-update --enable",
-                        "or supply your own command: drover maintenance run --command C"));
+                        "or supply your own command: drover rolling-update run --command C"));
     }
 
     static Verdict resume(ClusterView view, Request.ResumeMaintenance request) {
@@ -221,7 +221,7 @@ public final class MaintenanceOrders {
         Maintenance run = last.run();
         Optional<MaintenanceOrder> open = view.settings().openOrder();
         if (run.pending().isEmpty()) {
-            return Verdicts.refused(what, "no rolling update is in progress", "drover maintenance status");
+            return Verdicts.refused(what, "no rolling update is in progress", "drover rolling-update status");
         } else if (open.isPresent()) {
             return run.isPaused() ? taken(view, request.context(), run, open.get(), "continues") : unchanged(view);
         } else if (!run.runner().isEmpty() && !last.isRunnerSilent() && !request.force()) {

@@ -31,7 +31,7 @@ final class MaintenanceRequests {
         Maintenance next = request.next().withChangedAt(stored.flatMap(Maintenance::changedAt));
         boolean isRepeated = stored.equals(Optional.of(next));
         if (!isRepeated && next.revision() != stored.map(Maintenance::revision).orElse(0L) + 1) {
-            return Verdicts.refused(what, "somebody else has just changed it", "drover maintenance status");
+            return Verdicts.refused(what, "somebody else has just changed it", "drover rolling-update status");
         }
         if (next.pending().size() + next.done().size() + next.failed().size() > Limits.NODES
                 || Stream.concat(
@@ -48,11 +48,11 @@ final class MaintenanceRequests {
             return Verdicts.refused(
                     what,
                     "the cluster may still be running the update command on its current host",
-                    "stop it after that host, and then resume it: drover maintenance pause");
+                    "stop it after that host, and then resume it: drover rolling-update pause");
         }
         Optional<String> objection = HostTurns.objectionToReboot(view, next);
         if (objection.isPresent()) {
-            return Verdicts.refused("the reboot is not ordered", objection.get(), "drover maintenance status");
+            return Verdicts.refused("the reboot is not ordered", objection.get(), "drover rolling-update status");
         }
         if (request.context().dryRun()) {
             return new Verdict.Planned(Plan.EMPTY);

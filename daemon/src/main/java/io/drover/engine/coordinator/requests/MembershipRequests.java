@@ -102,7 +102,7 @@ final class MembershipRequests {
                     + " --reason TEXT");
         }
         if (!view.settings().failover().isArmed(view.now())) {
-            steps.add("no VMs are released while automatic failover is suspended; resume it: drover arm");
+            steps.add("no VMs are released while automatic failover is suspended; resume it: drover failover resume");
         }
         steps.add("repeat this once the VMs are released, which takes a few seconds");
         return steps.toArray(String[]::new);

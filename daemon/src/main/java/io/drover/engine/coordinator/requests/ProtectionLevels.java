@@ -54,7 +54,7 @@ final class ProtectionLevels {
                     "its protection level can only be '" + Words.of(next.degree()) + "', because "
                             + mobilityLimit.text(),
                     mobilityLimit == MobilityLimit.ROLE
-                            ? "remove it from Drover, and add it with --take-over"
+                            ? "remove it from Drover, and add it with --adopt"
                             : "change that in Hyper-V first"));
         }
         return new Round(view)
@@ -76,6 +76,6 @@ final class ProtectionLevels {
                         : Verdicts.refused(
                                 what,
                                 Obstacles.watched(vm.id()).why(),
-                                "drover vm set " + vm.id().argument() + " care=moved"));
+                                "drover vm set " + vm.id().argument() + " protection=migration-only"));
     }
 }

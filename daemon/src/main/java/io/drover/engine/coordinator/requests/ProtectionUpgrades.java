@@ -47,6 +47,6 @@ public final class ProtectionUpgrades {
                         Severity.INFO,
                         EventKind.VM_SETTINGS_CHANGED,
                         vm.id(),
-                        "has care=protected from now on, because " + host.id() + " could start it"));
+                        "is highly available from now on, because " + host.id() + " could start it"));
     }
 }

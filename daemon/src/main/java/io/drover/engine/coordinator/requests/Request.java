@@ -223,7 +223,13 @@ public sealed interface Request {
     record Arm(Context context) implements Request {}
 
     /** Turn automatic action off until the cluster is armed, or for the given time. */
-    record Disarm(Context context, Optional<Duration> length) implements Request {}
+    record Disarm(Context context, Optional<Duration> length, Optional<Duration> toleratedInterruption)
+            implements Request {
+        /** Leaves the lease as it is. */
+        public Disarm(Context context, Optional<Duration> length) {
+            this(context, length, Optional.empty());
+        }
+    }
 
     /** Cancel a VM's move in progress. */
     record CancelVm(Context context, VmId vm) implements Request {}

@@ -63,7 +63,7 @@ public final class RoleAdoption {
                         vm,
                         "its Windows cluster fails it over, and Drover would not: " + why,
                         "fix that first",
-                        "to adopt it as migration only: add --care moved"));
+                        "to adopt it as migration only: add --protection migration-only"));
     }
 
     private static Optional<String> noHeir(ClusterView view, VmSpec vm, List<String> heirs, Discovery found) {

@@ -180,7 +180,8 @@ final class SettingRequests {
         return settings.rules().stream().mapToInt(rule -> rule.vms().size()).sum();
     }
 
-    private static Optional<String> hindrance(ClusterView view, ClusterSettings next) {
+    /** Returns why the lease cannot change to that of these settings now. */
+    static Optional<String> hindrance(ClusterView view, ClusterSettings next) {
         Duration before = view.settings().lease().duration();
         if (next.lease().duration().compareTo(before) >= 0) {
             return Optional.empty();

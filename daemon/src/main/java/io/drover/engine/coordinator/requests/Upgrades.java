@@ -61,7 +61,7 @@ public final class Upgrades {
                     REFUSED,
                     name + " does not report, so its version is unknown",
                     "start its agent",
-                    "if it is permanently gone: drover node remove " + node.id()));
+                    "if it is permanently gone: drover node evict " + node.id()));
         }
         NodeReport report = node.report().orElseThrow();
         if (report.abilities().featureLevel() < FeatureLevel.NEWEST) {

@@ -36,6 +36,13 @@ public sealed interface Verdict {
         }
     }
 
+    /**
+     * Only another node can carry the request out. The coordinator steps down, and the client asks the next one.
+     *
+     * @param why worded to follow "no longer coordinates:"
+     */
+    record ForNextCoordinator(String why) implements Verdict {}
+
     /** The request is refused. Nothing changes. */
     record Refused(RequestError problem) implements Verdict {}
 }

@@ -69,7 +69,7 @@ public final class Advice {
         return lease.blip().compareTo(usual) >= 0
                 ? Optional.empty()
                 : Optional.of("a network interruption of more than " + DurationText.format(lease.blip())
-                        + " can pause VMs; unless failover has to be this fast: drover config set lease.blip="
+                        + " can pause VMs; unless failover has to be this fast: drover config set lease.toleratedInterruption="
                         + DurationText.format(usual));
     }
 
@@ -87,7 +87,7 @@ public final class Advice {
                 + " to pause its VMs turns them off in a long network interruption; to allow "
                 + DurationText.format(usual) + ", which delays fencing by "
                 + DurationText.format(usual.minus(lease.pauseBefore())) + ": drover config set lease.pauseBefore="
-                + DurationText.format(usual) + " lease.blip=" + DurationText.format(lease.blip()));
+                + DurationText.format(usual) + " lease.toleratedInterruption=" + DurationText.format(lease.blip()));
     }
 
     private static Optional<String> onFaults(ClusterView view) {
@@ -113,6 +113,6 @@ public final class Advice {
         return unable.isEmpty() || view.settings().maintenance().window().equals(MaintenanceWindow.NONE)
                 ? Optional.empty()
                 : Optional.of("the maintenance window will pass unused, because no update command is configured on "
-                        + Summaries.names(unable) + "; see: drover maintenance start --dry-run");
+                        + Summaries.names(unable) + "; see: drover rolling-update start --dry-run");
     }
 }

@@ -53,7 +53,7 @@ class EvictionTest {
                 .doesNotContain("runs no VMs");
         assertThat(String.join("; ", cluster.refused(Requests.removeNode("hv3")).remedies()))
                 .contains("drover node confirm-dead hv3 --reason")
-                .doesNotContain("drover arm");
+                .doesNotContain("drover failover resume");
         cluster.ask(Requests.confirmDead("hv3", false));
         evict();
 

@@ -56,7 +56,7 @@ class PlannedFailoverRequestsTest {
         permitAll();
         assertThat(drainPreview().blocked())
                 .hasSize(2)
-                .allMatch(each -> each.remedy().equals("drover host rehearse hv1 hv2 --planned-failover"));
+                .allMatch(each -> each.remedy().equals("drover host test-failover hv1 hv2 --planned-failover"));
 
         pair.rehearse();
         assertThat(drainPreview().moves())

@@ -42,7 +42,7 @@ class ProtectionLevelsTest {
         for (Request request : List.of(Requests.stop("db"), Requests.start("db"), Requests.migrate("db"))) {
             RequestError problem = cluster.refused(request);
             assertThat(problem.why()).isEqualTo("it is only monitored");
-            assertThat(problem.remedies()).containsExactly("drover vm set db care=moved");
+            assertThat(problem.remedies()).containsExactly("drover vm set db protection=migration-only");
         }
     }
 

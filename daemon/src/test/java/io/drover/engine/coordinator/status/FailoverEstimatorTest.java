@@ -51,7 +51,7 @@ class FailoverEstimatorTest {
     @Test
     void aClusterWithOneSecondToPauseIsAdvisedOfTheCommandForSix() {
         assertThat(Advice.onTimeToPause(cluster.view()).orElseThrow())
-                .endsWith("drover config set lease.pauseBefore=6s lease.blip=10s");
+                .endsWith("drover config set lease.pauseBefore=6s lease.toleratedInterruption=10s");
 
         cluster.model.settings(cluster.model.settings().with(Map.of("lease.pauseBefore", "6s", "lease.blip", "10s")));
 

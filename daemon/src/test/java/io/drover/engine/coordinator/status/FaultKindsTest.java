@@ -325,7 +325,7 @@ class FaultKindsTest extends AffinityRulesFixture {
     void settingsOfAnEarlierReleaseAreAdvisedAgainstButNoProblem() {
         assertThat(StatusResponses.of(cluster.view(), key -> Optional.empty()).getAdviceList())
                 .satisfiesExactly(
-                        lease -> assertThat(lease).contains("more than 1s250ms", "lease.blip=10s"),
+                        lease -> assertThat(lease).contains("more than 1s250ms", "lease.toleratedInterruption=10s"),
                         faults -> assertThat(faults).contains("fatal hardware error", "health.emptyOnFault=true"));
         assertThat(faults()).isEmpty();
     }

@@ -253,7 +253,7 @@ class WindowsHealthTest {
         WindowsModel pair = new WindowsModel(2);
         assertThat(pair.status().getAdviceList())
                 .doesNotContain(FaultCatalog.NO_WITNESS)
-                .anyMatch(advice -> advice.endsWith("drover vm add --all --care watched"));
+                .anyMatch(advice -> advice.endsWith("drover vm add --all --protection monitor-only"));
 
         pair.monitorAll();
         assertThat(pair.status().getProblemsList()).isEmpty();
