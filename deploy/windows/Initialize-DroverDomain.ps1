@@ -98,8 +98,11 @@ if (-not $NoDelegation) {
     $delegation = Invoke-Drover -Argument $arguments -Failure 'Nothing was changed'
     & ([scriptblock]::Create($delegation -join "`n"))
 }
+$isFirstRun = $null -eq (Get-ADServiceAccount -Filter "Name -eq '$Account'")
 Initialize-Account -Computer $computers
-if (-not $WhatIfPreference) {
+if (-not $isFirstRun -and -not $WhatIfPreference) {
+    Write-Output "The account $Account`$ is ready for $($Hosts -join ', '). To add a host to a cluster, create its token on any node: drover node token NAME"
+} elseif (-not $WhatIfPreference) {
     $witness = if ($Hosts.Count -eq 2) { " -WitnessHost $(@($FileServer + 'A-THIRD-MACHINE')[0])" }
     $others = if (-not $NoDelegation) { " -OtherHosts $($Hosts -ne $Hosts[0] -join ', ')$witness" }
     Write-Output "The account $Account`$ is ready. On $($Hosts[0]): .\windows\Install-Drover.ps1 -Cluster NAME$others"

@@ -166,6 +166,7 @@ if (-not $SelfTest) {
 }
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Layout.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Launcher.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\CertificateLogin.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Account.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Network.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Service.ps1')

@@ -4,7 +4,7 @@ Removes Drover's service, scheduled tasks, firewall rules, shutdown script and e
 the services' shutdown order, and the VMs' automatic start and recovery actions. Data stays unless -RemoveData is given.
 
 .DESCRIPTION
-First drain the host (drover node drain), or suspend automatic failover (drover disarm). Otherwise the watchdog process,
+First drain the host (drover node drain), or suspend automatic failover (drover failover suspend). Otherwise the watchdog process,
 which continues after the service stops, would pause the highly available VMs on this host. If the watchdog process is
 still active, the script restarts the service and removes nothing.
 
@@ -19,7 +19,7 @@ All hosts share that account, so use this switch only when you remove the whole 
 
 .PARAMETER RemoveData
 Also deletes ProgramData\Drover, which contains the logs, the configuration, the node's lease and voting state, and any
-ZooKeeper data. Use this switch only after evicting the node (drover node remove).
+ZooKeeper data. Use this switch only after evicting the node (drover node leave --for-good).
 
 .EXAMPLE
 .\Uninstall-Drover.ps1 -WhatIf
@@ -95,7 +95,7 @@ if ($null -ne $service -and $PSCmdlet.ShouldProcess("service $serviceName", 'sto
         if ($wasRunning) {
             Start-Service -Name $serviceName
         }
-        throw "Nothing was removed: the watchdog process is still active, and would pause the highly available VMs on this host. While the service is running, drain the host (drover node drain NODE --wait), or suspend automatic failover to keep the VMs running here (drover disarm --reason TEXT). If the cluster is unreachable, turn the VMs off. Then run this script again."
+        throw "Nothing was removed: the watchdog process is still active, and would pause the highly available VMs on this host. While the service is running, drain the host (drover node drain NODE --wait), or suspend automatic failover to keep the VMs running here (drover failover suspend --reason TEXT). If the cluster is unreachable, turn the VMs off. Then run this script again."
     }
     & $procrun "//DS//$serviceName"
     if ($LASTEXITCODE -ne 0) {

@@ -3,7 +3,7 @@
 Installs Windows updates on a host that a rolling update has drained.
 
 .DESCRIPTION
-Use this script as the update command of "drover maintenance run". Run that command on a machine outside the cluster,
+Use this script as the update command of "drover rolling-update run". Run that command on a machine outside the cluster,
 as an administrator of the hosts. The script installs the software updates that Windows Update or WSUS has assigned to
 the host, and exits with 3010 if the host needs a reboot.
 
@@ -26,7 +26,7 @@ Acts on this machine instead of a remote host. The agent uses this switch after 
 For the scheduled task: with -Here, writes the result to this file as JSON instead of reporting it.
 
 .EXAMPLE
-drover maintenance run --limit 3h --command "powershell -File Update-DroverHost.ps1" --reboot-command "powershell -File Update-DroverHost.ps1 -Reboot"
+drover rolling-update run --limit 3h --command "powershell -File Update-DroverHost.ps1" --reboot-command "powershell -File Update-DroverHost.ps1 -Reboot"
 #>
 [CmdletBinding()]
 param(
@@ -40,7 +40,7 @@ Set-StrictMode -Version Latest
 $ErrorActionPreference = 'Stop'
 
 if (-not $Here -and -not $env:DROVER_NODE) {
-    throw 'DROVER_NODE is not set: this is a command for drover maintenance run.'
+    throw 'DROVER_NODE is not set: this is a command for drover rolling-update run.'
 }
 if ($Reboot -and $Here) {
     # The delay lets the cluster learn that the reboot was ordered. The reason is a planned hotfix.

@@ -55,7 +55,7 @@ function Test-Drain {
 function Test-Update {
     Invoke-Procedure 'update: Run a rolling update' @{
         '*-WindowsUpdate' = { Wait-Healthy }
-        'drover maintenance start --nodes hv2' = {
+        'drover rolling-update start --nodes hv2' = {
             Wait-Until 'hv2 is told to reboot' { Test-Path "$env:STAND_IN/hv2/reboot-requested" }
             Stop-Machine hv2
             Start-Machine hv2

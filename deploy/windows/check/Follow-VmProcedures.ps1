@@ -47,11 +47,11 @@ function Test-TestFailover {
 }
 
 function Test-Confirmation {
-    drover disarm --reason 'the cluster must not fence hv3 itself'
+    drover failover suspend --reason 'the cluster must not fence hv3 itself'
     Stop-Machine hv3
     Wait-Until 'hv3 can be confirmed' { (Get-DroverExitCode node confirm-dead hv3 --reason test --dry-run) -eq 0 }
     Invoke-Procedure 'recovery: Confirm that a host is off'
-    drover arm
+    drover failover resume
     Wait-RunningFrom vm03 '\\fs\vms\vm03\drover\*'
     Assert-Restarts 1
     Start-Machine hv3
@@ -103,7 +103,7 @@ function Test-PreviousConfiguration {
     Wait-Until 'the cluster has given up starting vm03' { (Get-ClusteredVm vm03).state -eq 'Failed' }
     Start-Machine hv3
     Wait-Until 'the status refers to the procedure' { (Read-StatusText) -match 'Go back to the previous configuration' }
-    Invoke-Procedure 'recovery: Go back to the previous configuration' -Failing 'drover host rehearse*' @{
+    Invoke-Procedure 'recovery: Go back to the previous configuration' -Failing 'drover host test-failover*' @{
         'drover vm stop*' = { Restore-PreviousConfiguration vm03 hv3 }
     }
     Wait-RunningFrom vm03 '\\fs\vms\vm03'

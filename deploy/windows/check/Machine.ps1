@@ -7,11 +7,9 @@ $data = "$env:STAND_IN/Program Data/Drover"
 $thumbprint = 'A' * 40
 $issuer = 'B' * 40
 
-function New-Package {
-    foreach ($folder in "$package/bin", "$package/windows/lib", "$env:STAND_IN/System32", "$env:STAND_IN/Modules/Hyper-V", "$env:STAND_IN/Modules/ActiveDirectory") {
-        $null = [System.IO.Directory]::CreateDirectory($folder)
-    }
-    $scripts = Split-Path -Path $PSScriptRoot -Parent
+# Makes a folder like that of an unpacked zip, with the scripts of this checkout or of another.
+function Expand-Package([string] $package, [string] $scripts = (Split-Path -Path $PSScriptRoot -Parent)) {
+    "$package/bin", "$package/windows/lib" | ForEach-Object { $null = [System.IO.Directory]::CreateDirectory($_) }
     foreach ($file in @(Get-ChildItem "$scripts/*.ps1") + @(Get-ChildItem "$scripts/lib/*.ps1")) {
         $text = [System.IO.File]::ReadAllText($file)
         foreach ($type in $typeStandIns.Keys) {
@@ -21,9 +19,14 @@ function New-Package {
         [System.IO.File]::WriteAllText("$package/windows$($file.FullName.Substring($scripts.Length))", $text.Replace("`n", "`r`n"))
     }
     'drover.cmd', 'prunsrv.exe' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$package/bin/$_" }
-    'gpupdate.exe', 'icacls.exe', 'powercfg.exe', 'secedit.exe', 'setspn.exe', 'shutdown.exe', 'winrm.cmd' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$env:STAND_IN/System32/$_" }
+}
+
+function New-Package {
+    Expand-Package $package
+    'System32', 'Modules/Hyper-V', 'Modules/ActiveDirectory' | ForEach-Object { $null = [System.IO.Directory]::CreateDirectory("$env:STAND_IN/$_") }
+    'gpupdate.exe', 'icacls.exe', 'klist.exe', 'powercfg.exe', 'secedit.exe', 'setspn.exe', 'shutdown.exe', 'winrm.cmd' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$env:STAND_IN/System32/$_" }
     'Hyper-V', 'ActiveDirectory' | ForEach-Object { Set-Content "$env:STAND_IN/Modules/$_/$_.psm1" '' }
-    $env:DROVER_BIN = (Resolve-Path "$scripts/../bin").Path
+    $env:DROVER_BIN = (Resolve-Path "$PSScriptRoot/../../bin").Path
     $env:PSModulePath += ":$env:STAND_IN/Modules"
     $env:PATH += ":$env:STAND_IN/System32"
     $env:TMPDIR = $env:STAND_IN
@@ -56,6 +59,7 @@ function Reset-Machine([string] $Name = 'hv1') {
     $null = [System.IO.Directory]::CreateDirectory("$data/guard")
     Set-Content "$data/agent.yaml", "$data/guard/guard.lock" ''
     Set-Content "$env:MACHINE/rights.inf" '[Privilege Rights]', 'SeServiceLogonRight = *S-1-5-83-0' -Encoding Unicode
+    Set-Content "$env:MACHINE/status.json" (@{ answeredBy = $Name; nodes = @(@{ name = $Name; state = 'Up' }) } | ConvertTo-Json)
     $global:machine = @{
         Version      = '10.0.20348'
         Computer     = @{ PartOfDomain = $true; DNSHostName = $Name.ToUpper(); Domain = 'corp.example' }

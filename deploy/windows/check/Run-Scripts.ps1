@@ -45,8 +45,8 @@ function Read-Change {
 
 # Runs a script in a pipeline of its own, as a console does. Under this file's "try", errors that a script would
 # run past would stop it instead. Returns output and warnings.
-function Invoke-Script([string] $Name, [hashtable] $Arguments) {
-    $shell = [powershell]::Create('CurrentRunspace').AddCommand("$package/windows/$Name.ps1").AddParameters($Arguments)
+function Invoke-Script([string] $Name, [hashtable] $Arguments, [string] $From = $package) {
+    $shell = [powershell]::Create('CurrentRunspace').AddCommand("$From/windows/$Name.ps1").AddParameters($Arguments)
     $shell.Commands.Commands[0].MergeMyResults('Warning', 'Output')
     $shell.Commands.Commands[0].MergeMyResults('Information', 'Output')
     $shell.Invoke()
@@ -98,8 +98,8 @@ Test-Case 'the installer prepares a host in a domain' {
     $listener = $machine.WSMan[$listenerPath]
     Assert-Equal ($listener.HostName, $listener.CertificateThumbprint, $machine.WSMan.Count) "hv1.corp.example; $thumbprint; 2"
     Assert-Equal $machine.Services.WinRM['Status', 'StartType'] 'Running; Automatic'
-    Assert-Equal (Get-Rule) (('Agent True Inbound Allow TCP 7443 7480 2181 2888 3888', 'Migration True Inbound Allow TCP 6600',
-            'WinRM-HTTPS True Inbound Allow TCP 5986' | ForEach-Object { "Drover-$_ LocalSubnet 192.0.2.12 Any" }) -join '; ')
+    Assert-Equal (Get-Rule) (('Agent True Inbound Allow TCP 7443 2181 2888 3888', 'Migration True Inbound Allow TCP 6600',
+            'WebUI True Inbound Allow TCP 7480', 'WinRM-HTTPS True Inbound Allow TCP 5986' | ForEach-Object { "Drover-$_ LocalSubnet 192.0.2.12 Any" }) -join '; ')
     Assert-Equal $machine.VMHost['VirtualMachineMigrationEnabled', 'VirtualMachineMigrationAuthenticationType'] 'True; Kerberos'
     Assert-Equal (Get-Content "$env:MACHINE/rights.inf")[-1] 'SeServiceLogonRight = *S-1-5-83-0,*S-1-5-21-1-2-3-4'
     Assert-Equal $machine.Members 'S-1-5-32-544 S-1-5-21-1-2-3-4'
@@ -149,6 +149,7 @@ Test-Case 'a change that is left out is named' {
         'Set-ShutdownScript' = 'shutdown script'; 'Register-HypervLog' = 'event log'; 'Protect-DataFolder' = 'is restricted'
         'Set-FirewallRule -Name \$firewallRules.WinRm' = 'Drover-WinRM-HTTPS'; 'Set-FirewallRule -Name \$firewallRules.Migration' = 'Drover-Migration'
         'Set-FirewallRule -Name \$firewallRules.Agent' = 'Drover-Agent'; 'Register-EventSource' = 'event source'
+        'Set-FirewallRule -Name \$firewallRules.WebUi' = 'Drover-WebUI'
         'Install-AgentService' = 'service drover-agent'; 'Set-SearchPath' = 'on the PATH'
         'Set-ShutdownOrder' = 'PreshutdownOrder'; 'Register-ServiceTask' = 'scheduled tasks'
         '\$thumbprint = New-HostCertificate' = 'has a certificate'; 'Write-Node' = 'agent.yaml is written'; 'Disable-Sleep' = 'sleep is off'
@@ -232,7 +233,7 @@ function Get-Plan([hashtable] $Options = @{}) {
 
 function Assert-ForRolesOnly {
     Assert-Equal ($machine.VMHost.VirtualMachineMigrationAuthenticationType, $machine.Networks.Count, $directory.ShareAccess.Count) 'CredSSP; 0; 0'
-    Assert-Equal ($machine.Rules.Keys | Sort-Object) 'Drover-Agent; Drover-WinRM-HTTPS'
+    Assert-Equal ($machine.Rules.Keys | Sort-Object) 'Drover-Agent; Drover-WebUI; Drover-WinRM-HTTPS'
 }
 
 function Assert-ForOwnVms {
@@ -262,9 +263,9 @@ Test-Case 'on a Windows node, two installations and the removal leave live migra
     Assert-Like (Get-Content "$env:SystemRoot/System32/GroupPolicy/Machine/Scripts/scripts.ini") '*0CmdLine=*drover-shutdown.cmd*'
     Read-Change
     Assert-Equal (Install @{ Start = $true }) ''
-    Assert-Equal (Read-Change) 'set rule Drover-WinRM-HTTPS; set rule Drover-Agent; set access; install service; set logon'
+    Assert-Equal (Read-Change) 'set rule Drover-WinRM-HTTPS; set rule Drover-WebUI; set rule Drover-Agent; set access; install service; set logon'
     Uninstall @{ RevokeFileServerRights = $true }
-    Assert-Equal (Read-Change) 'stop drover-agent; delete service; remove rule Drover-Agent; remove rule Drover-WinRM-HTTPS; update policy; set PreshutdownOrder'
+    Assert-Equal (Read-Change) 'stop drover-agent; delete service; remove rule Drover-Agent; remove rule Drover-WebUI; remove rule Drover-WinRM-HTTPS; update policy; set PreshutdownOrder'
     Assert-Equal (Get-MigrationSetting) $before
 }
 
@@ -334,7 +335,7 @@ Test-Case 'a witness ignores the Windows cluster that it is in' {
     Join-WindowsCluster hv1, hv2
     $machine.Services.ClusSvc.Status = 'Stopped'
     Invoke-Script 'Install-Drover' @{ Witness = $true; ConfigPath = "$data/agent.yaml" }
-    Assert-Equal (Get-Rule) 'Drover-Agent True Inbound Allow TCP 7443 7480 2181 2888 3888 LocalSubnet Any'
+    Assert-Equal (Get-Rule) 'Drover-Agent True Inbound Allow TCP 7443 2181 2888 3888 LocalSubnet Any; Drover-WebUI True Inbound Allow TCP 7480 LocalSubnet Any'
 }
 
 Test-Case 'a Windows node in a workgroup keeps the port for live migration' {
@@ -486,7 +487,7 @@ Test-Case 'the domain gets the account and the delegation, and later only what i
     Assert-Like $directory.Computers.hv1['msDS-AllowedToDelegateTo'] '*Migration Service/hv2.corp.example*cifs/fs.corp.example*'
     Initialize-Domain hv1, hv2
     Assert-Equal (Read-Change) ''
-    Initialize-Domain hv2, hv3
+    Assert-Like (Initialize-Domain hv2, hv3) '*drover node token NAME'
     Assert-Equal $directory.Accounts.drover.PrincipalsAllowedToRetrieveManagedPassword 'CN=hv1; CN=hv2; CN=hv3'
 }
 
@@ -499,6 +500,7 @@ Test-Case 'with several domain controllers, a new root key has to be waited for'
 Test-Case 'it passes paths with spaces, "&" and a trailing backslash whole, and keeps JAVA_HOME' {
     Set-Content "$env:STAND_IN/R&D.yaml" ''
     Install @{ JavaHome = 'C:\Program Files\Java 17\' }
+    Remove-Item "$env:MACHINE/service"
     Install @{ ConfigPath = "$env:STAND_IN/R&D.yaml" }
     $first = "service install --config ""$data/agent.yaml"" --java-home ""C:\Program Files\Java 17"""
     $second = "service install --config ""$env:STAND_IN/R&D.yaml"""
@@ -668,7 +670,7 @@ Test-Case 'the uninstaller removes service and rules, and data only with -Remove
     Install @{ Start = $true }
     Read-Change
     Assert-Like (Uninstall) 'Data and logs were left in *'
-    Assert-Equal (Read-Change) 'stop drover-agent; delete service; remove rule Drover-Agent; remove rule Drover-WinRM-HTTPS; remove rule Drover-Migration; update policy; set PreshutdownOrder'
+    Assert-Equal (Read-Change) 'stop drover-agent; delete service; remove rule Drover-Agent; remove rule Drover-WebUI; remove rule Drover-WinRM-HTTPS; remove rule Drover-Migration; update policy; set PreshutdownOrder'
     Assert-Equal (Test-Path "$data/agent.yaml") 'True'
     Uninstall @{ RemoveData = $true }
     Uninstall @{ RemoveData = $true }
@@ -680,7 +682,7 @@ Test-Case 'it removes nothing and brings the agent back while the guard is neede
     Read-Change
     $lock = [System.IO.File]::Open("$data/guard/guard.lock", 'Open', 'Write', 'ReadWrite, Delete')
     try {
-        Assert-Failure { Uninstall } '*Nothing was removed*drover node drain*drover disarm*'
+        Assert-Failure { Uninstall } '*Nothing was removed*drover node drain*drover failover suspend*'
     } finally {
         $lock.Dispose()
     }
@@ -872,10 +874,145 @@ Test-Case "other programs' changes to the shutdown order are kept" {
 }
 
 Test-Case 'an upgrade adds the tasks and the shutdown order, and replaces the update script' {
-    Set-Content "$env:MACHINE/service", "$data/Update-DroverHost.ps1" 'of 0.4.0'
+    Set-Content "$env:MACHINE/service" $package, "$data/agent.yaml", "$package/runtime"
+    Set-Content "$data/Update-DroverHost.ps1" 'of 0.4.0'
     Install
     Assert-Like (Get-Content "$data/Update-DroverHost.ps1") '*Microsoft.Update.Session*'
     Assert-Equal (@($machine.Tasks.Keys | Sort-Object) + (Get-FirstAtShutdown)) 'Drover-Restart; Drover-Start; gpsvc'
+}
+
+# Returns all that a run without options must keep.
+function Get-Setup {
+    $definition = Get-ServiceDefinition
+    @(Get-Rule) + $machine.Logon.StartName + $machine.Members + $machine.WSMan[$listenerPath].CertificateThumbprint + $definition.Config +
+        ($definition.JavaHome -replace '.*/runtime$', 'runtime') + $machine.Services['drover-agent'].StartType -join '; '
+}
+
+# Returns the folder of another package: that of release 0.6.0, or of this code.
+function Get-OtherPackage([switch] $Released) {
+    $folder = "$env:STAND_IN/Program Files/drover-$($Released ? '0.6.0' : 'next')"
+    if (-not $Released) {
+        Expand-Package $folder
+    } elseif (-not (Test-Path $folder)) {
+        git -C "$PSScriptRoot/../../.." archive --output "$env:STAND_IN/released.tar" b84f9e66 deploy/windows
+        tar -xf "$env:STAND_IN/released.tar" -C $env:STAND_IN
+        Expand-Package $folder "$env:STAND_IN/deploy/windows"
+    }
+    $folder
+}
+
+$unusual = @{
+    ServiceAccount = 'CORP\user'; ServicePassword = $password; Group = 'HyperVAdministrators'; Ports = 8443, 8480, 3181, 3888, 4888
+    OtherHosts = 'hv2.corp.example'; WitnessHost = 'fs.corp.example'; ConfigPath = "$env:STAND_IN/own.yaml"; JavaHome = '/opt/java'; Start = $true
+}
+Set-Content $unusual.ConfigPath ''
+
+Test-Case 'a run without options keeps the installation as it is' {
+    foreach ($options in $unusual, @{ RemoteAddress = '10.20.0.0/24'; WebAddress = '10.30.0.0/16' }) {
+        Reset-Machine
+        Install $options
+        $machine.Certificates["Cert:\LocalMachine\My\$('C' * 40)"] = $machine.Certificates[$certificatePath].Clone()
+        $machine.Certificates[$certificatePath].NotAfter = (Get-Date).AddYears(1)
+        Set-Service 'drover-agent' -StartupType Manual
+        $before = Get-Setup
+        $null = Read-Change
+        Invoke-Script 'Install-Drover' @{ WhatIf = $true }
+        Invoke-Script 'Install-Drover' @{}
+        Assert-Equal (Get-Setup) $before
+        Assert-Equal (@(Read-Change) -match '^(new|start|stop|remove|add) ') ''
+    }
+    Assert-Like $before '*Drover-WebUI True Inbound Allow TCP 7480 10.30.0.0/16 Any*'
+}
+
+Test-Case 'a later run adds a host to the firewall, and keeps the others' {
+    Install @{ WitnessHost = 'fs.corp.example' }
+    Invoke-Script 'Install-Drover' @{ OtherHosts = 'hv3.corp.example' }
+    Assert-Like (Get-Rule)[0] '* LocalSubnet 203.0.113.9 192.0.2.13 Any'
+}
+
+Test-Case 'a witness is still one after a run without options' {
+    $machine.Services.Remove('vmms')
+    Invoke-Script 'Install-Drover' @{ Witness = $true }
+    Invoke-Script 'Install-Drover' @{} (Get-OtherPackage)
+    Assert-Equal (@($machine.Logon.StartName) + ($machine.Rules.Keys | Sort-Object)) 'NT AUTHORITY\LocalService; Drover-Agent; Drover-WebUI'
+}
+
+Test-Case 'release 0.6.0 with a witness in another subnet is upgraded without options' {
+    $old = Get-OtherPackage -Released
+    Invoke-Script 'Install-Drover' $unusual $old
+    $null = Read-Change
+    Assert-Like (Invoke-Script 'Install-Drover' @{}) "*Upgrading this node from $old*This node is upgraded*"
+    Assert-Like (Read-Change) '*install service; set logon; stop drover-agent; start drover-agent'
+    $addresses = 'LocalSubnet 192.0.2.12 203.0.113.9 Any'
+    Assert-Equal (Get-Rule) (('Agent True Inbound Allow TCP 8443 3181 3888 4888', 'Migration True Inbound Allow TCP 6600',
+            'WebUI True Inbound Allow TCP 8480', 'WinRM-HTTPS True Inbound Allow TCP 5986' | ForEach-Object { "Drover-$_ $addresses" }) -join '; ')
+    Assert-Equal (@($machine.Logon.StartName) + $machine.Members) 'CORP\user; S-1-5-32-578 S-1-5-21-1-2-3-5'
+    Assert-Equal (Get-ServiceDefinition)['Root', 'Config', 'JavaHome'] "$package; $($unusual.ConfigPath); /opt/java"
+    Assert-Equal $machine.Variables['Path', 'PSModulePath', 'DROVER_HOME'] "%SystemRoot%;C:\Tools;$package/bin; $package/windows; $package"
+    Assert-Equal (@(Get-Content "$env:SystemRoot/System32/GroupPolicy/Machine/Scripts/scripts.ini") + $machine.Tasks.Values.Action.Argument -like "*$old*") ''
+    $before = Get-Setup
+    Invoke-Script 'Install-Drover' @{}
+    Assert-Equal (@(Get-Setup) + (@(Read-Change) -like 'st* drover-agent')) $before
+}
+
+Test-Case 'an upgrade whose agent does not start goes back, and can be repeated' {
+    Install @{ Start = $true }
+    $next = $machine.BrokenPackage = Get-OtherPackage
+    $null = Read-Change
+    Assert-Failure { Invoke-Script 'Install-Drover' @{} $next } '*the previous one runs again*run the same command again*'
+    Assert-Like (Read-Change) '*stop drover-agent; crash drover-agent; install service; start drover-agent'
+    Assert-Equal ((Get-ServiceDefinition).Root, $machine.Variables.DROVER_HOME) "$package; $package"
+    $machine.BrokenPackage = ''
+    Assert-Like (Invoke-Script 'Install-Drover' @{} $next) '*This node is upgraded*'
+    Assert-Equal ((Get-ServiceDefinition)['Root', 'JavaHome'] + $machine.Variables.Path) "$next; $next/runtime; %SystemRoot%;C:\Tools;$next/bin"
+}
+
+Test-Case 'an upgrade is refused while another node is away, and reports an agent that does not rejoin' {
+    Install @{ Start = $true }
+    $next = Get-OtherPackage
+    $null = Read-Change
+    $nodes = @{ name = 'hv1'; state = 'Joining' }, @{ name = 'hv2'; state = 'Isolated' }
+    Set-Content "$env:MACHINE/status.json" (@{ answeredBy = 'hv1'; nodes = $nodes } | ConvertTo-Json)
+    Assert-Failure { Invoke-Script 'Install-Drover' @{} $next } '*Nothing was changed*waiting for hv2.*'
+    Assert-Equal (Read-Change) ''
+    Assert-Failure { Invoke-Script 'Install-Drover' @{ Force = $true } $next } '*has not rejoined*'
+    Assert-Equal ((Get-ServiceDefinition).Root, $machine.Services['drover-agent'].Status) "$next; Running"
+}
+
+Test-Case '-Workgroup makes the account, the certificate and the configuration, which later runs keep' {
+    $machine.Computer.PartOfDomain = $false
+    $machine.Accounts.Remove('HV1\drover')
+    Set-Content "$data/agent.yaml" 'hypervisor:', '  type: hyperv', 'page:', '  passwordFile: page.password'
+    Invoke-Script 'Install-Drover' @{ Workgroup = $true; WhatIf = $true }
+    Assert-Equal (Read-Change) ''
+    Assert-Equal (Invoke-Script 'Install-Drover' @{ Workgroup = $true; Start = $true }) ''
+    $mapping = $machine.WSMan["WSMan:\localhost\ClientCertificate\$('E' * 40)"]
+    Assert-Equal ($mapping.Subject, $mapping.Credential.UserName, $machine.Logon.StartName) 'drover@localhost; HV1\drover; HV1\drover'
+    Assert-Equal $mapping.Credential.GetNetworkCredential().Password $machine.Logon.StartPassword
+    Assert-Equal $machine.Registry.LocalAccountTokenFilterPolicy '1'
+    Assert-Equal (Get-Content "$data/agent.yaml") ("hypervisor:;   address: 'hv1:5986';   authentication: 'certificate';   keyStore: '$data/client.pfx'; " +
+        "  passwordFile: '$data/client.password';   type: hyperv; page:;   passwordFile: page.password")
+    $before = Get-Setup
+    $null = Read-Change
+    Invoke-Script 'Install-Drover' @{} (Get-OtherPackage)
+    Assert-Equal (@(Get-Setup) + (@(Read-Change) -match 'certificate|password')) $before
+    Invoke-Script 'Install-Drover' @{ Workgroup = $true } (Get-OtherPackage)
+    Assert-Like (Read-Change) 'set password*new certificate*new ClientCertificate*set logon; stop drover-agent; start drover-agent'
+}
+
+Test-Case 'a join waits for a new delegation, but not for one that is missing, or for another cause' {
+    $dataFolder, $fullName, $own = $data, 'hv1', @('hv1')
+    . "$package/windows/lib/Install.Node.ps1"
+    function Invoke-Drover { if ($machine.Uptime -lt 600) { throw "The migration failed ($code)." } }
+    $machine.OnSecond = {}
+    foreach ($case in @('0x8009030E', $false), @('0x8007274C', $true)) {
+        $code, $mayHaveDelegation = $case
+        Assert-Failure { Wait-Verification } "*$code*"
+    }
+    Assert-Equal $machine.Uptime '0'
+    $code = '0x8009030E'
+    Assert-Like (Wait-Verification) 'Waiting up to 15 minutes*The agents have verified hv1.'
+    Assert-Equal (@(Read-Change) + $machine.Uptime) 'purge tickets; 600'
 }
 
 Test-Case 'a workgroup host without a share is installed twice and uninstalled without a question' {
@@ -902,7 +1039,7 @@ Test-Case 'the join commands pass the options for hosts on' {
     function Invoke-Drover { 'TOKEN' }
     function Get-DefaultAccount { 'CORP\drover$' }
     $dataFolder, $fullName, $OtherHosts, $WitnessHost, $shares = $data, 'hv1', @('hv2'), 'fs', @('\\fs\vms')
-    $ServiceAccount, $ServicePassword, $Group, $WindowsUpdate = 'CORP\user', $password, 'HyperVAdministrators', $true
+    $ServiceAccount, $Group, $WindowsUpdate = 'CORP\user', 'HyperVAdministrators', $true
     . "$package/windows/lib/Install.Node.ps1"
     Assert-Like (Write-JoinCommand 'hv2') "*-ServicePassword (Read-Host*) -Group HyperVAdministrators -WindowsUpdate -Share '\\fs\vms'"
     $localFolderWanted = 'D:\VMs'

@@ -1,4 +1,4 @@
-# Part of StandIn.ps1: the commands that only the self-test uses.
+# Part of StandIn.ps1: the commands that only the self-test and -Workgroup use.
 
 function Get-LocalUser([Parameter(Mandatory)] [string] $Name) {
     $sid = $machine.Accounts["$env:COMPUTERNAME\$Name"]
@@ -8,6 +8,11 @@ function Get-LocalUser([Parameter(Mandatory)] [string] $Name) {
 function New-LocalUser([Parameter(Mandatory)] [ValidateLength(1, 20)] [string] $Name, [securestring] $Password, [datetime] $AccountExpires, [switch] $PasswordNeverExpires) {
     $machine.Accounts.Add("$env:COMPUTERNAME\$Name", 'S-1-5-21-7-8-9-2')
     Get-LocalUser $Name
+}
+
+function Set-LocalUser([Parameter(Mandatory)] [string] $Name, [Parameter(Mandatory)] [securestring] $Password) {
+    $null = Get-LocalUser $Name
+    Add-Change 'set password'
 }
 
 function Remove-LocalUser([Parameter(Mandatory)] [string] $Name) {

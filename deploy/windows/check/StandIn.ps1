@@ -109,6 +109,12 @@ function Get-Service {
     [pscustomobject] $machine.Services[$Name]
 }
 
+# Returns what "drover service install" was given.
+function Get-ServiceDefinition {
+    $folder, $config, $java = [System.IO.File]::ReadAllLines("$env:MACHINE/service")
+    @{ Root = $folder; Config = $config; JavaHome = $java }
+}
+
 function Set-Service {
     param([Parameter(Mandatory)] [string] $Name, [ValidateSet('Automatic', 'Manual', 'Disabled')] [string] $StartupType)
     $machine.Services[$Name].StartType = $StartupType
@@ -118,6 +124,7 @@ function Set-Service {
 function Start-Service([Parameter(Mandatory)] [string] $Name) {
     if ((Get-Service -Name $Name).Status -ne 'Running') {
         if ($Name -eq 'drover-agent') { Assert-ServiceLogon }
+        if ($Name -eq 'drover-agent' -and (Get-ServiceDefinition).Root -eq $machine['BrokenPackage']) { return Add-Change "crash $Name" }
         $machine.Services[$Name].Status = 'Running'
         $machine.Services[$Name].ExitCode = 0
         Add-Change "start $Name"
@@ -144,6 +151,10 @@ function Get-NetFirewallRule {
     [CmdletBinding()] param([string] $Name)
     $machine.Rules[$Name] ?? (Write-Error "There is no rule $Name.")
 }
+
+function Get-NetFirewallPortFilter([Parameter(Mandatory)] $AssociatedNetFirewallRule) { @{ LocalPort = $AssociatedNetFirewallRule.LocalPort } }
+
+function Get-NetFirewallAddressFilter([Parameter(Mandatory)] $AssociatedNetFirewallRule) { @{ RemoteAddress = $AssociatedNetFirewallRule.RemoteAddress } }
 
 function New-NetFirewallRule {
     param([Parameter(Mandatory)] [string] $DisplayName, [string] $Name, [string] $Group, [string] $Protocol,
@@ -271,7 +282,7 @@ function New-SelfSignedCertificate {
         [string] $Type, [string[]] $TextExtension, [string] $KeyAlgorithm, [int] $KeyLength, [string[]] $KeyUsage)
     $new = ($Subject ? 'E' : 'D') * 40
     $certificateSubjects[$new] = $Subject
-    $machine.Certificates.Add("$CertStoreLocation\$new", @{
+    $machine.Certificates["$CertStoreLocation\$new"] = (@{
             DnsNameList = @($DnsName | ForEach-Object { @{ Unicode = $_ } }); EnhancedKeyUsageList = @(); HasPrivateKey = $true
             NotAfter = $NotAfter; Issuer = $new; RawData = [System.Text.Encoding]::ASCII.GetBytes($new)
         })
@@ -338,6 +349,11 @@ function Remove-Item {
 
 function Get-ItemProperty {
     [CmdletBinding()] param([string] $Path, [string] $Name)
+    if ($Path -like '*\Procrun 2.0\drover-agent\Parameters\*') {
+        $service = Get-ServiceDefinition
+        $isWitness = $machine.Logon -and $machine.Logon.StartName -like '*\LocalService'
+        return [pscustomobject] @{ Params = ($isWitness ? 'witness' : 'agent'), '--config', $service.Config; JavaHome = $service.JavaHome }
+    }
     $machine.Registry.ContainsKey($Name) ? [pscustomobject] $machine.Registry : (Write-Error "There is no value $Name.")
 }
 
@@ -485,7 +501,12 @@ function Get-CimInstance {
         'Win32_ComputerSystem' { $machine.Computer }
         'Win32_Service' {
             Get-Service -Name $Filter.Split("'")[1] -ErrorAction SilentlyContinue |
-                ForEach-Object { @{ State = $_.Status; ExitCode = $machine.Services['drover-agent'].ExitCode; StartName = $machine.Logon ? $machine.Logon.StartName : 'LocalSystem' } }
+                ForEach-Object {
+                    @{
+                        State = $_.Status; ExitCode = $_.ExitCode; PathName = """$((Get-ServiceDefinition).Root)/bin/prunsrv.exe"" //RS//drover-agent"
+                        StartName = $machine.Logon ? $machine.Logon.StartName -replace "^$env:COMPUTERNAME\\", '.\' : 'LocalSystem'
+                    }
+                }
         }
         "Msvm_$($machine.IsPlanned ? 'Planned' : '')ComputerSystem" { @{ Name = $machine.VmId; EnabledState = 2; Owner = 'CORP\bob'; Notes = @('marker'); Novel = 'marker' } }
         'Msvm_MigrationJob' { 'another VM', $machine.VmId | ForEach-Object { @{ VirtualSystemName = $_; PercentComplete = 50 } } }

@@ -16,9 +16,14 @@ case $name$line in
     'drover.cmd service install '*)
         echo "${line# } with JAVA_HOME=${JAVA_HOME:-}" >>"$STAND_IN/drover"
         [[ $line == *' --dry-run' ]] && exit 0
-        touch "$MACHINE/service"
+        printf '%s\n' "${0%/bin/*}" "${4//\"/}" "$([[ ${5:-} == --java-home ]] && echo "${6//\"/}" || echo "${0%/bin/*}/runtime")" >"$MACHINE/service"
         echo 'install service' >>"$STAND_IN/changes"
         ;;
+    'drover.cmd service status '*)
+        [[ -n ${EMULATED_HOSTS:-} ]] && exec "$DROVER_BIN/../windows/check/emulated-host" "${@//\"/}"
+        cat "$MACHINE/status.json"
+        ;;
+    'klist.exe purge -li 0x3e7') echo 'purge tickets' >>"$STAND_IN/changes" ;;
     'drover.cmd --make-archive') ;;
     'drover.cmd '* | 'prunsrv.exe //'[ES]'S//drover-agent') exec "$DROVER_BIN/../windows/check/${HOST_RUNNER:-emulated-host}" "${@//\"/}" ;;
     'powercfg.exe /change standby-timeout-ac 0' | 'powercfg.exe /hibernate off') touch "$MACHINE/awake" && echo "power $1" >>"$STAND_IN/changes" ;;

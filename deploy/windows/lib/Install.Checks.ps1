@@ -14,13 +14,17 @@ function Get-FullName {
 # Workgroups have no managed accounts, so their hosts identify the agent by certificate.
 function Assert-Login {
     if ($isInDomain) {
-        if ($ClientCertificateIssuer -or $ClientCertificateSubject) {
+        if ($Workgroup) {
+            throw 'This host is in a domain, so the agent uses Kerberos. Omit -Workgroup.'
+        } elseif ($ClientCertificateIssuer -or $ClientCertificateSubject) {
             throw 'This host is in a domain, so the agent uses Kerberos. WinRM accepts client certificates only for local users. Omit -ClientCertificateIssuer and -ClientCertificateSubject.'
         }
         return
+    } elseif ($makesLogin -or $keepsLogin) {
+        return
     }
     if (-not $ClientCertificateIssuer -or -not $ClientCertificateSubject) {
-        throw "This host is not in a domain. Join it to the other hosts' domain first. To install in a workgroup, pass -ClientCertificateIssuer and -ClientCertificateSubject for the agent's client certificate."
+        throw "This host is not in a domain. Join it to the other hosts' domain first, or add -Workgroup."
     }
     if ($null -eq $ServicePassword) {
         throw "WinRM needs a local user's password to map a client certificate to that user. Pass the password of $ServiceAccount with -ServicePassword."
@@ -54,6 +58,8 @@ function Assert-System {
 function Get-DefaultAccount {
     if ($Witness) {
         return $localService
+    } elseif ($makesLogin) {
+        return "$env:COMPUTERNAME\drover"
     }
     $domain = if ($env:USERDOMAIN -ne $env:COMPUTERNAME) { $env:USERDOMAIN } else { $computer.Domain }
     "$domain\drover`$"
@@ -78,14 +84,13 @@ function Assert-Password {
     param([string] $Sid)
 
     $isUser = $Sid -like 'S-1-5-21-*' -and $ServiceAccount -notlike '*$'
-    if ($isUser -and $null -eq $ServicePassword -and $null -eq (Get-Service -Name $serviceName -ErrorAction SilentlyContinue)) {
+    if ($isUser -and $null -eq $ServicePassword -and -not ($installed -and $installed.Account -eq $ServiceAccount)) {
         throw "$ServiceAccount is not a managed account, so the service needs its password. Pass it with -ServicePassword."
     }
 }
 
 # A witness, or a host in another room, may be in another subnet.
 function Get-PeerAddress {
-    'LocalSubnet'
     foreach ($name in @($OtherHosts + $WitnessHost | Where-Object { $_ })) {
         try {
             [System.Net.Dns]::GetHostAddresses($name) | ForEach-Object { "$_" -replace '%.*' }
@@ -96,25 +101,29 @@ function Get-PeerAddress {
 }
 
 function Assert-RemoteAddress {
+    param([string[]] $Address)
+
     $keywords = 'Any|LocalSubnet|DNS|DHCP|WINS|DefaultGateway|Internet|Intranet|IntranetRemoteAccess|PlayToDevice'
-    $wrong = @($allowed -notmatch "^([\d./-]+|[\da-f]*:[\da-f:./-]+|($keywords)[46]?)`$")
+    $wrong = @($Address -notmatch "^([\d./-]+|[\da-f]*:[\da-f:./-]+|($keywords)[46]?)`$")
     if ($wrong.Count -gt 0) {
-        throw "The firewall does not accept $($wrong -join ', '). -RemoteAddress accepts addresses, subnets, ranges or LocalSubnet, not host names."
+        throw "The firewall does not accept $($wrong -join ', '). It takes addresses, subnets, ranges or LocalSubnet, not host names."
     }
 }
 
 # Returns the thumbprint of the certificate for WinRM that lasts longest, if the host has any that it trusts.
 # The agent warns of one that ends within 30 days.
 function Find-Certificate {
-    param([string] $FullName)
+    param([string] $FullName, [string[]] $Among, [switch] $IsTrusted)
 
-    foreach ($certificate in (Get-ChildItem -Path 'Cert:\LocalMachine\My' | Sort-Object -Property 'NotAfter' -Descending)) {
+    $isLimited = $PSBoundParameters.ContainsKey('Among')
+    $all = Get-ChildItem -Path 'Cert:\LocalMachine\My' | Where-Object { -not $isLimited -or $_.Thumbprint -in $Among }
+    foreach ($certificate in @($all | Sort-Object -Property 'NotAfter' -Descending)) {
         try {
             Assert-Certificate -Thumbprint $certificate.Thumbprint -FullName $FullName
         } catch {
             continue
         }
-        if ($certificate.NotAfter -gt (Get-Date).AddDays(60) -and $certificate.Verify()) {
+        if ($certificate.NotAfter -gt (Get-Date).AddDays(60) -and ($IsTrusted -or $certificate.Verify())) {
             return $certificate.Thumbprint
         }
     }
@@ -156,6 +165,7 @@ function Assert-JavaHome {
     }
 }
 
+# Returns false if the domain shows that delegation is missing.
 function Test-Delegation {
     param([string] $FullName)
 
@@ -164,11 +174,11 @@ function Test-Delegation {
     } catch {
         # A local administrator or a remote session may have no access to the domain. The service must still start.
         Write-Warning "Delegation was not checked; use drover host verify. $_"
-        return
+        return $true
     }
     if ($null -eq $found) {
         Write-Warning "Delegation was not checked: no computer named $FullName was found in the domain."
-        return
+        return $true
     }
     $granted = @($found.Properties['msds-allowedtodelegateto'])
     $wanted = @(foreach ($other in $OtherHosts) {
@@ -181,5 +191,7 @@ function Test-Delegation {
     $anyProtocol = Test-ProtocolTransition -Account $found
     if ($missing.Count -gt 0 -or -not $anyProtocol) {
         Write-Warning "VMs cannot be live migrated from this host yet: a domain administrator must run Initialize-DroverDomain.ps1. Missing: $($missing -join ', ')$(if (-not $anyProtocol) { ' (and: use any authentication protocol)' })"
+        return $false
     }
+    $true
 }

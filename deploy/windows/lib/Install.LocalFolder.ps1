@@ -7,16 +7,16 @@ function Assert-LocalFolder {
     } elseif (-not (Test-Path -LiteralPath "$volume\")) {
         throw "This host has no volume $volume for -LocalFolder $localFolderWanted. Specify a folder on one of its own disks."
     } elseif (Test-Path -LiteralPath $ConfigPath) {
-        $null = Get-TextWithLocalFolder -Text ([System.IO.File]::ReadAllText($ConfigPath))
+        $null = Get-TextWithHypervisorKey -Text ([System.IO.File]::ReadAllText($ConfigPath)) -Key 'localFolder' -Value $localFolderWanted
     }
 }
 
 # An existing installation keeps its behaviour, and is not asked again.
 function Test-LocalFolderOffered {
-    if (-not $makesNode -or $Witness -or $isForRolesOnly -or (Get-Service -Name $serviceName -ErrorAction SilentlyContinue)) {
+    if (-not $makesNode -or $Witness -or $isForRolesOnly -or $installed) {
         return $false
     }
-    -not (Test-Path -LiteralPath $ConfigPath) -or [System.IO.File]::ReadAllText($ConfigPath) -notmatch '(?m)^[^#\r\n]*localFolder:'
+    -not (Test-ConfigurationLine -Pattern 'localFolder:')
 }
 
 # Returns the folder in which most of the VMs are.
@@ -45,21 +45,6 @@ function Request-LocalFolder {
     Write-Warning "A drain will not copy the VMs on this host's own disks. To allow that, run the installer on each host with: -LocalFolder '$($folder.Replace("'", "''"))'"
 }
 
-# Returns the text of a configuration file with hypervisor.localFolder set. The rest stays as it was written.
-function Get-TextWithLocalFolder {
-    param([string] $Text)
-
-    $setting = "localFolder: '$($localFolderWanted.Replace("'", "''"))'"
-    $old = [regex]::Match($Text, '(?m)(?<=^[ \t]+)localFolder:[^\r\n]*')
-    $section = [regex]::Match($Text, '(?m)^hypervisor:[ \t]*(?:#[^\r\n]*)?(\r?\n)(?=(?:[ \t]*(?:#[^\r\n]*)?\r?\n)*([ \t]+)\w)')
-    if (-not $section.Success) {
-        throw "$ConfigPath has no hypervisor section with one key on each line. Add this to that section yourself: $setting"
-    } elseif ($old.Success) {
-        return $Text.Remove($old.Index, $old.Length).Insert($old.Index, $setting)
-    }
-    $Text.Insert($section.Index + $section.Length, "$($section.Groups[2].Value)$setting$($section.Groups[1].Value)")
-}
-
 function Set-LocalFolder {
     [CmdletBinding(SupportsShouldProcess)]
     param()
@@ -67,9 +52,5 @@ function Set-LocalFolder {
     if (-not $PSCmdlet.ShouldProcess($ConfigPath, "set hypervisor.localFolder to $localFolderWanted")) {
         return
     }
-    $text = [System.IO.File]::ReadAllText($ConfigPath)
-    $wanted = Get-TextWithLocalFolder -Text $text
-    if ($wanted -cne $text) {
-        Update-Configuration -Text $wanted
-    }
+    Update-Configuration -Text (Get-TextWithHypervisorKey -Text ([System.IO.File]::ReadAllText($ConfigPath)) -Key 'localFolder' -Value $localFolderWanted)
 }

@@ -14,7 +14,7 @@ function Enable-WinRm {
     }
 }
 
-# Maps the agent's client certificate to its account. Recreates an existing mapping so it has the current password.
+# Maps the agent's client certificate to its account. Replaces that subject's mappings, which may have an old password.
 function Set-CertificateLogin {
     [CmdletBinding(SupportsShouldProcess)]
     param()
@@ -23,9 +23,7 @@ function Set-CertificateLogin {
         return
     }
     Set-Item -Path 'WSMan:\localhost\Service\Auth\Certificate' -Value $true
-    $mappings = @(Get-ChildItem -Path 'WSMan:\localhost\ClientCertificate' | Where-Object {
-            $_.Keys -contains "Issuer=$ClientCertificateIssuer" -and $_.Keys -contains "Subject=$ClientCertificateSubject"
-        })
+    $mappings = @(Get-ChildItem -Path 'WSMan:\localhost\ClientCertificate' | Where-Object { $_.Keys -contains "Subject=$ClientCertificateSubject" })
     foreach ($mapping in $mappings) {
         Remove-Item -Path "WSMan:\localhost\ClientCertificate\$($mapping.Name)" -Recurse
     }
@@ -38,8 +36,8 @@ function Set-CertificateLogin {
         Force      = $true
     }
     New-Item @parameters | Out-Null
-    # Without this policy, local administrators lose their rights over the network. It affects them all, so only warn.
-    $policy = Get-ItemProperty -Path 'HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Policies\System' -Name 'LocalAccountTokenFilterPolicy' -ErrorAction SilentlyContinue
+    # Without this policy, local administrators lose their rights over the network. It affects them all, so only -Workgroup sets it.
+    $policy = Get-ItemProperty @tokenPolicy -ErrorAction SilentlyContinue
     if ($null -eq $policy -or $policy.LocalAccountTokenFilterPolicy -ne 1) {
         Write-Warning "Hyper-V will refuse the agent: Windows removes administrator rights from local users who connect over the network, including $ServiceAccount. Set LocalAccountTokenFilterPolicy to 1 (a DWORD in HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Policies\System) if lifting that restriction for all local administrators is acceptable."
     }
@@ -97,9 +95,9 @@ function Set-Listener {
 
 function Set-FirewallRule {
     [CmdletBinding(SupportsShouldProcess)]
-    param([string] $Name, [string] $DisplayName, [int[]] $LocalPort)
+    param([string] $Name, [string] $DisplayName, [int[]] $LocalPort, [string[]] $Address)
 
-    if (-not $PSCmdlet.ShouldProcess("firewall rule $Name", "allow TCP $($LocalPort -join ', ') from $($allowed -join ', ')")) {
+    if (-not $PSCmdlet.ShouldProcess("firewall rule $Name", "allow TCP $($LocalPort -join ', ') from $($Address -join ', ')")) {
         return
     }
     $rule = @{
@@ -109,7 +107,7 @@ function Set-FirewallRule {
         Action        = 'Allow'
         Protocol      = 'TCP'
         LocalPort     = @($LocalPort | ForEach-Object { "$_" })
-        RemoteAddress = $allowed
+        RemoteAddress = $Address
         # An adapter has the domain's profile only if a controller answered there when it last connected.
         Profile       = 'Any'
     }

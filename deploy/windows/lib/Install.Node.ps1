@@ -16,8 +16,8 @@ function Get-ClusterStatus {
 }
 
 function Assert-Node {
-    if (-not $isInDomain -and -not $Witness -and -not (Test-Path -LiteralPath $ConfigPath)) {
-        throw 'In a workgroup you must write the configuration file first, because it specifies the client certificate. See "Without a domain" in manual\docs\install.md.'
+    if (-not $isInDomain -and -not $Witness -and -not $makesLogin -and -not (Test-Path -LiteralPath $ConfigPath)) {
+        throw 'With a client certificate of your own, write the configuration file first, because it specifies that certificate. Or use -Workgroup, which creates both.'
     }
     Invoke-Setup -Option '--dry-run' -Failure 'This host cannot become a node' | Out-Null
 }
@@ -46,7 +46,10 @@ function Confirm-Plan {
             "  - add $ServiceAccount to the local group $Group, and let it log on as a service"
             if ($setsUpMigration) {
                 "  - enable live migration with Kerberos, in $(if ($subnets.Count -gt 0) { $subnets -join ', ' } else { "the host's migration networks" })"
-            } elseif (-not $isInDomain) {
+            } elseif ($makesLogin) {
+                "  - create $ServiceAccount, and a client certificate that WinRM accepts as that user"
+                '  - let all local administrators keep their rights over the network (LocalAccountTokenFilterPolicy)'
+            } elseif (-not $isInDomain -and -not $keepsLogin) {
                 "  - let WinRM accept the client certificate of $ClientCertificateSubject as $ServiceAccount"
             }
             $shares | ForEach-Object { "  - give $ServiceAccount and the hosts full control of $_ and of its folder" }
@@ -57,7 +60,8 @@ function Confirm-Plan {
         } else {
             '  - hand over its vote before each shutdown'
         }
-        "  - open the TCP ports $(($Ports + @(if (-not $Witness) { 5986 }) + @(if ($opensMigrationPort) { 6600 })) -join ', ') to $($allowed -join ', ')"
+        "  - open the TCP ports $((@($Ports | Where-Object { $_ -notin $webPorts }) + @(if (-not $Witness) { 5986 }) + @(if ($opensMigrationPort) { 6600 })) -join ', ') to $($allowed -join ', ')"
+        "  - open port $webPorts, for the web UI, to $($webAllowed -join ', ')"
         "  - keep the configuration, keys and logs in $dataFolder"
         "  - install and start the service $serviceName, put drover on the PATH, and turn sleep off"
         '  - add scheduled tasks that start the service if Windows fails to'
@@ -107,13 +111,33 @@ function Add-UpdateCommand {
     Update-Configuration -Text "$text`nmaintenance:`n  update: [$command]`n  reboot: [$command, -Reboot]`n"
 }
 
-# A running agent reads its configuration only when it starts again.
+# Returns the text of a configuration file with one key of its hypervisor section set. The rest stays as it was written.
+function Get-TextWithHypervisorKey {
+    param([string] $Text, [string] $Key, [string] $Value)
+
+    $setting = "${Key}: '$($Value.Replace("'", "''"))'"
+    $section = [regex]::Match($Text, '(?m)^hypervisor:[ \t]*(?:#[^\r\n]*)?(\r?\n)(?=(?:[ \t]*(?:#[^\r\n]*)?\r?\n)*([ \t]+)\w)')
+    if (-not $section.Success) {
+        throw "$ConfigPath has no hypervisor section with one key on each line. Add this to that section yourself: $setting"
+    }
+    $start, $indent = ($section.Index + $section.Length), $section.Groups[2].Value
+    $old = [regex]::Match($Text.Substring($start), "\A(?:(?:[ \t#][^\r\n]*)?\r?\n)*?$indent(${Key}:[^\r\n]*)").Groups[1]
+    if ($old.Success) {
+        return $Text.Remove($start + $old.Index, $old.Length).Insert($start + $old.Index, $setting)
+    }
+    $Text.Insert($start, "$indent$setting$($section.Groups[1].Value)")
+}
+
+# A running agent reads its configuration only when it starts again. An upgrade restarts it later.
 function Update-Configuration {
     param([string] $Text)
 
+    if ($Text -ceq [System.IO.File]::ReadAllText($ConfigPath) -and -not $makesLogin) {
+        return
+    }
     [System.IO.File]::WriteAllText($ConfigPath, $Text)
     $service = Get-Service -Name $serviceName -ErrorAction SilentlyContinue
-    if ($null -ne $service -and $service.Status -eq 'Running') {
+    if ($null -ne $service -and $service.Status -eq 'Running' -and -not $isUpgrade) {
         Stop-Service -Name $serviceName
         Start-Service -Name $serviceName
     }
@@ -157,12 +181,39 @@ function Start-Node {
     } elseif (-not $Witness) {
         $hosts = @($status.nodes | Where-Object { -not $_.witness } | ForEach-Object { $_.name })
         $own = @($hosts | Where-Object { $_ -eq $fullName.Split('.')[0] })
-        $only = @($own | ForEach-Object { '--node', $_ })
-        Invoke-Drover -Argument (@('host', 'verify', '--own-vms') + $only) -JavaHome $JavaHome -Failure 'The node is up, but the live migration check failed'
-        Write-Output "The agents have verified $fullName."
+        if ($makesLogin -or $keepsLogin) {
+            Enable-WorkgroupMigration
+        } else {
+            Wait-Verification
+        }
         if ($own.Count -eq 1 -and $hosts.Count -gt 1 -and $shares.Count -gt 0) {
             Request-Rehearsal -Node @($hosts -ne $own[0])[0], $own[0]
         }
+    }
+}
+
+function Invoke-Verification {
+    $only = @($own | ForEach-Object { '--node', $_ })
+    Invoke-Drover -Argument (@('host', 'verify', '--own-vms') + $only) -JavaHome $JavaHome -Failure 'The node is up, but the live migration check failed'
+    Write-Output "The agents have verified $fullName."
+}
+
+# A host uses a new delegation once its Kerberos tickets are renewed, and remembers a refusal for 15 minutes.
+function Wait-Verification {
+    $delegationRefused = '0x8009030[DE]'
+    for ($minutes = 0; ; $minutes += 0.5) {
+        try {
+            return Invoke-Verification
+        } catch {
+            if ("$_" -notmatch $delegationRefused -or -not $mayHaveDelegation -or $minutes -ge 16) {
+                throw
+            }
+        }
+        if ($minutes -eq 0) {
+            Write-Output 'Waiting up to 15 minutes for the delegation to take effect. The node is up, so you can also press Ctrl+C, and run "drover host verify" later.'
+            $null = & (Join-Path -Path $env:SystemRoot -ChildPath 'System32\klist.exe') 'purge' '-li' '0x3e7'
+        }
+        Start-Sleep -Seconds 30
     }
 }
 
@@ -176,12 +227,17 @@ function Write-JoinCommand {
         "-Join '$token'"
         "-OtherHosts $((@($fullName) + $OtherHosts -ne $Name) -join ', ')"
         if ($RemoteAddress.Count -gt 0) { "-RemoteAddress $($RemoteAddress -join ', ')" }
+        if ($WebAddress.Count -gt 0) { "-WebAddress $($WebAddress -join ', ')" }
         if ($Name -eq $WitnessHost) {
             '-Witness'
         } else {
             if ($WitnessHost) { "-WitnessHost $WitnessHost" }
-            if ($ServiceAccount -ne (Get-DefaultAccount)) { "-ServiceAccount '$ServiceAccount'" }
-            if ($null -ne $ServicePassword) { "-ServicePassword (Read-Host 'Password' -AsSecureString)" }
+            if ($makesLogin -or $keepsLogin) {
+                '-Workgroup'
+            } else {
+                if ($ServiceAccount -ne (Get-DefaultAccount)) { "-ServiceAccount '$ServiceAccount'" }
+                if ($ServiceAccount -notmatch '\$$|^NT AUTHORITY\\') { "-ServicePassword (Read-Host 'Password' -AsSecureString)" }
+            }
             if ($Group -ne 'Administrators') { "-Group $Group" }
             if ($WindowsUpdate) { '-WindowsUpdate' }
             # A host without VMs would not ask, and is the very one that has to take them.

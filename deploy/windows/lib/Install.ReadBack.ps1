@@ -7,8 +7,10 @@ function Test-FirewallRule {
 }
 
 function Test-GroupMember {
+    param([string] $Name = $Group)
+
     try {
-        $accountSid -in @(Get-LocalGroupMember -SID $groupSids[$Group] | ForEach-Object { "$($_.SID)" })
+        $accountSid -in @(Get-LocalGroupMember -SID $groupSids[$Name] | ForEach-Object { "$($_.SID)" })
     } catch {
         # The cmdlet fails on a group that has a deleted account. The agent's own login shows the rest.
         $true
@@ -47,7 +49,8 @@ function Get-NodeChange {
     $service = Get-CimInstance -ClassName 'Win32_Service' -Filter "Name = '$serviceName'"
     [ordered] @{
         "the firewall has the rule $($firewallRules.Agent)"   = Test-FirewallRule -Name $firewallRules.Agent
-        "access to $dataFolder is restricted"                     = (Test-Path -LiteralPath $dataFolder) -and (Get-Acl -LiteralPath $dataFolder).AreAccessRulesProtected
+        "the firewall has the rule $($firewallRules.WebUi)"   = $webPorts.Count -eq 0 -or (Test-FirewallRule -Name $firewallRules.WebUi)
+        "access to $dataFolder is restricted"                 = (Test-Path -LiteralPath $dataFolder) -and (Get-Acl -LiteralPath $dataFolder).AreAccessRulesProtected
         "$ConfigPath is written"                              = Test-Path -LiteralPath $ConfigPath
         'drover-shutdown.cmd is a shutdown script'            = [bool] (Get-ShutdownScript | Where-Object { $_.Command -like '*drover-shutdown.cmd' })
         'sleep is off'                                        = -not $makesNode -or (Test-Awake)

@@ -2,14 +2,14 @@
 
 # With --dry-run, the program only checks the Java and the configuration.
 function Invoke-ServiceInstall {
-    param([string[]] $Option = @())
+    param([string[]] $Option = @(), [string] $Package = $root)
 
     $arguments = @('service', 'install', '--config', """$ConfigPath""")
     if ($JavaHome) {
         # A trailing backslash would escape the closing quote.
         $arguments += '--java-home', """$($JavaHome.TrimEnd('\'))"""
     }
-    Invoke-Drover -Argument ($arguments + $Option) -JavaHome $JavaHome -Failure 'The service cannot be installed' | Out-Null
+    Invoke-Drover -Argument ($arguments + $Option) -JavaHome $JavaHome -Package $Package -Failure 'The service cannot be installed' | Out-Null
 }
 
 function Install-AgentService {
@@ -22,6 +22,9 @@ function Install-AgentService {
     # Commands work without their class archive, only more slowly.
     Invoke-Drover -Argument '--make-archive' -JavaHome $JavaHome | Out-Null
     Invoke-ServiceInstall
+    if ($installed -and $installed.StartType -in 'Manual', 'Disabled') {
+        Set-Service -Name $serviceName -StartupType $installed.StartType
+    }
     # Pass the password through CIM because other users can read command lines.
     # A managed account needs null, and SYSTEM, LocalService and NetworkService need an empty string.
     $password = if ($Sid -in @('S-1-5-18', 'S-1-5-19', 'S-1-5-20')) { '' } else { $null }

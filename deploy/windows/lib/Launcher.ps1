@@ -5,9 +5,9 @@
 # The launcher is a batch file. PowerShell quotes only arguments with spaces, and cmd.exe would end a path at "&", so
 # callers put paths in quotes.
 function Invoke-Drover {
-    param([string[]] $Argument, [string] $JavaHome, [string] $Failure)
+    param([string[]] $Argument, [string] $JavaHome, [string] $Failure, [string] $Package = $root)
 
-    $launcher = Join-Path -Path $root -ChildPath 'bin\drover.cmd'
+    $launcher = Join-Path -Path $Package -ChildPath 'bin\drover.cmd'
     $ownJavaHome = $env:JAVA_HOME
     try {
         if ($JavaHome) {

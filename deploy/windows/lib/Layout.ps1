@@ -5,4 +5,4 @@ $procrun = Join-Path -Path $root -ChildPath 'bin\prunsrv.exe'
 $dataFolder = Join-Path -Path $env:ProgramData -ChildPath 'Drover'
 # The name that 'drover service install' gives it.
 $serviceName = 'drover-agent'
-$firewallRules = [ordered] @{ Agent = 'Drover-Agent'; WinRm = 'Drover-WinRM-HTTPS'; Migration = 'Drover-Migration' }
+$firewallRules = [ordered] @{ Agent = 'Drover-Agent'; WebUi = 'Drover-WebUI'; WinRm = 'Drover-WinRM-HTTPS'; Migration = 'Drover-Migration' }

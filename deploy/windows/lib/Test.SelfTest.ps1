@@ -70,7 +70,7 @@ function Get-TestRefusal {
     $isOwn = (Test-Path -LiteralPath $journalFile) -and (Test-Path -LiteralPath $testConfig) -and
         [System.IO.File]::ReadAllText($testConfig) -match "(?m)^cluster: '$testName'"
     if ($isInstalled -and -not $isOwn) {
-        'Drover is installed on this host. To test the failover of Drover''s own VMs, use: drover host rehearse'
+        'Drover is installed on this host. To test the failover of Drover''s own VMs, use: drover host test-failover'
     }
     if (Test-WindowsClusterNode) {
         'This host is a node of a Windows failover cluster. Run this script without -SelfTest, which changes nothing.'

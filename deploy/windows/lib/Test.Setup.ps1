@@ -1,8 +1,7 @@
-# Part of Test-DroverHost.ps1: prepares a host for the self-test, as the manual does for a workgroup.
+# Part of Test-DroverHost.ps1: prepares a host for the self-test, much as Install-Drover.ps1 -Workgroup does.
 
 # What the host was like. Only administrators can write here, so no user can plant orders for the clean-up.
 $journalFile = Join-Path -Path $env:SystemRoot -ChildPath "$testName.json"
-$tokenPolicy = @{ Path = 'HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Policies\System'; Name = 'LocalAccountTokenFilterPolicy' }
 $certificateAuth = 'WSMan:\localhost\Service\Auth\Certificate'
 $clientSubject = "$testName@localhost"
 # The installer's functions read this.
@@ -32,13 +31,6 @@ function Save-Original {
     }
 }
 
-# The suffix satisfies any complexity policy.
-function New-TestPassword {
-    $bytes = [byte[]]::new(24)
-    [System.Security.Cryptography.RandomNumberGenerator]::Create().GetBytes($bytes)
-    [System.Convert]::ToBase64String($bytes) + 'aA1-'
-}
-
 function New-TestGuardian {
     $null = Get-Command -Name 'New-HgsGuardian'
     Save-Original -Name 'Guardian' -Value $testName
@@ -50,23 +42,6 @@ function New-TestShare {
     $folder = [System.IO.Directory]::CreateDirectory((Join-Path -Path $vmFolder -ChildPath 'share')).FullName
     Save-Original -Name 'Share' -Value $testName
     $null = New-SmbShare -Name $testName -Path $folder -FullAccess ([System.Security.Principal.WindowsIdentity]::GetCurrent().Name) -Temporary
-}
-
-# Writes client.pfx and its password into the data folder, and returns the thumbprint.
-function New-ClientCertificate {
-    $clientAuthentication = '2.5.29.37={text}1.3.6.1.5.5.7.3.2'
-    $principalName = "2.5.29.17={text}upn=$clientSubject"
-    $certificate = New-SelfSignedCertificate -Type 'Custom' -Subject "CN=$testName" -TextExtension $clientAuthentication, $principalName `
-        -KeyAlgorithm 'RSA' -KeyLength 2048 -KeyUsage 'DigitalSignature' -CertStoreLocation 'Cert:\LocalMachine\My' -NotAfter (Get-Date).AddDays(1)
-    $stem = Join-Path -Path $dataFolder -ChildPath 'client'
-    $secret = New-TestPassword
-    [System.IO.File]::WriteAllText("$stem.password", $secret)
-    $null = Export-PfxCertificate -Cert $certificate -FilePath "$stem.pfx" -Password (ConvertTo-SecureString -String $secret -AsPlainText -Force)
-    [System.IO.File]::WriteAllBytes("$stem.cer", $certificate.RawData)
-    foreach ($store in 'Root', 'TrustedPeople') {
-        $null = Import-Certificate -FilePath "$stem.cer" -CertStoreLocation "Cert:\LocalMachine\$store"
-    }
-    $certificate.Thumbprint
 }
 
 function Save-WinRmOriginal {
@@ -93,7 +68,7 @@ function Initialize-TestHost {
     $null = New-ItemProperty @tokenPolicy -PropertyType 'DWord' -Value 1 -Force
 
     $Installation.ServiceAccount = $ServiceAccount
-    $Installation.ServicePassword = ConvertTo-SecureString -String (New-TestPassword) -AsPlainText -Force
+    $Installation.ServicePassword = ConvertTo-SecureString -String (New-RandomPassword) -AsPlainText -Force
     # The account expires even if nobody cleans up.
     $user = New-LocalUser -Name $testName -Password $Installation.ServicePassword -AccountExpires (Get-Date).AddDays(2) -PasswordNeverExpires
     Save-Original -Name 'Sid' -Value "$($user.SID)"
@@ -103,7 +78,7 @@ function Initialize-TestHost {
     $hostName = $computer.DNSHostName.ToLowerInvariant()
     $Installation.CertificateThumbprint = New-HostCertificate -FullName $hostName
     Save-Original -Name 'HostCertificate' -Value $Installation.CertificateThumbprint
-    $Installation.ClientCertificateIssuer = New-ClientCertificate
+    $Installation.ClientCertificateIssuer = New-ClientCertificate -Name $testName -NotAfter (Get-Date).AddDays(1)
     $Installation.ClientCertificateSubject = $clientSubject
     $Installation.RemoteAddress = '127.0.0.1'
     $Installation.IgnoreDomain = $true
