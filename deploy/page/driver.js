@@ -137,11 +137,37 @@ async function tooWide() {
   return wide.map((each) => `${each.ariaLabel ?? each.dataset.label ?? "the page"} needs ${each.scrollWidth} px of ${each.clientWidth}`);
 }
 
-/** Shows the page on a screen, in "light" or "dark", and returns what is inaccessible or needs sideways scrolling. */
+/** Runs in the browser. Returns the options and file names of the command line that are outside the blocks to copy. */
+function commandLineText() {
+  const copy = document.body.cloneNode(true);
+  copy.querySelectorAll("pre, footer, noscript").forEach((block) => block.remove());
+  const found = copy.textContent.match(/.{0,40}(?:(?<![\w-])--[a-z]{2}|\.(?:md|yaml|ps1)\b).{0,20}/g) ?? [];
+  return found.map((text) => `has command-line text: ${text.trim()}`);
+}
+
+/** Runs in the browser. Returns what takes more of a laptop's screen than it may. */
+function tooTall() {
+  const box = (selector) => document.querySelector(selector)?.getBoundingClientRect();
+  const [status, dialog, preview, buttons] = [
+    ".brief:not(:has([open]))",
+    "dialog[open]",
+    "dialog[open] .preview",
+    "dialog[open] form > .buttons",
+  ].map(box);
+  const leastPreview = 90;
+  return [
+    status?.height > 60 && `the status takes ${status.height} px, which is more than one line`,
+    preview && buttons && Math.min(buttons.top, preview.bottom) - preview.top < leastPreview && "the dialog's preview is out of sight",
+    buttons?.bottom > Math.min(dialog?.bottom, innerHeight) + 1 && "the dialog's buttons are out of sight",
+  ].filter(Boolean);
+}
+
+/** Shows the page on a screen, in "light" or "dark", and returns what is inaccessible, out of sight or for the command line. */
 export async function flawsOn(screen, colorScheme, name) {
   await page.setViewportSize(screen);
   await page.emulateMedia({ colorScheme });
   const flaws = await page.evaluate(tooWide);
+  if (screen === LAPTOP) flaws.push(...(await page.evaluate(commandLineText)), ...(await page.evaluate(tooTall)));
   if (process.env.PICTURES) {
     await page.screenshot({ path: join(process.env.PICTURES, `${name}-${screen.width}-${colorScheme}.png`), fullPage: screen === PHONE });
   }

@@ -233,7 +233,7 @@ test("a VM outside the cluster is shown, found and added", async () => {
     const { node, state, care, spec } = await drover("vm", "show", "vm2");
     assert.deepEqual([node, state, care, spec.bootImage], [before.node, "Running", "Moved", before.spec.bootImage]);
   });
-  await drover("vm", "set", "vm2", "care=protected", "--yes");
+  await drover("vm", "set", "vm2", "protection=highly-available", "--yes");
 });
 
 test("the history lists a week's events, and its export has no formula", async () => {
@@ -327,6 +327,7 @@ test("a Patch Tuesday window is set and edited", async () => {
   await shows("dialog .preview", `${node} could not be drained now: vm3 would stay`);
   await confirm("Set");
   await shows("[aria-labelledby=maintenance]", "2nd tue+4 01:00-05:00 Europe/Berlin");
+  await page.locator("#advice summary").click();
   await shows("#advice p", "The maintenance window will pass unused");
   await inspect("advice");
 

@@ -1,6 +1,6 @@
 // Each VM's uptime percentage by month, and its outages.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, duration, hostLink, pager, refusal, section, select, table, time, vmLink, whenLoaded } from "./format.js";
+import { address, badge, duration, hostLink, pager, plain, refusal, section, select, table, time, vmLink, whenLoaded } from "./format.js";
 import { call, load, redraw } from "./live.js";
 import { csv, save, today } from "./save.js";
 
@@ -52,7 +52,7 @@ function outageTable(vms, hasNames) {
       duration(outage.length) + (outage.ongoing ? " so far" : ""),
       badge(outage.planned ? "planned" : "unplanned", outage.planned ? "idle" : "bad"),
       hostLink(outage.host),
-      outage.why,
+      plain(outage.why),
     ]);
   const from = hasNames ? 0 : 1;
   return rows.length

@@ -50,7 +50,7 @@ async function planRevocations({ name }) {
     notes: own.length
       ? [`${unlessWiped} run "drover certs replace-ca", and then ${changePasswords}`]
       : [
-          `The cluster has no record of a certificate for ${name}. Revoke it manually: drover certs revoke SERIAL --force`,
+          `The cluster has no record of a certificate for ${name}. Revoke it by its serial number: drover certs revoke SERIAL`,
           `${unlessWiped} ${changePasswords}`,
         ],
   };
@@ -61,7 +61,7 @@ export async function planEviction(host) {
   const node = host.name;
   const removal = { text: `Evict ${node} from the cluster`, method: "RemoveNode", request: { node, force: true } };
   if (!["Down", "Isolated"].includes(host.state)) {
-    const remedies = ["drain the host and shut it down first, or run this command on the host: drover node leave --for-good"];
+    const remedies = ["drain the host and shut it down first"];
     return refused({ what: `the host cannot be evicted yet`, why: "it is running", remedies });
   }
   const steps = [];

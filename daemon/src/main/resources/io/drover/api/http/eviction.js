@@ -1,6 +1,6 @@
 // The buttons and the dialog that confirm a host's power-off, evict it or replace it.
 import { html, nothing, render } from "./lit-html.js";
-import { refusal, sentence, table, withCommand } from "./format.js";
+import { block, refusal, sentence, table, withCommand } from "./format.js";
 import { field } from "./fields.js";
 import { may } from "./actions.js";
 import { planConfirmation, planEviction, planReplacement, send } from "./eviction-plan.js";
@@ -31,8 +31,8 @@ function remainingVms({ name, remainingVms, heardAgo, witness }) {
 const joinInstructions = (token, { witness }) => html`
   <div class="field">
     <label for="token">Join token</label> <input id="token" readonly .value=${token}>
-    <small>On the new host, pass the token to <code>Install-Drover.ps1 ${witness ? "-Witness" : ""} -Join</code> or
-      <code>drover node join ${witness ? "--witness" : ""}</code>. The token works once, within an hour, and only while you are logged in. Keep it secret.</small>
+    <small>The token works once, within an hour, and only while you are logged in. Keep it secret. On a new Windows host, run:</small>
+    ${block(`.\\windows\\Install-Drover.ps1 -Join '${token}'${witness ? " -Witness" : ""}`)}
   </div>`;
 
 /** @type {(host: Host, task: Task) => void} */

@@ -1,5 +1,6 @@
 // The small parts that all views share.
 import { html, nothing } from "./lit-html.js";
+import { withoutCommandLine } from "./command-line.js";
 
 const MOODS = {
   good: ["Healthy", "Up", "Running", "Completed", "Done"],
@@ -18,11 +19,11 @@ export const words = (word = "") => word.replace(/([a-z])([A-Z])/g, "$1 $2").toL
 
 export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Converts the UTC times in a message from the cluster to the browser's time zone, and its paths to pages of the manual. */
+/** Rewords a message from the cluster: its UTC times are in the browser's time zone, and it has no command-line options. */
 export const plain = (text = "") =>
-  text
-    .replace(/\bdocs\/([\w-]+\.md)/g, "the manual ($1)")
-    .replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+Z/g, (at) => (Number.isNaN(Date.parse(at)) ? at : localTime(new Date(at))));
+  withoutCommandLine(text).replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+Z/g, (at) =>
+    Number.isNaN(Date.parse(at)) ? at : localTime(new Date(at)),
+  );
 
 export const total = (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
 
@@ -63,7 +64,7 @@ export function stateOf({ state, desired, cause }) {
 /** Returns a VM's message. For a host that is down, the page has buttons in place of the message's commands. */
 export function noteOf({ state, cause, message }) {
   if (cause === "decision_needed") return "start its host, or fail over to its replica";
-  return state === "Unmonitored" && cause === "host_down" ? "its host is down, but it may still run there" : message;
+  return state === "Unmonitored" && cause === "host_down" ? "its host is down, but it may still run there" : plain(message);
 }
 
 /** Whether a node in this state takes no part in its Windows cluster. A paused node does. */
@@ -142,28 +143,27 @@ export const section = (id, heading, buttons, content) => html`
 
 /** Sets the command at the end of an advice apart. */
 export function withCommand(text) {
-  const at = text.lastIndexOf(": drover ");
-  return at < 0 ? plain(text) : html`${plain(text.slice(0, at))}: <code>${text.slice(at + 2)}</code>`;
+  const [, before, command, after] = plain(text).match(/^(.*): (drover [^;,]*)(.*)$/s) ?? [];
+  return command ? html`${before}: <code>${command}</code>${after}` : plain(text);
 }
+
+/** Draws commands that have to be run elsewhere. One click selects them all. */
+export const block = (commands) => html`<pre class="script">${commands}</pre>`;
 
 /** A remedy that is only a command shows something, which the page does too. */
 export const advice = (remedy) => (remedy.startsWith("drover ") ? "" : remedy);
 
 /** Names a command's option, and the word after it if that is one of its choices, as a dialog's fields do. */
-function asField(fields, option, value = "") {
+function asField(fields, option, value) {
   const dashed = (name) => words(name).replaceAll(" ", "-");
   const field = fields.find(({ name }) => dashed(name) === option);
-  if (!field) return `the command-line option --${option}${value}`;
+  if (!field) return undefined;
   const choice = field.choices?.find(([name]) => name && dashed(name) === value.trim());
   return choice ? `“${field.label}” set to “${choice[1]}”` : `the option “${field.label}”${value}`;
 }
 
-/** Words an advice for a dialog. A command at its end stays as it is. */
-export function inTermsOf(fields, remedy) {
-  const at = remedy.indexOf("drover ");
-  const [text, command] = at < 0 ? [remedy, ""] : [remedy.slice(0, at), remedy.slice(at)];
-  return withCommand(text.replace(/--([a-z-]+)( [a-z][a-z-]*)?/g, (all, option, value) => asField(fields, option, value)) + command);
-}
+/** Words an advice for a dialog. */
+export const inTermsOf = (fields, remedy) => withCommand(withoutCommandLine(remedy, (option, value) => asField(fields, option, value)));
 
 export const refusal = (problem) => html`
   <div class="refusal">

@@ -89,10 +89,10 @@ const checks = ({ name, probes, faults }) =>
           "Health checks of " + name,
           ["Check", "State", "Details"],
           [
-            ...faults.map(({ probe, evidence }) => [probe, badge("fault", "bad"), evidence]),
+            ...faults.map(({ probe, evidence }) => [probe, badge("fault", "bad"), plain(evidence)]),
             ...probes
               .filter((probe) => !faults.some((fault) => fault.probe === probe.name))
-              .map((probe) => [probe.name, badge(probe.level), probe.evidence]),
+              .map((probe) => [probe.name, badge(probe.level), plain(probe.evidence)]),
           ],
         ),
       );

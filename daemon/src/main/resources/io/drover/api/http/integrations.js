@@ -24,7 +24,7 @@ const KINDS = {
     noun: "BMC",
     nameField: { name: "name", label: "Host", oneOf: "nodes" },
     fields: [
-      { name: "url", label: "Address", placeholder: "https://hv1-bmc.corp.example" },
+      { name: "url", label: "Address", placeholder: "hv1-bmc.corp.example" },
       USER,
       PASSWORD,
       { name: "fingerprint", label: "Certificate fingerprint", placeholder: "read from the BMC" },
@@ -36,8 +36,9 @@ const KINDS = {
     noun: "Email",
     nameField: NAME,
     fields: [
-      { name: "server", label: "Mail server", placeholder: "mail.corp.example:587" },
+      { name: "server", label: "Mail server", placeholder: "mail.corp.example" },
       { name: "from", label: "From" },
+      { name: "fromName", label: "Name of the sender", placeholder: "none" },
       { name: "to", label: "To", placeholder: "separated by commas" },
       { name: "encryption", label: "Encryption", choices: Object.entries({ "": "STARTTLS", tls: "TLS", none: "None" }) },
       SEVERITY,
@@ -169,7 +170,7 @@ export function integrations(all, isSecured) {
   return section("integrations", "Integrations", buttons, [
     rows.length ? table("List of integrations", ["Name", "Type", "Settings", "Action"], rows) : nothing,
     html`<p class="muted">All hosts use these to fence a failed host, to send notifications and to check domain logins.
-      Entries in a host's agent.yaml take precedence, and are not listed.
+      Entries in an agent's own configuration take precedence, and are not listed.
       ${isSecured ? nothing : "Everything but email without a login needs a secured cluster."}</p>`,
   ]);
 }

@@ -52,7 +52,7 @@ const BY_KIND = {
 const IN_SIGHT = {
   restart_agent: "Restart its agent, or switch the host off and confirm that it is off.",
   start_host: "Start the host. It rejoins the cluster automatically.",
-  rejoin_host: "Start the host. It has missed the replacement of the CA, and needs a token and drover certs rejoin.",
+  rejoin_host: "Start the host. It has missed the replacement of the CA, and must rejoin with a token.",
   fail_over_replicas:
     "Nothing restarts its replicated VMs automatically. Start the host, which loses no data, or fail its VMs over to their replicas.",
   repair_or_fail_over: "Repair the storage or the host, which loses no data, or fail over to the replica.",
@@ -171,9 +171,9 @@ function figures({ status, nodes, vms, outside, openNodes }) {
     </p>`;
 }
 
-/** Advice is collapsed where it would push problems off a small screen. */
+/** Advice is collapsed where it would push problems off a small screen, and outside the Hosts view. */
 const adviceList = ({ status, problems }) => html`
-  <details id="advice" ?open=${!problems}>
+  <details id="advice" ?open=${!problems && !isBrief()}>
     <summary>Advice (${status.advice.length})</summary>
     ${status.advice.map((text) => html`<p class="advice">${withCommand(sentence(text))}</p>`)}
   </details>`;
@@ -199,10 +199,10 @@ export function overview(snapshot) {
       ${headline ? problemList(snapshot, headline) : html`<p id="verdict" aria-live="polite">${text}</p>`}
       <div class="totals">
         ${others} ${headline && text && !isBrief() ? html`<p class="muted">${text}</p>` : nothing}
-        ${status.coordinator ? figures(snapshot) : nothing}
+        ${status.coordinator && !(isBrief() && (headline || update)) ? figures(snapshot) : nothing}
       </div>
-      ${update ? html`<p id="rolling-update">The <a href="#operations">rolling update</a> ${update}</p>` : nothing}
-      ${problems && !headline ? problemList(snapshot) : nothing}
+      ${update && !(isBrief() && headline) ? html`<p id="rolling-update">The <a href="#operations">rolling update</a> ${update}</p>` : nothing}
+      ${problems && !headline && !isBrief() ? problemList(snapshot) : nothing}
       ${status.advice.length && ["hosts", "operations"].includes(live.view) ? adviceList(snapshot) : nothing}
     </section>`;
 }

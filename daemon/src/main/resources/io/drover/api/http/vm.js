@@ -3,6 +3,7 @@ import { html, nothing } from "./lit-html.js";
 import {
   PROTECTION_LEVELS,
   badge,
+  block,
   duration,
   facts,
   hostLink,
@@ -46,7 +47,7 @@ function about(vm, { failover, protection } = {}) {
     Host: (vm.node || vm.registeredNode) && hostLink(vm.node || vm.registeredNode),
     Since: vm.since && time(vm.since),
     Detail: vm.detail && plain(vm.detail),
-    "Protection level": [PROTECTION_LEVELS[vm.care ?? "Protected"], vm.obstacle].filter(Boolean).join(": "),
+    "Protection level": [PROTECTION_LEVELS[vm.care ?? "Protected"], plain(vm.obstacle)].filter(Boolean).join(": "),
     Protection: protection === "replica" && "recoverable from a replica",
     "Fails over": vm.windowsRole
       ? failover?.why || "by Windows"
@@ -99,8 +100,7 @@ const why = ({ vm, sentences, candidates }) =>
         ),
   ]);
 
-/** One click selects the whole script. */
-const script = ({ host, lines }) => html`<p>In PowerShell on ${host}:</p><pre class="script">${lines.join("\n")}</pre>`;
+const script = ({ host, lines }) => html`<p>In PowerShell on ${host}:</p>${block(lines.join("\n"))}`;
 
 /** A remedy with scripts ends with the command that prints them, which the page leaves out. */
 function replication(status) {
@@ -114,7 +114,7 @@ function replication(status) {
     ),
     findings.map(
       ({ text, remedy, steps = [] }) =>
-        html`<p><b>Finding:</b> ${text}.<br /><b>To do:</b> ${steps.length ? withCommand(remedy.replace(/; [^;]*: drover vm show .*/, ".")) : remedy}</p>${steps.map(script)}`,
+        html`<p><b>Finding:</b> ${text}.<br /><b>To do:</b> ${steps.length ? withCommand(remedy.replace(/; [^;]*: drover vm show .*/, ".")) : withCommand(remedy)}</p>${steps.map(script)}`,
     ),
   ]);
 }

@@ -9,6 +9,7 @@ import {
   hostLink,
   noteOf,
   pager,
+  plain,
   size,
   stateOf,
   table,
@@ -44,7 +45,7 @@ function head(column, place) {
 
 function note(vm) {
   if (vm.move) return `to ${vm.move.target}, ${vm.move.percent} %`;
-  const text = noteOf(vm) || (vm.protection !== "replica" && vm.failover?.why);
+  const text = noteOf(vm) || (vm.protection !== "replica" && plain(vm.failover?.why));
   return text ? withCommand(text) : nothing;
 }
 
