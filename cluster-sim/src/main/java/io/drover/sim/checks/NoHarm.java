@@ -158,12 +158,16 @@ final class NoHarm extends Invariant {
         }
     }
 
-    /** A node that was suspected during its outage loses the lease that it has regained, and rejoins. */
+    /**
+     * A node that was suspected during its outage loses the lease that it has regained, and rejoins. Its record is clear
+     * before the agent has the answer, while what is left of the revoked lease still runs out.
+     */
     private boolean isClear(Machine machine) {
+        long joined = cluster.agent(machine.id()).map(SimAgent::incarnation).orElse(0L);
         return cluster.world()
                 .ensemble()
                 .truth(RecordKey.of(machine.id()))
-                .filter(node -> node.fencing() == FencingState.CLEAR)
+                .filter(node -> node.fencing() == FencingState.CLEAR && node.incarnation() == joined)
                 .isPresent();
     }
 
