@@ -45,7 +45,7 @@ advertisedHttp: 127.0.0.1:7480
 #   # The folder of the keys. The agent writes to it. Default: tls in dataDirectory
 #   directory: /var/lib/drover/tls
 
-# Web UI logins in a secured cluster; see docs/web-ui.md. Default: only links from "drover web-ui" and client certificates
+# Web UI logins in a secured cluster; see SECURITY.md. Default: only links from "drover web-ui" and client certificates
 # page:
 #   # Your organisation's certificate for the name in advertisedHttp: a .pfx file, or PEM. Default: the node's own
 #   certificate: page.pfx
@@ -115,7 +115,7 @@ hypervisor:
   # With type: simulated the keys are directory (required; shared by the simulated hosts), memory (required) and
   # cpus (default 4).
   #
-  # With type: hyperv (docs/hyperv.md) the keys are
+  # With type: hyperv (docs/install.md) the keys are
   # address              this host's WinRM, https://NAME:5986 or NAME:5986; default: the machine's name, with the
   #                      domain that it has in advertisedGrpc, and port 5986.
   #                      Plain http is allowed only to the local machine, with basic authentication
@@ -137,7 +137,7 @@ hypervisor:
 # Host memory that is never given to VMs. Default: 512MiB
 memoryReserve: 2GiB
 
-# Whether the built-in health checks run. docs/health.md lists them. Default: true
+# Whether the built-in health checks run. docs/monitoring.md lists them. Default: true
 builtInProbes: true
 
 # Custom health checks for this node, and changes to built-in checks. Default: none
@@ -242,14 +242,14 @@ builtInProbes: true
 ##  windowsEventLog: false
 
 # Linux only: a hardware watchdog, which resets this host if the watchdog process hangs. For setup and the allowed
-# timeout, see docs/reference/installation.md. Default: none
+# timeout, see docs/linux.md. Default: none
 # watchdog:
 #   # The watchdog device. Default: /dev/watchdog
 #   device: /dev/watchdog
 #   # The timeout after which the device is set up to reset the host: 1s to 1m. Required.
 #   timeout: 3s
 
-# Fencing devices, which power off failed hosts; see docs/fencing.md. A host is fenced as soon as its devices report
+# Fencing devices, which power off failed hosts; see docs/hosts.md. A host is fenced as soon as its devices report
 # that it is off. Without a device, the cluster waits for the host's lease to expire. This section may be the same on
 # all nodes, because a node never powers itself off.
 # Default: no devices

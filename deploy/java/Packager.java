@@ -73,7 +73,7 @@ public final class Packager {
     private static final String ZIP_README = """
             # Drover
 
-            Begin with [Start on Windows](manual/docs/start-windows.md).
+            Begin with [Install](manual/docs/install.md).
             The rest of [the manual](manual/README.md#manual) is beside it.
             """;
 
@@ -174,10 +174,12 @@ public final class Packager {
     }
 
     private void addManual() throws IOException {
-        for (String page : List.of("README.md", "SECURITY.md", "CHANGELOG.md", "CONTRIBUTING.md")) {
+        for (String page : List.of("README.md", "SECURITY.md", "CHANGELOG.md")) {
             addFile("manual", Path.of(page));
         }
         addTree("manual/docs", Path.of("docs"), ".*(?<!\\.jsonl)");
+        // The pages for developers are of no use without the sources.
+        files.keySet().removeIf(file -> file.matches("manual/docs/(develop\\.md|design/.*)"));
         addExamples("manual/deploy");
         edit("manual/.*\\.md", this::withoutDeadLinks);
     }

@@ -17,7 +17,7 @@ run_part() {
 report() { mkdir -p daemon/target/surefire-reports && echo "$1" >daemon/target/surefire-reports/TEST-a.xml; }
 END
 echo target/ >.gitignore
-touch README.md docs/drain.md daemon/Main.java daemon/golden.md
+touch README.md docs/maintenance.md daemon/Main.java daemon/golden.md
 git init --quiet
 commit() { git add --all && git -c user.name=check -c user.email=check@example.invalid commit --quiet -m change; }
 commit
@@ -53,7 +53,7 @@ for command in 'echo >>daemon/Main.java' 'echo >>daemon/golden.md' 'touch daemon
     'chmod +x daemon/Main.java'; do
     expect_pending_after "$command" "$full $release"
 done
-for command in 'echo >>docs/drain.md' 'echo >>README.md'; do
+for command in 'echo >>docs/maintenance.md' 'echo >>README.md'; do
     expect_pending_after "$command" "usual search scripts procedures-hosts procedures-vms packages"
 done
 expect_pending_after 'mkdir target && touch target/built' ""

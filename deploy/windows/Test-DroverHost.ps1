@@ -6,7 +6,18 @@ Tests Drover's assumptions about Windows on this host (-SelfTest), and records t
 With -SelfTest, the script installs Drover, tests it with small test VMs, and then removes everything. It first lists
 the changes and asks for confirmation. Run it as an administrator; no domain, share or second host is needed. It writes
 report.md and report.json. The exit code is 0 if the test passed, 1 if it failed, and 2 if the host is unsuitable or
-you declined.
+you declined. After a failed step, it continues with those that do not depend on it:
+
+  Facts         reads the shutdown order, the Windows Update API, and the sizes and locks of a running VM's files
+  Installer     installs Drover twice, with a temporary local administrator and a client certificate
+  Calls         runs the smoke test and the health checks, controls test VMs, and times a pause and parallel reads
+  Refusals      starts a VM without its disk, and one with too many processors
+  TPM           removes the test's guardian, and starts a VM with only its certificates
+  Share         copies and renames files on a temporary share, cancels a copy, and closes a handle
+  Updates       searches for Windows updates for up to five minutes, and installs none
+  Crash         ends a test VM's worker process, and expects the crash event and a restart
+  Self-fencing  freezes the agent, and expects the watchdog process to pause a VM, or to end it while WinRM is stopped
+  Failover      copies a VM configuration, removes the stale registration and starts the copy, also with checkpoints
 
 Without -SelfTest, it runs ten tests, A to J. They are read-only unless you pass an -Include switch. Each switch says what
 it changes; use disposable VMs and hosts.

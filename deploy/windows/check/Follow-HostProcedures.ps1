@@ -3,11 +3,6 @@ $ErrorActionPreference = 'Stop'
 . "$PSScriptRoot/Procedures.ps1"
 $hosts = $founders + 'hv4', 'hv5'
 
-function Restart-Service([Parameter(Mandatory)] [string] $Name) {
-    Stop-Service $Name
-    Start-Service $Name
-}
-
 # The machine keeps its files and settings. The emulator cannot rename a host, so an empty one has the new name.
 function Rename-Computer([Parameter(Mandatory)] [string] $NewName, [string] $DomainCredential, [switch] $Restart) {
     $old = $env:COMPUTERNAME.ToLower()
@@ -31,8 +26,8 @@ function Start-Bmc {
 }
 
 function Test-Fencing {
-    Invoke-Procedure 'fencing: Set up a BMC'
-    Invoke-Procedure 'fencing: Test a fencing device' @{
+    Invoke-Procedure 'hosts: Set up a BMC'
+    Invoke-Procedure 'hosts: Test a fencing device' @{
         'drover node fence*' = {
             Wait-Until 'the BMC is told to power hv3 off' { Test-Path "$env:STAND_IN/hv3/ForceOff-requested" }
             Stop-Machine hv3
@@ -47,13 +42,13 @@ function Test-Fencing {
 }
 
 function Test-Drain {
-    Invoke-Procedure 'drain: Drain a host' @{ 'drover node drain*--wait*' = { Wait-Running $vmCount hv1, hv3 } }
+    Invoke-Procedure 'maintenance: Drain a host' @{ 'drover node drain*--wait*' = { Wait-Running $vmCount hv1, hv3 } }
     Wait-Running 1 hv2
-    Invoke-Procedure 'drain: Work on shared switches or storage'
+    Invoke-Procedure 'maintenance: Work on shared switches or storage'
 }
 
 function Test-Update {
-    Invoke-Procedure 'update: Run a rolling update' @{
+    Invoke-Procedure 'maintenance: Run a rolling update' @{
         '*-WindowsUpdate' = { Wait-Healthy }
         'drover rolling-update start --nodes hv2' = {
             Wait-Until 'hv2 is told to reboot' { Test-Path "$env:STAND_IN/hv2/reboot-requested" }
@@ -63,14 +58,19 @@ function Test-Update {
             Wait-Until 'the update of hv2 is recorded' { (Get-Node hv2).updatedAt }
         }
     }
-    Invoke-Procedure 'update: Schedule one rolling update'
-    Invoke-Procedure 'update: Set a maintenance window'
+    Invoke-Procedure 'maintenance: Schedule rolling updates'
 }
 
 function Test-Upgrade {
-    Invoke-Procedure 'upgrade: Upgrade on Windows' @{ 'Start-Service*' = { Wait-State hv2 Up } }
+    $next = "$package-next"
+    Expand-Package $next
+    Push-Location $next
+    Invoke-Procedure 'hosts: Upgrade Drover' | Tee-Object -Variable said
+    Pop-Location
+    if (-not ($said -like 'This node is upgraded*')) { throw 'The installer has not upgraded the node.' }
     Wait-Healthy
-    Invoke-Procedure 'upgrade: Raise the cluster functional level'
+    if ((drover events) -match 'paused|saved' -match 'lease') { throw 'The upgrade has paused a VM.' }
+    Invoke-Procedure 'hosts: Raise the cluster functional level'
 }
 
 function Test-Replacement {
@@ -80,7 +80,7 @@ function Test-Replacement {
     Wait-State hv3 Down
     Invoke-Procedure 'hosts: Replace a failed host' @{ '*-Join*' = { Wait-Healthy } }
     Wait-Members 'hv1 hv2 hv4'
-    Invoke-Procedure 'uptime: Uptime reports'
+    Invoke-Procedure 'monitoring: Uptime reports'
 }
 
 function Test-Renaming {
@@ -94,22 +94,20 @@ function Test-Renaming {
 function Test-Eviction {
     Stop-Machine hv5
     Wait-State hv5 Down
-    Invoke-Procedure 'hosts: Evict a failed host' @{
-        'drover quorum remove-voter*' = { Wait-Until 'hv5 has no vote' { -not (Get-Node hv5).voter } }
-    }
+    Invoke-Procedure 'hosts: Evict a failed host'
     Wait-Members 'hv1 hv4'
     Assert-Restarts 1
 }
 
 function Test-Shutdown {
-    Invoke-Procedure 'shutdown: Shut down the whole cluster' @{ 'drover cluster stop*' = { Wait-Running 0 } }
+    Invoke-Procedure 'maintenance: Shut down the whole cluster' @{ 'drover cluster stop*' = { Wait-Running 0 } }
     Wait-Running $vmCount
 }
 
 function Test-ForcedQuorum {
     Stop-Machine hv4
     Wait-Until 'the cluster has no quorum' { (Get-DroverExitCode status) -eq 4 }
-    Invoke-Procedure 'recovery: Force quorum'
+    Invoke-Procedure 'troubleshooting: Force quorum'
     Wait-Running $vmCount hv1
 }
 

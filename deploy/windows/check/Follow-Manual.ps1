@@ -1,6 +1,6 @@
-# Runs the commands of docs/start-windows.md as they stand there: with StandIn.ps1 for Windows, real agents, and fresh
+# Runs the commands of docs/install.md as they stand there: with StandIn.ps1 for Windows, real agents, and fresh
 # emulated Hyper-V hosts. deploy/check-powershell starts this, with an empty folder in $env:STAND_IN.
-# Follow-WindowsCluster.ps1 has the section on a Windows cluster.
+# Follow-WindowsCluster.ps1 has the tutorial for a Windows cluster.
 param([ValidateSet(2, 3)] [int] $HostCount)
 $ErrorActionPreference = 'Stop'
 . "$PSScriptRoot/Manual.ps1"
@@ -8,7 +8,7 @@ $hosts = 1..$HostCount | ForEach-Object { "hv$_" }
 $nodes = $HostCount -eq 2 ? $hosts + 'fs' : $hosts
 $vmCount = 2 * $HostCount
 $testFailoverHost = 'hv3'
-$skipped = $HostCount -eq 2 ? '^## ([1-4]\.|On the nodes)' : '^## (Only two hosts|On the nodes)'
+$skipped = $HostCount -eq 2 ? ': ([1-3]\.|Test failover)' : ': (Only two hosts|Test failover)'
 
 # Takes one thing away from hv2 at a time, which the agents must then name.
 function Test-Verification {
@@ -67,24 +67,16 @@ $emulator = Start-Emulator
 try {
     Wait-Emulator
     Set-Location $package
-    $section = ''
     $failovers = 0
-    foreach ($line in Get-Content "$PSScriptRoot/../../../docs/start-windows.md") {
-        $section = $line -like '## *' ? $line : $section
-        if ($section -match $skipped) {
-            continue
-        } elseif ($line -match '^(\S.*?) +# on (each machine|each node|\w+)$') {
-            $command = $Matches[1]
-            $on = @{ 'each machine' = $nodes + 'dc1'; 'each node' = $nodes }[$Matches[2]] ?? $Matches[2]
-            $on | ForEach-Object { Invoke-Step $command $_ }
-        }
-        foreach ($act in [regex]::Matches($line, '(?i)cut the power of (hv\d)|switch (hv\d) on again')) {
-            if ($act.Groups[1].Success) {
-                Stop-Host $act.Groups[1].Value
-                $failovers++
-            } else {
-                Start-Host $act.Groups[2].Value
-            }
+    foreach ($step in Read-Steps 'install' | Where-Object Procedure -notmatch $skipped) {
+        if ($step.Command -eq 'cut the power') {
+            Stop-Host $step.On
+            $failovers++
+        } elseif ($step.Command -eq 'switch') {
+            Start-Host $step.On
+        } else {
+            $on = @{ 'each machine' = $nodes + 'dc1'; 'each node' = $nodes }[$step.On] ?? $step.On
+            $on | ForEach-Object { Invoke-Step $step.Command $_ }
         }
     }
     if ($failovers -ne 2) { throw 'The manual has lost steps that this test expects.' }

@@ -25,43 +25,51 @@ function Wait-RunningFrom([string] $Name, [string] $Folder) {
 
 function Read-StatusText { Read-Status | ConvertTo-Json -Depth 10 }
 
+function Invoke-Repair {
+    Wait-Until 'the status recommends the repair' { (Read-StatusText) -match 'run drover vm repair' }
+    Invoke-Procedure 'storage: Repair a stale registration'
+}
+
 function Test-Adoption {
     drover vm remove vm03
     Wait-Until 'vm03 has left the cluster' { 'vm03' -notin (Read-Status).vms.name }
-    Invoke-Procedure 'vms: Make a VM highly available' @{ 'drover vm add*' = { Wait-Healthy } }
+    Invoke-Procedure 'vms: Add VMs' @{ 'drover vm add*' = { Wait-Healthy } }
 }
 
 function Test-Backup {
-    Invoke-Procedure 'placement: Affinity and anti-affinity rules'
-    Invoke-Procedure 'recovery: Back up the cluster database'
+    Invoke-Procedure 'vms: Affinity and anti-affinity rules'
+    Invoke-Procedure 'troubleshooting: Back up the cluster database'
     drover rules remove shop
-    Invoke-Procedure 'recovery: Restore the cluster database'
+    Invoke-Procedure 'troubleshooting: Restore the cluster database'
     # Removing a rule fails unless it exists.
     'shop', 'dc-apart' | ForEach-Object { drover rules remove $_ }
 }
 
 function Test-TestFailover {
-    Invoke-Procedure 'hyperv: Test failover'
+    Invoke-Procedure 'install: Test failover'
     Wait-Running 1 hv1
     Assert-Restarts 0
 }
 
 function Test-Confirmation {
+    # This keeps hv3 from removing the stale registration by itself.
+    Send-Control 'vm/checkpoint' @{ vm = 'vm03' }
     drover failover suspend --reason 'the cluster must not fence hv3 itself'
     Stop-Machine hv3
     Wait-Until 'hv3 can be confirmed' { (Get-DroverExitCode node confirm-dead hv3 --reason test --dry-run) -eq 0 }
-    Invoke-Procedure 'recovery: Confirm that a host is off'
+    Invoke-Procedure 'troubleshooting: Confirm that a host is off'
     drover failover resume
     Wait-RunningFrom vm03 '\\fs\vms\vm03\drover\*'
     Assert-Restarts 1
     Start-Machine hv3
+    Invoke-Repair
     Wait-Until 'hv3 has removed its stale registration' { -not (Get-Registration vm03 hv3) }
     Wait-Healthy
 }
 
 function Test-VmRestore {
     $owner = (Get-ClusteredVm vm03).node
-    Invoke-Procedure 'recovery: Restore a VM after a failover' @{
+    Invoke-Procedure 'storage: Restore a VM after a failover' @{
         'drover vm stop*' = {
             Remove-Registration vm03 $owner
             Send-Control 'vm/create' @{ vm = 'vm03'; host = $owner; on = $false }
@@ -83,16 +91,6 @@ function Test-ConflictingCopy {
     Wait-Until 'the conflict has ended' { ($status = Read-StatusText) -and $status -notmatch 'conflicting_copy' }
 }
 
-# Does the steps of "Go back to the previous configuration" that need Hyper-V or a file manager.
-function Restore-PreviousConfiguration([string] $Name, [string] $OldHost) {
-    $old = "$((Get-Registration $Name $OldHost).ConfigurationLocation)/Virtual Machines"
-    $newHost = $hosts -ne $OldHost | Where-Object { Get-Registration $Name $_ }
-    Move-Item "$((Get-Registration $Name $newHost).ConfigurationLocation)/Virtual Machines/*.vmrs" $old
-    Remove-Registration $Name $newHost
-    Get-ChildItem "$old/*.retired" | Rename-Item -NewName { $_.BaseName }
-    Get-ChildItem "$old/*.superseded" | ForEach-Object Delete
-}
-
 function Test-PreviousConfiguration {
     # The restored VM starts on another host if its agent has not yet noticed the restore.
     if ((Get-ClusteredVm vm03).node -ne 'hv3') { drover vm migrate vm03 --to hv3 --wait }
@@ -102,10 +100,7 @@ function Test-PreviousConfiguration {
     Stop-Machine hv3
     Wait-Until 'the cluster has given up starting vm03' { (Get-ClusteredVm vm03).state -eq 'Failed' }
     Start-Machine hv3
-    Wait-Until 'the status refers to the procedure' { (Read-StatusText) -match 'Go back to the previous configuration' }
-    Invoke-Procedure 'recovery: Go back to the previous configuration' -Failing 'drover host test-failover*' @{
-        'drover vm stop*' = { Restore-PreviousConfiguration vm03 hv3 }
-    }
+    Invoke-Repair
     Wait-RunningFrom vm03 '\\fs\vms\vm03'
 }
 
@@ -116,9 +111,9 @@ function Test-WindowsCluster {
         Send-Control 'cluster/role' @{ vm = $name }
     }
     Wait-Until 'both roles are listed' { @((drover status) -match 'role +sql\d +online').Count -eq 2 }
-    Invoke-Procedure 'windows-cluster: Adopt roles'
+    Invoke-Procedure 'failover-clustering: Adopt roles'
     Wait-Until 'both VMs are highly available' { (Get-ClusteredVm sql1).care -eq 'Protected' -and (Get-ClusteredVm sql2).care -eq 'Protected' }
-    Invoke-Procedure 'windows-cluster: Return a VM to the Windows cluster'
+    Invoke-Procedure 'failover-clustering: Return a VM to the Windows cluster'
     Wait-Until 'sql1 is only a role' { -not (Get-ClusteredVm sql1) -and (drover status) -match 'role +sql1 +online' }
 }
 

@@ -1,4 +1,4 @@
-# Runs the commands of docs/start-windows.md for the nodes of a Windows cluster, as Follow-Manual.ps1 runs the others.
+# Runs the tutorial in docs/failover-clustering.md, as Follow-Manual.ps1 runs the one for standalone hosts.
 # The two nodes have only roles, on a Cluster Shared Volume. They have CredSSP, no delegation, and no rights on a share.
 $ErrorActionPreference = 'Stop'
 . "$PSScriptRoot/Manual.ps1"
@@ -46,15 +46,12 @@ try {
     }
     Sync-Emulator
     $before = Get-MigrationSetting
-    $section = ''
     $isDrained = $false
-    foreach ($line in Get-Content "$PSScriptRoot/../../../docs/start-windows.md") {
-        $section = $line -like '## *' ? $line : $section
-        if ($section -notmatch '^$|^## (On the nodes|Uninstall)' -or $line -notmatch '^(\S.*?) +# on (each machine|each node|\w+)$') {
-            continue
-        }
-        $command = $Matches[1]
-        foreach ($on in @{ 'each machine' = $hosts + 'dc1'; 'each node' = $hosts }[$Matches[2]] ?? $Matches[2]) {
+    $steps = @(Read-Steps '*')
+    $procedures = 'install: Before you begin', 'failover-clustering: Set up', 'install: Uninstall'
+    foreach ($step in $procedures | ForEach-Object { $steps | Where-Object Procedure -eq $_ }) {
+        $command = $step.Command
+        foreach ($on in @{ 'each machine' = $hosts + 'dc1'; 'each node' = $hosts }[$step.On] ?? $step.On) {
             if ($command -like 'drover node drain*') {
                 Assert-Undisturbed
             }

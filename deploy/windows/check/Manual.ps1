@@ -6,14 +6,25 @@ New-Package
 Reset-Directory
 $machines = @{}
 $joins = @{}
-$expectedExitCode = 0
+
+# Returns the commands of the manual's pages that end in "# on HOST", and its requests to switch a host's power.
+function Read-Steps([string] $Pages) {
+    foreach ($page in Get-ChildItem "$PSScriptRoot/../../../docs/$Pages.md") {
+        foreach ($line in Get-Content $page) {
+            $heading = $line -match '^#+ (.*)' ? $Matches[1] : $heading
+            foreach ($found in [regex]::Matches($line, '(?i)^ *(?<what>\S.*?) +# on (?<on>each \w+|\w+)$|(?<what>cut the power) of (?<on>hv\d)|(?<what>switch) (?<on>hv\d) on again')) {
+                [pscustomobject] @{ Procedure = "$($page.BaseName): $heading"; Command = $found.Groups['what'].Value; On = $found.Groups['on'].Value; HasRun = $false }
+            }
+        }
+    }
+}
 
 function drover {
     # The shell merges both streams in the order in which a terminal would show them.
     $lines = sh -c 'exec "$0" "$@" 2>&1' "$package/bin/drover.cmd" @args
     $lines
     $isDegraded = $args[0] -eq 'status' -and $LASTEXITCODE -eq 1
-    if ($LASTEXITCODE -ne $expectedExitCode -and -not $isDegraded) { throw "drover exited with ${LASTEXITCODE}: $($lines -join "`n")" }
+    if ($LASTEXITCODE -ne 0 -and -not $isDegraded) { throw "drover exited with ${LASTEXITCODE}: $($lines -join "`n")" }
 }
 
 function Use-Host([string] $Name) {

@@ -1,40 +1,28 @@
 # Runs the commands that end in "# on HOST" in the manual's task pages. deploy/check-procedures starts the scripts that
 # use this, each with an empty folder in $env:STAND_IN.
 . "$PSScriptRoot/Manual.ps1"
-$docs = "$PSScriptRoot/../../../docs"
 $founders = 'hv1', 'hv2', 'hv3'
 $vmCount = 3
-
-function Read-Steps {
-    foreach ($page in Get-ChildItem "$docs/*.md" | Where-Object Name -notlike 'start-*') {
-        switch -Regex -File $page {
-            '^#+ (.*)' { $heading = $Matches[1] }
-            '^ *(\S.*?) +# on (each host|dc1|hv\d)$' {
-                [pscustomobject] @{ Procedure = "$($page.BaseName): $heading"; Command = $Matches[1]; On = $Matches[2]; HasRun = $false }
-            }
-        }
-    }
-}
+# Follow-Manual.ps1, Follow-WindowsCluster.ps1 and deploy/check-packages run these.
+$tutorials = '^(install: (Only two hosts|A first .*|Uninstall)|failover-clustering: Set up|linux: .*)$'
 
 # $After maps a command pattern to the checks and manual actions that follow that command.
-# A command that matches $Failing must exit with code 1.
-function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}, [string] $Failing) {
+function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}) {
     "== $Procedure"
     $own = @($steps | Where-Object Procedure -eq $Procedure)
     foreach ($pattern in @($After.Keys) + '?*') {
         if (-not (@($own.Command) -like $pattern)) { throw "'$Procedure' has no command like $pattern" }
     }
     foreach ($step in $own) {
-        foreach ($on in $step.On -eq 'each host' ? $founders : $step.On) {
+        foreach ($on in $step.On -eq 'each machine' ? $founders + 'dc1' : $step.On) {
             $command = $step.Command.Replace('C:\ProgramData\Drover\', "$env:STAND_IN/$on/Drover/")
             # Without a terminal, nobody can confirm these.
-            $command = $command -replace '^drover (node fence|node confirm-dead|quorum force|host rehearse) .*', '$0 --yes' -replace "'TOKEN'(?! \.\.\.)", "'$token'"
+            $command = $command -replace '^drover (node (fence|confirm-dead|evict)|quorum force|host test-failover|vm repair) .*', '$0 --yes' -replace "'TOKEN'(?! \.\.\.)", "'$token'"
             $command = $command -replace '--ask password', "passwordFile=$env:STAND_IN/bmc.password --yes" -replace 'hv(\d)-bmc\.corp\.example', '127.84.1.$1'
             # The default watch takes ten minutes.
-            $command = $command -replace '--restart-service', '$0 --watch 2s'
+            $command = $command -replace '^drover vm repair .*', '$0 --watch 2s'
             # The examples of rules name their VMs by role.
             $command = $command -replace ' dc1 dc2\b', ' vm01 vm02' -replace ' web1 cache1$', ' vm02 vm03'
-            $expectedExitCode = $step.Command -like $Failing ? 1 : 0
             Invoke-Line $command $on | Tee-Object -Variable printed
             @($printed) -match '^\S+@\S+:7443$' | ForEach-Object { $script:token = $_ }
             $After.Keys | Where-Object { $step.Command -like $_ } | ForEach-Object { & $After[$_] }
@@ -107,8 +95,9 @@ function Assert-Restarts([int] $Count) {
 }
 
 function Test-Installation {
-    Invoke-Procedure 'install: Install on Windows' @{ 'drover vm add*' = { Wait-Healthy } }
+    'Before you begin', '1. Prepare the domain', '2. Create the cluster', '3. Join the other hosts' | ForEach-Object { Invoke-Procedure "install: $_" }
+    Invoke-Procedure 'install: 4. Make the VMs highly available' @{ 'drover vm add*' = { Wait-Healthy } }
     Wait-Members 'hv1 hv2 hv3'
 }
 
-$steps = @(Read-Steps)
+$steps = @(Read-Steps '*' | Where-Object Procedure -notmatch $tutorials)

@@ -107,7 +107,7 @@ class IrreversibleTest {
 
     @Test
     void theManualNamesAllGrounds() throws IOException {
-        String manual = Files.readString(Path.of("../docs/leases.md"));
+        String manual = Files.readString(Path.of("../docs/reference/failures.md"));
 
         assertThat(Grounds.values()).allSatisfy(grounds -> assertThat(manual).contains("`" + grounds.label() + "`"));
     }

@@ -21,7 +21,7 @@ import java.util.Set;
 
 /**
  * Reads {@code builtInProbes} and {@code probes}. A configured probe replaces a built-in one of the same name; without a
- * type it changes only what it names. docs/health.md lists the built-in ones.
+ * type it changes only what it names. docs/monitoring.md lists the built-in ones.
  */
 final class ProbeReader {
     static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);

@@ -22,7 +22,7 @@
  *   <li>{@code replica-test}: the test copy of a replica that it has asked Hyper-V for, until that is removed.
  *   <li>{@code rehearsal}: what a rehearsal has made or changed on this host.
  *   <li>{@code rehearsed}, {@code rehearsed-planned-failover}: the results of its last rehearsals.
- *   <li>{@code tls}, {@code backups}: its keys (see SECURITY.md) and its backups (see docs/recovery.md).
+ *   <li>{@code tls}, {@code backups}: its keys (see SECURITY.md) and its backups (see docs/troubleshooting.md).
  *   <li>{@code zookeeper.servers}: the servers that its configuration lacks. They are used if its own server loses its
  *       data.
  *   <li>{@code zookeeper.members}: the ensemble that it last saw.
@@ -30,7 +30,7 @@
  *       it.
  *   <li>{@code zookeeper.names}: which node runs each server, for a status without ZooKeeper.
  *   <li>{@code zookeeper/acknowledged}, {@code zookeeper/data-loss}: what its server has acknowledged, and whether it
- *       waits for a copy of that (see docs/recovery.md).
+ *       waits for a copy of that (see docs/troubleshooting.md).
  *   <li>{@code zookeeper/server.listening}, {@code zookeeper/server.stop}: the server's process. The agent renames the
  *       file to stop it, because Windows has no signal for that.
  *   <li>{@code leaving}, {@code left}: the progress of {@code node leave --for-good}.

@@ -183,7 +183,8 @@ class DocumentsTest {
 
             ## The cluster's settings
 
-            Change them with `drover config set NAME=VALUE`. See [how to choose](../leases.md#choosing-the-settings).
+            Change them with `drover config set NAME=VALUE`. See [how to choose](../concepts.md#choosing-the-settings).
+            `lease.toleratedInterruption`, also called `lease.blip`, is not stored: it sets `lease.duration`.
             """);
         append(ClusterSettings.SETTINGS, text);
         text.append("""
@@ -191,6 +192,7 @@ class DocumentsTest {
             ## A VM's settings
 
             Change them with `drover vm set VM NAME=VALUE`, or give them to `drover vm add` with `--set`.
+            The setting `protection` is stored and listed as `care`.
             """);
         append(VmSpec.SETTINGS, text);
         text.append(String.format(
@@ -203,8 +205,8 @@ class DocumentsTest {
 
                 | What | At most | Tested with |
                 |---|---|---|
-                | nodes | %,d | records on a real ZooKeeper server; 8 real agents; more only in the simulator |
-                | VMs | %,d | unit tests of admission, paging and message size; 1,000 with real agents; the simulator |
+                | nodes | %,d | records on a real ZooKeeper server; 16 real agents; more only in the simulator |
+                | VMs | %,d | unit tests of admission, paging and message size; 2,000 with real agents; the simulator |
                 | VMs on one node | %,d | a unit test; real agents monitor 1,000 and fail over 100; the simulator fails over 1,000 |
                 | rules | %,d | a unit test of admission |
                 | VM names in all rules | %,d | a unit test of admission |

@@ -42,7 +42,7 @@ final class LabRunCommand implements Callable<Integer> {
             paramLabel = "FORMAT",
             defaultValue = "table",
             converter = Format.Converter.class,
-            description = "table, json or yaml; JSON is described in docs/simulator.md.")
+            description = "table, json or yaml; JSON is described in docs/design/simulator.md.")
     private Format output = Format.TABLE;
 
     @Option(

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * The configurations to search. One with every feature would have too many states for any machine, so each combines a
- * few. See docs/simulator.md for the combinations left out.
+ * few. See docs/design/simulator.md for the combinations left out.
  */
 public final class ModelSettings {
     /** A host that runs on without agent and guard, and whose file handles can be closed. */

@@ -3,7 +3,7 @@ package io.drover.sim.model;
 import java.util.Locale;
 
 /**
- * A rule that a broken variant of the model omits. docs/reference/model.md shows how soon each is missed.
+ * A rule that a broken variant of the model omits. docs/design/model.md shows how soon each is missed.
  */
 public enum Mutant {
     MINORITY("a node counts a lease by one voter's promise", "lease"),
@@ -115,7 +115,7 @@ public enum Mutant {
 
     /**
      * Returns whether omitting the rule breaks an invariant. If not, it only backs up other rules; see
-     * docs/simulator.md.
+     * docs/design/simulator.md.
      */
     public boolean isNeeded() {
         return isNeeded;

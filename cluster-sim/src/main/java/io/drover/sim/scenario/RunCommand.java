@@ -32,7 +32,7 @@ public final class RunCommand implements Callable<Integer> {
             paramLabel = "FORMAT",
             defaultValue = "table",
             converter = Format.Converter.class,
-            description = "table, json or yaml; JSON is described in docs/simulator.md.")
+            description = "table, json or yaml; JSON is described in docs/design/simulator.md.")
     private Format output = Format.TABLE;
 
     @Option(names = "--seed", paramLabel = "N", description = "Random seed; default: the scenario's, or 1.")

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Order(3)
 @Tag("search")
 class ModelTest {
-    private static final Path PAGE = Path.of("..", "docs", "reference", "model.md");
+    private static final Path PAGE = Path.of("..", "docs", "design", "model.md");
 
     private static SearchResult search(ModelSetting setting, Set<Mutant> without) {
         return ModelCheck.run(setting, without, Integer.MAX_VALUE, (states, frontier, depth) -> true);

@@ -119,7 +119,7 @@ public final class IntegrationCommand {
                 description =
                         "The settings to change; an empty value removes one."
                                 + " bmc: url, user. email: server, from, to, user, encryption. domain: administrators, operators, viewers."
-                                + " The command reads passwordFile, urlFile, tokenFile and caFile on this computer. docs/integrations.md lists all keys.")
+                                + " The command reads passwordFile, urlFile, tokenFile and caFile on this computer. docs/monitoring.md lists all keys.")
         private List<String> settings = List.of();
 
         @Option(

@@ -253,7 +253,7 @@ public final class HostCommand {
             description = {
                 "Sends a host every query that an agent uses, and records the answers in anonymised form.",
                 "The test is read-only unless you specify --change-settings or --self-test."
-                        + " docs/hyperv.md describes the complete test and its script.",
+                        + " docs/install.md describes the complete test and its script.",
                 "Exit code 1: the host returned an answer that an agent cannot use."
             })
     static final class SmokeTest extends BaseCommand {

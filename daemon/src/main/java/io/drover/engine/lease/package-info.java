@@ -9,7 +9,7 @@
  * promise to expire, and then waits for a forced kill. Any two majorities share a voter, so a valid lease and a
  * failover cannot overlap.
  *
- * <p>docs/reference/model.md lists each of these rules and what breaks without it. The model is
+ * <p>docs/design/model.md lists each of these rules and what breaks without it. The model is
  * {@code io.drover.sim.model.LeaseRules}.
  *
  * <h2>Where is it decided?</h2>

@@ -34,7 +34,7 @@
  * however complete the target is. At the target nothing runs unless told to resume, and a guest that runs is
  * not destroyed by a discard.
  *
- * <p>Modelled, for {@code EXPLICIT}, by {@code io.drover.sim.model.MigrationRules}; docs/reference/model.md says
+ * <p>Modelled, for {@code EXPLICIT}, by {@code io.drover.sim.model.MigrationRules}; docs/design/model.md says
  * what breaks without each rule.
  *
  * <p>With an {@code ATOMIC} hypervisor the message gives no right: the guest runs at the target as soon as it is

@@ -45,7 +45,7 @@ public record RetirementFindings(
             return hindrance("its configuration folder has no marker that shows it has been replaced", "");
         } else if (hasFiles && mark.get().areFilesGone()) {
             return hindrance(
-                    "somebody has restored its files", "see \"Restore a VM after a failover\" in docs/recovery.md");
+                    "somebody has restored its files", "see \"Restore a VM after a failover\" in docs/storage.md");
         } else if (successor.get() == FirstStart.REFUSED) {
             return hindrance("the VM cannot start from its new folder", "run drover vm repair");
         } else if (successor.get() == FirstStart.AWAITED && !stale.isHostNeeded()) {

@@ -78,7 +78,7 @@ public final class Obstacles {
                 ObstacleKind.STALE_REGISTRATION,
                 "",
                 "has a stale registration of it",
-                "see \"Stale registrations\" in docs/hyperv.md");
+                "see \"Stale registrations\" in docs/storage.md");
     }
 
     public static Obstacle noLocalFolder() {

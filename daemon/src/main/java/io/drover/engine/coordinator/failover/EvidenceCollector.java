@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * record for that same incarnation, and while the same voter set was stored. All times come from the coordinator's
  * monotonic clock. Not thread-safe.
  *
- * <p>Modelled by {@code io.drover.sim.model.CoordinatorRules}; docs/reference/model.md explains what breaks
+ * <p>Modelled by {@code io.drover.sim.model.CoordinatorRules}; docs/design/model.md explains what breaks
  * without each rule.
  */
 public final class EvidenceCollector {

@@ -7,7 +7,7 @@ import io.drover.model.report.DiskUse;
  * Decides what may be done about one highly available VM of a silent host. An expired lease shows only that the host
  * should have stopped the guest: if its agent and its watchdog process have both failed, the guest is still working. Pure.
  *
- * <p>{@link SilentHost} supplies the evidence. docs/reference/model.md explains what breaks without each case.
+ * <p>{@link SilentHost} supplies the evidence. docs/design/model.md explains what breaks without each case.
  */
 public final class FencingRule {
     private FencingRule() {}

@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
  * majority of it must include a voter that has durably revoked the incarnations of all nodes that are gone or being
  * fenced. An added voter receives the revocations together with the set, so a disk failure in between loses both.
  *
- * <p>Modelled by {@code io.drover.sim.model.VoterRules}; docs/reference/model.md explains what breaks without
+ * <p>Modelled by {@code io.drover.sim.model.VoterRules}; docs/design/model.md explains what breaks without
  * each rule.
  */
 public final class Voters {

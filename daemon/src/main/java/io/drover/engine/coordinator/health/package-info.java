@@ -1,6 +1,6 @@
 /**
  * Judges hosts and guests that are failing but not dead. The moves and restarts that follow are in {@code
- * scheduling.automatic}. docs/health.md has the rules.
+ * scheduling.automatic}. docs/monitoring.md has the rules.
  *
  * <h2>Where is it decided?</h2>
  *

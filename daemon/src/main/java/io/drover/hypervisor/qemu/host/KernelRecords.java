@@ -74,7 +74,7 @@ public record KernelRecords(Path root, Supplier<String> log) {
     static String dmesg(String... more) {
         return HostProgram.run(
                 "read the kernel's log",
-                "see docs/health.md",
+                "see docs/linux.md",
                 Stream.concat(
                                 Stream.of("dmesg", "--level=emerg,alert,crit,err,warn,notice,info", "--since=-1hour"),
                                 Stream.of(more))
