@@ -150,11 +150,15 @@ public final class SilentHost {
     private boolean wasLastHere(VmRecord vm) {
         boolean hasJustLeft =
                 vm.isFailedOver() && vm.lastFailover().orElseThrow().node().equals(node.id());
-        // The oldest formats say nothing of where a VM has been, so any fenced host may have it.
-        boolean isUnrecorded = view.settings().featureLevel() < FeatureLevel.FAILOVER_HISTORY;
+        // The oldest formats say nothing of where a VM has been, so it can be told only if no other host is fenced.
+        boolean isOnlyCandidate = view.settings().featureLevel() < FeatureLevel.FAILOVER_HISTORY
+                && view.nodes().values().stream()
+                        .filter(other ->
+                                !other.id().equals(node.id()) && !other.record().witness())
+                        .noneMatch(other -> other.record().fencing() == FencingState.FENCED);
         return ClosingOrders.computerOf(node, vm)
                 .filter(computer -> hasJustLeft
-                        || isUnrecorded
+                        || isOnlyCandidate
                         || computer.equalsIgnoreCase(vm.spec().traits().host()))
                 .isPresent();
     }
