@@ -11,6 +11,7 @@ after(cleanUp);
 
 test("the preview of a drain is in sight with its button, and advises what works", async () => {
   await open("Hosts");
+  await shows("#verdict", "10 VMs recoverable from replicas");
   await button("Drain node1").click();
   await shows("dialog .refusal", /set to “Save them”.*plannedFailover=true/);
   assert.doesNotMatch(await page.locator("dialog").innerText(), /--|localFolder/);
@@ -36,7 +37,7 @@ test("a drain moves the other VMs, once that is allowed and tested", async () =>
   await button("Change 10 VMs").click();
   await field("Planned failover").selectOption("Yes");
   await confirm("Change");
-  await drover("host", "rehearse", "node1", "node2", "--planned-failover", "--yes");
+  await drover("host", "test-failover", "node1", "node2", "--planned-failover", "--yes");
   await open("Hosts");
   await button("Drain node1").click();
   await shows("dialog tbody tr", /sql\s*restart\s*node2.*no data is lost/s);

@@ -150,6 +150,7 @@ test("one click has all VMs running within a minute, in order, with no more loss
   const begun = performance.now();
   await confirm("Fail over");
   await shows(".operation", /Replica failover\s+completed\s+10 of 10 done/);
+  await open("Hosts");
   await shows("#figures", "· 10 VMs running");
   const seconds = (performance.now() - begun) / 1000;
   t.diagnostic(`all VMs were running ${seconds.toFixed(1)} s after the click`);
@@ -160,8 +161,6 @@ test("one click has all VMs running within a minute, in order, with no more loss
     assert.equal(started[vm].state, "RUNNING", vm);
     if (earlier) assert.ok(started[vm].since > started[earlier].since, `${vm} starts after ${earlier}`);
   }
-  await inspect("replicas-recovered");
-  await open("Hosts");
   await shows(".failover", /10 VMs of node1 were recovered from replicas.*Writes after .* may be lost/s);
   await inspect("replicas-news");
 });
@@ -169,9 +168,9 @@ test("one click has all VMs running within a minute, in order, with no more loss
 test("the old host returns and starts none", async () => {
   await emulate("power-on", { host: "hv1" });
   startAgent("node1");
+  await shows("#figures", /^\s*3 nodes in service · 10 VMs running/);
   await open("VMs");
   await open("sql");
-  await shows("#figures", /^\s*3 nodes in service · 10 VMs running/);
   await shows("[aria-labelledby=replication]", "overwrites the old copy");
   await shows(".script:first-of-type", "-AsReplica");
   await shows(".script:last-of-type", "-Reverse");

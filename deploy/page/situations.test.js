@@ -161,6 +161,7 @@ test("a dead host is one problem, however many of its VMs wait", async () => {
 });
 
 test("after the host has returned, only the failover is told, and its VMs could fail over to it", async () => {
+  await open("Hosts");
   await said(/VMs are running again/).waitFor({ timeout: 2 * HANDLE_SECONDS * 1000 });
   returnedAt = new Date();
   await emulate("power-on", { host: "hv2" });
