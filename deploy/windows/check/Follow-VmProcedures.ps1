@@ -25,9 +25,9 @@ function Wait-RunningFrom([string] $Name, [string] $Folder) {
 
 function Read-StatusText { Read-Status | ConvertTo-Json -Depth 10 }
 
-function Invoke-Repair {
+function Invoke-Repair([string] $Name) {
     Wait-Until 'the status recommends the repair' { (Read-StatusText) -match 'run drover vm repair' }
-    Invoke-Procedure 'storage: Repair a stale registration'
+    Invoke-Procedure 'storage: Repair a stale registration' -Vm $Name
 }
 
 function Test-Adoption {
@@ -52,18 +52,22 @@ function Test-TestFailover {
 }
 
 function Test-Confirmation {
-    # This keeps hv3 from removing the stale registration by itself.
-    Send-Control 'vm/checkpoint' @{ vm = 'vm03' }
+    # The checkpoint keeps hv3 from removing this VM's stale registration by itself.
+    drover vm migrate vm02 --to hv3 --wait
+    Send-Control 'vm/checkpoint' @{ vm = 'vm02' }
     drover failover suspend --reason 'the cluster must not fence hv3 itself'
     Stop-Machine hv3
     Wait-Until 'hv3 can be confirmed' { (Get-DroverExitCode node confirm-dead hv3 --reason test --dry-run) -eq 0 }
     Invoke-Procedure 'troubleshooting: Confirm that a host is off'
     drover failover resume
     Wait-RunningFrom vm03 '\\fs\vms\vm03\drover\*'
-    Assert-Restarts 1
+    Wait-RunningFrom vm02 '\\fs\vms\vm02\drover\*'
+    Assert-Restarts 2
     Start-Machine hv3
-    Invoke-Repair
-    Wait-Until 'hv3 has removed its stale registration' { -not (Get-Registration vm03 hv3) }
+    Wait-Until 'hv3 has removed the stale registration without checkpoints' { -not (Get-Registration vm03 hv3) }
+    Invoke-Repair vm02
+    if (Get-Registration vm02 hv3) { throw 'The repair has left the stale registration.' }
+    Assert-Restarts 2
     Wait-Healthy
 }
 
@@ -100,7 +104,7 @@ function Test-PreviousConfiguration {
     Stop-Machine hv3
     Wait-Until 'the cluster has given up starting vm03' { (Get-ClusteredVm vm03).state -eq 'Failed' }
     Start-Machine hv3
-    Invoke-Repair
+    Invoke-Repair vm03
     Wait-RunningFrom vm03 '\\fs\vms\vm03'
 }
 
