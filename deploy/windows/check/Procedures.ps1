@@ -19,8 +19,8 @@ function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}, [string
             # Without a terminal, nobody can confirm these.
             $command = $command -replace '^drover (node (fence|confirm-dead|evict)|quorum force|host test-failover|vm repair) .*', '$0 --yes' -replace "'TOKEN'(?! \.\.\.)", "'$token'"
             $command = $command -replace '--ask password', "passwordFile=$env:STAND_IN/bmc.password --yes" -replace 'hv(\d)-bmc\.corp\.example', '127.84.1.$1'
-            # The default watch takes ten minutes.
-            $command = $command -replace '^drover vm repair .*', '$0 --watch 2s'
+            # The default watch takes ten minutes, and a long lease would delay the next procedures by its length.
+            $command = $command -replace '^drover vm repair .*', '$0 --watch 2s' -replace '--tolerate 5m', '--tolerate 20s'
             # The examples of rules name their VMs by role.
             $command = $command -replace ' dc1 dc2\b', ' vm01 vm02' -replace 'vm03', $Vm -replace ' web1 cache1$', ' vm02 vm03'
             Invoke-Line $command $on | Tee-Object -Variable printed
