@@ -257,7 +257,7 @@ function Write-JoinCommand {
 function Request-Rehearsal {
     param([string[]] $Node)
 
-    $command = @('host', 'rehearse') + $Node + '--folder', """$($shares[0])"""
+    $command = @('host', 'test-failover') + $Node + '--folder', """$($shares[0])"""
     if (-not $Force -and (Read-Host -Prompt "Run a test failover between $($Node -join ' and ') with temporary test VMs now? [y/N]") -in 'y', 'yes') {
         Invoke-Drover -Argument ($command + '--yes') -JavaHome $JavaHome -Failure 'The node is up, but the test failover failed'
     } else {
