@@ -182,6 +182,7 @@ run_clusters() { # TAGS
 # The limit is about four times what the script needs. It also fetches the JDK.
 run_wine() {
     timeout --foreground --verbose 16m deploy/check-wine &&
+        timeout --foreground --verbose 8m deploy/check-wine --upgrade &&
         run_classes 'KerberosHostsTest#aWindowsJvm*' \
             -Ddrover.windowsJava="${XDG_CACHE_HOME:-$HOME/.cache}/drover/windows-jdk/Library/lib/jvm/bin/java.exe"
 }

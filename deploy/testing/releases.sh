@@ -13,3 +13,20 @@ releases() {
 
 # Prints the whole name of a commit. Fails in a clone that lacks it.
 find_commit() { git rev-parse --quiet --verify "$1^{commit}" 2>/dev/null; }
+
+# Builds a commit unless it is in the cache, and prints a folder with its jars and launchers, laid out as in a checkout.
+build_release() ( # COMMIT
+    commit=$(find_commit "$1") || exit 1
+    released=${XDG_CACHE_HOME:-$HOME/.cache}/drover/releases/$commit
+    if [[ ! -f $released/daemon/target/drover-daemon.jar ]]; then
+        sources=$(mktemp -d)
+        trap 'rm -rf "$sources"' EXIT
+        git archive "$commit" | tar -x -C "$sources" && cd "$sources" || exit 1
+        # The first release has no profile "quick", and is built with its checks.
+        mvn -q -B -Pquick -Darchive.skip -Dmaven.test.skip -pl daemon -am package >&2 || exit 1
+        # The rename keeps an interrupted copy from passing for a release.
+        mkdir -p "$released.new" && cp -r --parents daemon/target/{drover-daemon.jar,lib} deploy/bin "$released.new" &&
+            rm -rf "$released" && mv "$released.new" "$released" || exit 1
+    fi
+    echo "$released"
+)

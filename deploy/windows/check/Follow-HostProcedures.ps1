@@ -9,6 +9,9 @@ function Rename-Computer([Parameter(Mandatory)] [string] $NewName, [string] $Dom
     Stop-Agent $old
     Send-Control 'power-off' @{ host = $old }
     '', 'home-' | ForEach-Object { Move-Item "$env:STAND_IN/$_$old" "$env:STAND_IN/$_$NewName" }
+    # On Windows, the path of the credentials does not contain the machine's name.
+    $client = "$env:STAND_IN/home-$NewName/.drover/client.yaml"
+    Set-Content $client (Get-Content $client).Replace("/$old/", "/$NewName/")
     $machine.Computer.DNSHostName = $NewName.ToUpper()
     # The mock has only one thumbprint for self-signed certificates.
     $machine.Certificates.Clear()
