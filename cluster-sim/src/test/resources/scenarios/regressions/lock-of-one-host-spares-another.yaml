@@ -15,7 +15,7 @@ registrations: true
 atomicSwitchOver: true
 secondNetwork: false
 watchdogRenews: true
-featureLevel: 1
+featureLevel: 1 # from level 3, the record says where a VM has been
 settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true}
 vms:
   - {name: vm1, memory: 1GiB, readyAfter: 3s, owner: node1}

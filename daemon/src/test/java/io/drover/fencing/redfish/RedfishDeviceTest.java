@@ -190,11 +190,11 @@ class RedfishDeviceTest extends FencingDeviceContract {
         assertThat(clients.searching(new Identity(Optional.of(UUID.randomUUID()), Optional.empty()))
                         .read(limit())
                         .words())
-                .startsWith("0 of its 3 systems say that they are the configured one (expected: one that has UUID ");
+                .startsWith("it belongs to another server (expected: one system that has UUID ");
         assertThat(clients.searching(new Identity(Optional.empty(), Optional.of("S1")))
                         .read(limit())
                         .words())
-                .startsWith("3 of its 3 systems say that they are the configured one (expected: one that has"
+                .startsWith("several of its systems match (expected: one system that has"
                         + " SerialNumber S1); it has SerialNumber 'S1', UUID '4C4C");
     }
 
