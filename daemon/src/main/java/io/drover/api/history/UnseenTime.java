@@ -6,6 +6,7 @@ import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GuestRun;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -28,6 +29,9 @@ final class UnseenTime {
     private final PeriodMap<Boolean> running = new PeriodMap<>();
     private final NavigableMap<Instant, GuestRun> byEnd = new TreeMap<>();
 
+    /** Why a VM was down until a start that a coordinator heard of late, by the time of that start. */
+    private final Map<Instant, DownReason> downUntilStart = new HashMap<>();
+
     /**
      * Prepares to resolve one VM's timeline.
      *
@@ -47,8 +51,24 @@ final class UnseenTime {
     }
 
     void resolve() {
+        unknown().forEach(this::removeOutageAfterStart);
         unknown().forEach(gap -> running.parts(gap.from(), gap.to()).forEach(run -> down.remove(run.from(), run.to())));
         unknown().forEach(this::resolve);
+    }
+
+    /** A new coordinator takes a VM for down until it gets a report, although the guest may have started before. */
+    private void removeOutageAfterStart(PeriodMap.Part<DownReason> gap) {
+        List<PeriodMap.Part<Boolean>> runs = running.parts(gap.from(), gap.to());
+        if (runs.isEmpty() || down.at(gap.to()).isEmpty()) {
+            return;
+        }
+        Instant start = runs.get(runs.size() - 1).from();
+        PeriodMap.Part<DownReason> outage =
+                down.parts(gap.to(), gap.to().plus(TOLERANCE)).get(0);
+        if (down.at(outage.to()).isEmpty() && running.covers(start, outage.to())) {
+            down.remove(outage.from(), outage.to());
+            downUntilStart.put(start, outage.value());
+        }
     }
 
     private void resolve(PeriodMap.Part<DownReason> gap) {
@@ -78,7 +98,7 @@ final class UnseenTime {
     }
 
     private Optional<DownReason> afterUptime(PeriodMap.Part<DownReason> gap, Optional<DownReason> reported) {
-        Optional<DownReason> next = down.at(gap.to());
+        Optional<DownReason> next = down.at(gap.to()).or(() -> Optional.ofNullable(downUntilStart.get(gap.to())));
         Optional<DownReason> evidence = reported.or(() -> presumption(gap)).filter(found -> !found.isUnknown());
         Optional<DownReason> foundSoon = next.filter(found -> isShort(gap));
         return evidence.filter(UnseenTime::isHostLost)

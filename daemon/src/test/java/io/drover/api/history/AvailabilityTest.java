@@ -281,6 +281,33 @@ class AvailabilityTest {
     }
 
     @Test
+    void aStartThatANewCoordinatorHearsOfLateIsNoSecondOutage() {
+        pass(Duration.ofSeconds(10));
+        cluster.skip(Duration.ofSeconds(30));
+        Instant now = cluster.now();
+        Timestamp elected = Times.toProto(now.minusSeconds(8));
+        watches.put(
+                elected,
+                Watch.newBuilder()
+                        .setSince(elected)
+                        .setUntil(Times.toProto(now))
+                        .addLapses(Lapse.newBuilder()
+                                .setVm("web")
+                                .setCause("host_lost")
+                                .setHost("hv2")
+                                .setSince(elected)
+                                .setUntil(Times.toProto(now.minusSeconds(5))))
+                        .addRuns(GuestRun.newBuilder()
+                                .setVm("web")
+                                .setHost("hv1")
+                                .setSince(Times.toProto(now.minusSeconds(9)))
+                                .setUntil(Times.toProto(now)))
+                        .build());
+
+        assertOneOutage("web", "host_lost", Duration.ofSeconds(22));
+    }
+
+    @Test
     void aRemovedVmKeepsItsHistoryAlsoWhenItIsAddedAgain() {
         VmSpec spec = cluster.vm("web").spec();
         pass(Duration.ofSeconds(30));
