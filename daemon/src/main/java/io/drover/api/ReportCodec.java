@@ -309,7 +309,6 @@ public final class ReportCodec {
                 message.hasObserver() ? Optional.of(FencingCodec.fromProto(message.getObserver())) : Optional.empty());
     }
 
-    /** Agents up to 0.3.0 do not say which kind of hypervisor they have, so it is guessed for them. */
     private static PollReport poll(ReportRequest message) {
         return new PollReport(
                 Times.fromProto(message.getPollAge()),
@@ -317,6 +316,7 @@ public final class ReportCodec {
                 message.getUnconfirmedGuestsList().stream().map(VmId::new).toList());
     }
 
+    /** Agents up to 0.3.0 do not say which kind of hypervisor they have, so it is guessed for them. */
     private static AbilityReport abilities(ReportRequest message) {
         HostAbilities host = TraitsCodec.fromProto(message.getAbilities());
         return new AbilityReport(
