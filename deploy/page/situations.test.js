@@ -176,7 +176,8 @@ test("after the host has returned, only the failover is told, and its VMs could 
   await assertReadable("returned", "Hosts", atOnce);
 });
 
-test("the host's return has raised a warning only for the VM that went down with it", async () => {
+// Hyper-V itself restarts the VM on local disks, which keeps its automatic start action.
+test("the host's return has raised no warning", async () => {
   const answer = await page.request.post(new URL("/api/v1/ListEvents", page.url()).href, { data: { limit: 500 } });
   const events = (await answer.json()).events.filter(({ at }) => new Date(at) > returnedAt);
   assert.ok(events.some(({ text }) => text.includes("its stale registration is removed")));
@@ -184,7 +185,7 @@ test("the host's return has raised a warning only for the VM that went down with
   const warnings = events.filter(({ severity, text }) => severity !== "Info" && !/^node2 (is|was) down/.test(text));
   assert.deepEqual(
     warnings.map(({ subject, text }) => `${subject} ${text}`),
-    ["Lokal was found not running"],
+    [],
   );
 });
 

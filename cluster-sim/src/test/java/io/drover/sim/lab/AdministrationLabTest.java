@@ -97,7 +97,8 @@ class AdministrationLabTest {
                 .contains("switches");
         Command.Result status = lab.drover("status");
         assertThat(status.code()).as(status.all()).isEqualTo(1);
-        assertThat(status.out()).contains("Degraded, quorate, disarmed", "the cluster is disarmed (switches)");
+        assertThat(status.out())
+                .contains("Degraded, quorate, automatic failover suspended", "the cluster is disarmed (switches)");
         assertThat(done("arm")).isEqualTo("cluster has resumed automatic failover\n");
         assertEnds(REFUSED, "automatic failover is already enabled", "arm");
         done("disarm", "--for", "2s", "--reason", "a moment");

@@ -53,11 +53,15 @@ class ExampleConfigurationLabTest {
                 .replaceAll("hv(\\d)\\.example", "host$1.lab");
     }
 
-    /** Gives a host its own /var/lib. The mount is private, because {@code ip netns exec} unshares all mounts. */
+    /**
+     * Gives a host its own /var/lib and /dev/shm, where the same configuration leads to the same paths. The mounts are
+     * private, because {@code ip netns exec} unshares all mounts.
+     */
     private LabSite withOwnData(LabSite site) throws IOException {
         List<String> prefix = new ArrayList<>(site.prefix());
         Path data = Files.createDirectory(root.resolve(site.host()));
-        prefix.addAll(List.of("sh", "-c", "mount --bind \"$0\" /var/lib && exec \"$@\"", data.toString()));
+        String mounts = "mount --bind \"$0\" /var/lib && mount -t tmpfs tmpfs /dev/shm";
+        prefix.addAll(List.of("sh", "-c", mounts + " && exec \"$@\"", data.toString()));
         return new LabSite(site.host(), site.address(), prefix, site.namespace());
     }
 }

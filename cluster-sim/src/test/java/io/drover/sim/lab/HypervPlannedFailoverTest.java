@@ -127,7 +127,7 @@ class HypervPlannedFailoverTest {
     }
 
     private void rehearse() throws Exception {
-        String command = "host rehearse node1 node2 --planned-failover";
+        String command = "host test-failover node1 node2 --planned-failover";
         cluster.until(() -> assertThat(drainPreview()).contains(command));
         assertThat(cluster.tryRun(command + " --restart-service --yes").code()).isEqualTo(2);
         assertThat(cluster.run(command + " --dry-run")).contains("test a planned failover between node1 and node2");

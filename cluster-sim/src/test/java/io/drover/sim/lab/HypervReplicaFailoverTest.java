@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.storage.Tick;
 import java.io.IOException;
@@ -156,7 +157,7 @@ class HypervReplicaFailoverTest {
     private void nothingWasDestroyed(JsonNode atDeath) throws Exception {
         JsonNode now = counters();
         for (String vm : VMS) {
-            assertThat(copyOn("HV1", vm, now)).isEqualTo(copyOn("HV1", vm, atDeath));
+            assertThat(stateAndDisk(copyOn("HV1", vm, now))).isEqualTo(stateAndDisk(copyOn("HV1", vm, atDeath)));
             assertThat(cluster.touches(vm))
                     .filteredOn(touch -> !touch.startsWith("- Test "))
                     .contains("CALLER InitiateFailover 1")
@@ -185,6 +186,11 @@ class HypervReplicaFailoverTest {
 
     private JsonNode counters() throws Exception {
         return JSON.readTree(cluster.report("counters").get(0));
+    }
+
+    /** Leaves out how a copy relates to the other one, which the failover changes. */
+    private static JsonNode stateAndDisk(JsonNode copy) {
+        return copy.<ObjectNode>deepCopy().without(List.of("replication", "lacking"));
     }
 
     private static JsonNode copyOn(String host, String vm, JsonNode counters) {
