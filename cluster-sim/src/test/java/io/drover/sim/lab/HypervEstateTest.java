@@ -91,14 +91,14 @@ class HypervEstateTest {
         assertThat(vms()).hasSize(80);
         // A host's hardware and keys are read twice a minute.
         cluster.until(() -> assertThat(cluster.run("vm discover"))
-                .containsPattern("old .*Moved")
-                .containsPattern("desktop-1 .*Protected")
+                .containsPattern("old .*migration only")
+                .containsPattern("desktop-1 .*highly available")
                 .containsPattern("plain-3 .*shop.corp.example")
                 .containsPattern("plain-1 +node3 .*it is a replica"));
 
         String added = cluster.run("vm add --all");
 
-        UNPROTECTED.forEach((vm, why) -> assertThat(added).containsPattern("(?m)^" + vm + " +Added .*Moved .*" + why));
+        UNPROTECTED.forEach((vm, why) -> assertThat(added).containsPattern("(?m)^" + vm + " +Added .*migration only .*" + why));
         assertThat(added).containsPattern("plain-1 +LeftOut .*replica");
         cluster.awaitStatus("vms +80: (79 Running, 1 Off|1 Off, 79 Running)");
         for (JsonNode vm : cluster.vms()) {

@@ -1,6 +1,7 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,6 +36,9 @@ class LostRecordsLabTest {
         lab.succeeds("vm", "add", "spare", "--memory", "32MiB", "--state", "off");
         lab.addGuest("crashes", "node1", 32, 1);
         Guests.assertCounting(lab, List.of("crashes"));
+        // Otherwise the second backup would know more about this VM than the first.
+        await().atMost(Lab.LIMIT)
+                .until(() -> lab.drover("events", "--vm", "crashes").out().contains("has its configuration recorded"));
         lab.succeeds("backup", backup);
         lab.nodes().parallelStream().forEach(LabNode::stopAgent);
         lab.node("node1").guest("crashes").orElseThrow().destroyForcibly();
