@@ -69,6 +69,22 @@ class ReversionTest {
         assertThat(vm.spec.definition()).isEqualTo(original);
     }
 
+    /** Until its next poll, the agent takes the refused copy for registered, and starts that. */
+    @Test
+    void aLateStartOfTheRefusedCopyLeavesThePreviousConfigurationAlone() {
+        String original = vm.spec.definition();
+        failOverInVain();
+        revert("HV2", -1);
+        site.rehearsed = Rehearsed.FAILED;
+        Agent agent = vm.agent("HV2");
+
+        assertThatThrownBy(() -> agent.adapter.start(vm.spec)).isInstanceOf(HypervisorException.class);
+        agent.bringUp();
+
+        assertThat(agent.poll().orElseThrow().state()).isEqualTo(GuestState.RUNNING);
+        assertThat(vm.spec.definition()).isEqualTo(original);
+    }
+
     @Test
     void theOldHostKeepsItsRegistrationAndWaitsForTheNewOne() throws IOException {
         failOverInVain();

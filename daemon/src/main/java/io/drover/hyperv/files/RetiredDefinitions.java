@@ -38,7 +38,7 @@ public final class RetiredDefinitions {
         this.clock = clock;
     }
 
-    /** Retires the definitions that this one was copied from. It must be on record. */
+    /** Retires the definitions that this one was copied from, unless it is gone. It must be on record. */
     public void retireBefore(DefinitionPath current) throws IOException {
         retireBefore(current, current, DefinitionChain.LENGTH_MAX);
     }
@@ -53,6 +53,10 @@ public final class RetiredDefinitions {
         // A note that names another successor was written before the VM returned to that definition.
         if (mark.isPresent() && mark.get().successor().is(later)) {
             putAside(earlier, mark.get());
+            return;
+        }
+        // A repair removes the copy before it deletes the note, so this must be checked after the note has been read.
+        if (!new DefinitionChain(files).exists(current)) {
             return;
         }
         // The oldest comes first, because the next try after an interruption stops at the first note that it finds.
