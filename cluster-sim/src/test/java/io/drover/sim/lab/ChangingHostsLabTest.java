@@ -266,7 +266,9 @@ class ChangingHostsLabTest {
         synchronized (Clusters.STARTING) {
             add(replaceAfter, "cluster", "create", "prod", "--node", "node1");
             awaitStatus("Healthy");
-            admin("config", "set", "lease.duration=6s", "failover.suspectAfter=6s");
+            // The lease cannot be shortened until the first voter is on record.
+            await().atMost(Lab.LIMIT)
+                    .untilAsserted(() -> admin("config", "set", "lease.duration=6s", "failover.suspectAfter=6s"));
             while (nodes.size() < size) {
                 add(replaceAfter, "node", "join", admin("node", "token", "node" + (nodes.size() + 1)));
                 awaitStatus("node" + nodes.size() + " +Up");

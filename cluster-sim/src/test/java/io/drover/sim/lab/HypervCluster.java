@@ -385,12 +385,15 @@ final class HypervCluster implements AutoCloseable {
         return "\n" + status() + tryRun("events --limit 40").out();
     }
 
-    /** Returns who has changed a VM and how, such as {@code CALLER RequestStateChange 2}. Leaves out the one change that every protected VM gets, of its recovery action. */
+    /**
+     * Returns who has changed a VM, how, and how often, such as {@code CALLER RequestStateChange 2}. Leaves out the
+     * changes of the two automatic actions, which every highly available VM gets.
+     */
     List<String> touches(String vm) throws IOException, InterruptedException {
         return report("touches").stream()
                 .filter(line -> line.startsWith(vm + " "))
                 .map(line -> line.substring(vm.length() + 1))
-                .filter(line -> !line.equals("CALLER ModifySystemSettings 1"))
+                .filter(line -> !line.matches("CALLER ModifySystemSettings [12]"))
                 .toList();
     }
 

@@ -7,6 +7,7 @@ import io.drover.sim.hyperv.storage.GuestTicks;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -98,7 +99,8 @@ class HypervEstateTest {
 
         String added = cluster.run("vm add --all");
 
-        UNPROTECTED.forEach((vm, why) -> assertThat(added).containsPattern("(?m)^" + vm + " +Added .*migration only .*" + why));
+        UNPROTECTED.forEach(
+                (vm, why) -> assertThat(added).containsPattern("(?m)^" + vm + " +Added .*migration only .*" + why));
         assertThat(added).containsPattern("plain-1 +LeftOut .*replica");
         cluster.awaitStatus("vms +80: (79 Running, 1 Off|1 Off, 79 Running)");
         for (JsonNode vm : cluster.vms()) {
@@ -111,10 +113,10 @@ class HypervEstateTest {
         assertThat(cluster.status()).doesNotContain("unclustered");
         assertThat(cluster.run("vm add --all")).doesNotContain("Added");
         assertThat(cluster.report("touches"))
-                .as("the only change is to the recovery action of protected VMs")
+                .as("the only changes are to the two automatic actions of highly available VMs")
                 .isSubsetOf(vms().keySet().stream()
                         .filter(vm -> !UNPROTECTED.containsKey(vm))
-                        .map(vm -> vm + " CALLER ModifySystemSettings 1")
+                        .flatMap(vm -> Stream.of(1, 2).map(times -> vm + " CALLER ModifySystemSettings " + times))
                         .toList());
         GuestTicks truth = cluster.truth();
         assertThat(truth.vms()).hasSize(79).allSatisfy(vm -> {

@@ -21,8 +21,8 @@ class HypervHistoryTest {
         List<String> others =
                 HypervCluster.NODES.stream().filter(node -> !node.equals(lost)).toList();
         cluster.add("web", lost, "");
-        // Until Drover has changed the VM's recovery action, Hyper-V would restart it by itself.
-        cluster.until(() -> assertThat(cluster.report("touches")).contains("web CALLER ModifySystemSettings 1"));
+        // Until Drover has changed both of the VM's automatic actions, Hyper-V would restart it by itself.
+        cluster.until(() -> assertThat(cluster.report("touches")).contains("web CALLER ModifySystemSettings 2"));
         cluster.control("vm/crash?vm=web&host=" + HypervCluster.hostOf(lost));
         awaitEndedOutages(cluster, 1);
         cluster.run("vm set web priority=high --reason CHG-4711 --yes");

@@ -72,9 +72,10 @@ class HypervOtherHandsTest {
         cluster.control("vm/copy?vm=original&as=replica&to=hv3");
 
         for (String node : List.of("node2", "node3")) {
+            String refusal = node.equals("node2") ? "another copy of it" : "on its replica's host";
             cluster.until(() -> assertThat(cluster.tryRun("vm migrate original --type restart --dry-run --to " + node)
                             .all())
-                    .contains("another copy of it"));
+                    .contains(refusal));
             assertThat(cluster.tryRun("vm migrate original --type restart --wait --to " + node)
                             .code())
                     .isNotZero();

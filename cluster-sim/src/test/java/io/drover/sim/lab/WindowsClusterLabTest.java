@@ -70,7 +70,7 @@ class WindowsClusterLabTest {
                 .containsPattern("role +role-5 +online")
                 .doesNotContain("unclustered"));
 
-        assertThat(cluster.tryRun("vm add role-0").all()).contains("only one manager", "--take-over");
+        assertThat(cluster.tryRun("vm add role-0").all()).contains("only one manager", "--adopt");
         assertThat(cluster.run("vm add --all"))
                 .containsPattern("role-0 +LeftOut")
                 .doesNotContain("Added");
