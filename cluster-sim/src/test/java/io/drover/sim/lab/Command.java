@@ -22,7 +22,8 @@ import java.util.concurrent.TimeoutException;
 
 /** Runs of the {@code drover} command: as a process of its own, or, in a tenth of the time, in this one. */
 final class Command implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    /** The slowest command, a test failover that restarts vmms, takes two minutes. */
+    private static final Duration LIMIT = Duration.ofMinutes(4);
 
     private final String line;
     private final Process process;
