@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("extended")
 class FailoverCrashesTest {
     /** More than a failover has. A step is whatever changes a file or the host. */
-    private static final int STEPS = 27;
+    private static final int STEPS = 29;
 
     private static final Set<String> CHANGES = Set.of("write", "copy", "rename", "delete");
     private static final int TRIES = 4;

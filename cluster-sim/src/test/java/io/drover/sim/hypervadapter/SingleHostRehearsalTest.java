@@ -155,7 +155,7 @@ class SingleHostRehearsalTest {
 
         assertThat(stage.testHost().table().with(expected)).as(this::report).contains(Assumption.PAUSE_SPEED);
 
-        assertThat(report()).containsPattern("3 VMs paused in \\d{4,} ms, of 6150 ms.*32 reads at once took");
+        assertThat(report()).containsPattern("3 VMs paused in \\d{4,} ms, of 6100 ms.*32 reads at once took");
         assertThat(report().contains("Warning: a pause uses a third")).isEqualTo(warns);
         assertThat(Files.readString(stage.output.resolve("report.md")).contains("**Warning:**"))
                 .isEqualTo(warns);

@@ -104,6 +104,7 @@ class ServerMembershipTest {
     void thoseThatLeftAreNoEnsembleWithoutTheLast() throws Exception {
         leave(1);
         leave(2);
+        await().atMost(LIMIT).until(() -> mode(3).equals(Optional.of("leader")));
         ask(3, client -> client.create("/alone", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
         ensemble.stop(3);
 
