@@ -50,6 +50,8 @@ class UnmonitoredHostTest {
         failsOverOnceTheWatchdogProcessHasStoppedTheGuest();
         keepsItsGuestWithoutProcesses("node2");
         failsOverAfterABlueScreen();
+        // The coordinator learns only from the next report that the stale registration is gone.
+        cluster.until(() -> cluster.run("vm migrate " + VM + " --to node2 --dry-run"));
         cluster.run("vm migrate " + VM + " --to node2 --wait");
         failsOverWithADeadDevice();
 
