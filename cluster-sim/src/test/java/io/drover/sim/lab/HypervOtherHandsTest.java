@@ -169,7 +169,8 @@ class HypervOtherHandsTest {
 
         cluster.control("vm/restore?vm=restored&seconds=10");
         cluster.until(() -> assertThat(cluster.events("restored")).contains("has gone"));
-        cluster.until(() -> cluster.control("vm/state?vm=restored&to=running"));
+        cluster.until(() -> assertThat(cluster.report("states")).anyMatch(line -> line.endsWith(" restored")));
+        cluster.control("vm/state?vm=restored&to=running");
 
         cluster.awaitRunning("restored", "node1");
         assertThat(cluster.touches("restored")).isEmpty();
@@ -201,7 +202,7 @@ class HypervOtherHandsTest {
 
         cluster.control("host?host=hv2&keys-of=hv3");
 
-        cluster.until(() -> assertThat(cluster.events("vault")).contains("protection=highly-available from now on"));
+        cluster.until(() -> assertThat(cluster.events("vault")).contains("is highly available from now on"));
     }
 
     private void aNewVmIsToldOrAddedAndItsDeletionIsTold() throws Exception {
