@@ -60,6 +60,8 @@ class InterruptedUpdateTest {
     @CsvSource({
         "2, HOST_DIES, 2, UPDATING",
         "2, CLUSTER_STOP, 1, UPDATING",
+        "2, GUEST_CRASH, 1, DRAINING",
+        "2, FILE_SERVER_RESTART, 1, FAILING_BACK",
         "3, DISARM, 1, DRAINING",
         "3, MOVE_BY_HAND, 2, SHUTTING_DOWN",
         "3, HOST_DIES, 2, OFF",

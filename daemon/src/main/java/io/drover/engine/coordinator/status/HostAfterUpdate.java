@@ -126,14 +126,25 @@ public final class HostAfterUpdate {
                 || ShutdownRules.keptFor(view, vm).isPresent()
                 // A guest that is being restored can be paused for a moment.
                 || (Reports.isResumable(view, vm)
-                        && StartOrder.whyNotReady(view, vm).isEmpty());
+                        && StartOrder.whyNotReady(view, vm).isEmpty()
+                        && !hasFailedToMigrateBack(vm));
     }
 
+    /** A migration that fails in its blackout leaves the guest paused, until its host can resume it. */
+    private boolean hasFailedToMigrateBack(VmRecord vm) {
+        return failback().stream()
+                .flatMap(resume -> resume.steps().stream())
+                .anyMatch(step -> step.vm().equals(vm.id())
+                        && step.attempts() > 0
+                        && step.result().isEmpty());
+    }
+
+    /** A failure during the drain says nothing about the update, which came later. */
     private Optional<VmFailure> failureOnHost(VmRecord vm) {
         return drain().flatMap(drain -> vm.failures().stream()
                 .filter(failure -> !failure.isFailover()
                         && failure.node().equals(host.id())
-                        && failure.at().isAfter(drain.createdAt()))
+                        && failure.at().isAfter(drain.finishedAt().orElse(drain.createdAt())))
                 .reduce((earlier, later) -> later));
     }
 
