@@ -78,8 +78,12 @@ public final class HostAfterUpdate {
             return absence;
         }
         VmStates states = new VmStates(view);
-        Stream<Optional<Shortfall>> ofVms =
-                turn.vms().stream().flatMap(name -> view.vm(name).stream()).map(vm -> ofVm(vm, states));
+        // A VM that has failed over to the host can show a bad patch too.
+        Stream<VmRecord> failedHere =
+                view.vms().values().stream().filter(vm -> failureOnHost(vm).isPresent());
+        Stream<Optional<Shortfall>> ofVms = Stream.concat(
+                        turn.vms().stream().flatMap(name -> view.vm(name).stream()), failedHere)
+                .map(vm -> ofVm(vm, states));
         // An administrator who has drained the host meanwhile keeps it paused and empty.
         Stream<Optional<Shortfall>> ofHost = host.record().mode() == NodeMode.ACTIVE
                 ? Stream.of(ofWindowsPause(), ofFailback(), ofRoles())
