@@ -13,6 +13,7 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.StopRequest;
@@ -70,9 +71,10 @@ final class KeptSteps {
     static OperationStep settle(Round round, Operation drain, OperationStep step, VmRecord vm) {
         Instant now = round.view().now();
         NodeId node = drain.node().orElseThrow();
+        // A guest that is reported off may be starting. If it stays off, its host gives the VM up.
         boolean isSaved = vm.isParked()
                 && Reports.guest(round.view(), vm.id(), node)
-                        .filter(guest -> !guest.isInMemory())
+                        .filter(guest -> guest.state() == GuestState.SAVED)
                         .isPresent();
         if (isSaved || !vm.phase().nodes().contains(node)) {
             return step.ended(StepState.DONE, now, step.message(), "", Optional.empty());
