@@ -80,6 +80,11 @@ public record OtherCopy(
         return state == State.UNDECIDED || state == State.CONFLICTING;
     }
 
+    /** Returns whether it has been judged a guest of its own. Before that, it may be the VM at the end of a move. */
+    public boolean isKnownToHaveRun() {
+        return state == State.TEST || (state == State.CONFLICTING && !isProvisional);
+    }
+
     public boolean blocksStart() {
         return isInConflict() && activity != Activity.OVERTAKEN;
     }

@@ -66,6 +66,7 @@ public final class CopyStates {
                         ? copy.in(decide(view, vm, copy), view.now()).provisional(true)
                         : copy)
                 .map(copy -> copy.isProvisional() ? review(view, vm, copy) : copy)
+                .map(copy -> copy.state() == State.TEST ? reviewTest(view, vm, copy) : copy)
                 .map(copy -> copy.state() == State.CONFLICTING ? copy.with(activity(view, vm, copy), view.now()) : copy)
                 .map(copy -> copy.state() == State.IDLE ? withOwnersBoot(view, vm, copy) : copy)
                 .map(copy -> OldCopies.reviewed(view, vm, copy))
@@ -110,8 +111,23 @@ public final class CopyStates {
             return !isNew(view, host) && !isRecent(view, copy.since());
         }
         // Until it has read the record, a host takes any guest of that name for the VM.
-        return host.report().orElseThrow().strays().containsKey(vm.id())
+        return (isTakenForVm(view, vm, copy) && !Whereabouts.isEarlierCopy(view, vm, host.id()))
                 || (vm.phase().nodes().contains(host.id()) && !isNew(view, host));
+    }
+
+    /** Returns whether the copy's host reports that the VM has come to it. */
+    private static boolean isTakenForVm(ClusterView view, VmRecord vm, OtherCopy copy) {
+        return view.node(copy.node())
+                .flatMap(NodeView::report)
+                .filter(report -> report.strays().containsKey(vm.id()))
+                .isPresent();
+    }
+
+    /** A test that may have become the VM is a conflict: only a person can say which guest to keep. */
+    private static OtherCopy reviewTest(ClusterView view, VmRecord vm, OtherCopy copy) {
+        return isTakenForVm(view, vm, copy) && Whereabouts.isEarlierCopy(view, vm, copy.node())
+                ? copy.in(State.CONFLICTING, view.now())
+                : copy;
     }
 
     /** A former primary may have the VM's path on its own disk. If its host joins again, only the record tells them apart. */

@@ -8,6 +8,7 @@ import io.drover.model.node.NodeState;
 import io.drover.model.report.GuestReport;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
@@ -109,6 +110,23 @@ public sealed interface Whereabouts {
                 && view.nodes().values().stream()
                         .filter(other -> !other.id().equals(host) && NodeStates.isInContact(other, view))
                         .anyMatch(other -> other.guest(vm.id()).isPresent());
+    }
+
+    /**
+     * Returns whether the guest on this host is still to be taken for the copy that ran there before the VM left its
+     * owner. Only the reports of all other hosts show that the VM has not gone to one of them.
+     */
+    static boolean isEarlierCopy(ClusterView view, VmRecord vm, NodeId host) {
+        if (!vm.has(OutsideAct.Kind.TAKEN_AWAY)
+                || vm.copyOn(host).filter(OtherCopy::isKnownToHaveRun).isEmpty()) {
+            return false;
+        }
+        NodeId left = vm.outsideAct().orElseThrow().node();
+        return isFoundTwice(view, vm, host)
+                || view.nodes().values().stream()
+                        .filter(other ->
+                                !other.record().witness() && !other.id().equals(left))
+                        .anyMatch(other -> !NodeStates.isInContact(other, view));
     }
 
     /** Until it has read the record, a new agent takes its host's copy for the VM. */

@@ -93,6 +93,7 @@ public final class Strays {
         GuestReport guest = finder.guest(vm.id()).orElseThrow();
         boolean wasOff = vm.desired() == DesiredState.OFF;
         if ((wasOff && !guest.isInMemory())
+                || Whereabouts.isEarlierCopy(round.view(), vm, finder.id())
                 || (guest.isInMemory() && Whereabouts.isFoundTwice(round.view(), vm, finder.id()))
                 || (guest.state() == GuestState.OFF && mayBeElsewhere(round.view(), vm, finder))) {
             return;
