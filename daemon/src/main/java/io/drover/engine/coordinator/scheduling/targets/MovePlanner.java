@@ -297,14 +297,24 @@ public final class MovePlanner {
             steps.put(vm.id(), isLate && !first.state().isFinal() ? first.from(now) : first);
         }
         for (VmRecord vm : round.vms().placedOn(node)) {
-            // Keep the attempt count: attempt numbers must not repeat within an operation.
-            steps.computeIfPresent(
-                    vm.id(),
-                    (id, step) -> vm.stopRequest().isEmpty() && hasComeBack(round.view(), operation, step, vm)
-                            ? step.retry(Optional.empty(), now, "it has come back", "drover vm show " + id.argument())
-                            : step);
+            if (vm.stopRequest().isEmpty()) {
+                steps.computeIfPresent(vm.id(), (id, step) -> reopened(round.view(), operation, step, vm));
+            }
         }
         return operation.withSteps(List.copyOf(steps.values()));
+    }
+
+    /** Repeats a step that has ended if its VM still has to leave. Attempt numbers go on, because they must not repeat. */
+    private static OperationStep reopened(ClusterView view, Operation operation, OperationStep step, VmRecord vm) {
+        String remedy = "drover vm show " + vm.id().argument();
+        boolean wasLeftToHypervisor = operation.isForShutdown() && step.state() == StepState.DONE && step.isKept();
+        if (wasLeftToHypervisor && vm.spec().isProtected()) {
+            return step.by(ShutdownRules.kind(view, vm))
+                    .retry(Optional.empty(), view.now(), "it has become highly available", remedy);
+        }
+        return hasComeBack(view, operation, step, vm)
+                ? step.retry(Optional.empty(), view.now(), "it has come back", remedy)
+                : step;
     }
 
     /** Whether a VM on the node had left it, or was passed over while it was saved or only watched. */
