@@ -192,9 +192,10 @@ final class GuestMatch {
         }
         boolean isInMemory = found.state().isInMemory();
         boolean isOwn = state == State.IDENTIFIED && presence.isOwn();
+        boolean hasRecordStayed = record.spec().definition().equalsIgnoreCase(matched);
         if (DefinitionPath.areRelated(found.definition(), record.spec().definition())) {
             // It has the VM's disks, so it must not be overlooked while it could write to them.
-            return isInMemory || (isOwn && record.spec().definition().equalsIgnoreCase(matched));
+            return isInMemory || (isOwn && hasRecordStayed);
         }
         // A guest with other files that appears while the VM is to be started here is a restored copy. A new
         // agent knows that only if the record lists it.
@@ -206,7 +207,9 @@ final class GuestMatch {
                 || record.outsideAct()
                         .filter(act -> act.kind() == OutsideAct.Kind.TAKEN_AWAY && !(act.wasOff() && isConflicting))
                         .isPresent();
-        return (state == State.IDENTIFIED && (isInMemory || presence.isOwn()))
+        // Once another owner has recorded other files, a guest that is off here is a copy, whatever it was before.
+        return (state == State.IDENTIFIED && isInMemory)
+                || (isOwn && (isHome || isNamed || hasRecordStayed))
                 || (isInMemory && isExpected && lookalikes.state() != Lookalikes.State.RESTING_COPY);
     }
 
