@@ -261,8 +261,13 @@ final class ActionResults {
 
     private void note(TrackedVm vm, Function<VmRecord, Duty.Store> failure) {
         SeenVm latest = vm.record();
-        if (latest != null && vm.pending.write() == null && core.isPlacedHere(latest) && core.lease.mayBegin()) {
-            actions.store(vm, latest, failure.apply(latest.record()), "");
+        if (latest == null || vm.pending.write() != null || !core.isPlacedHere(latest) || !core.lease.mayBegin()) {
+            return;
+        }
+        Duty.Store store = failure.apply(latest.record());
+        // This start may have failed because an earlier process's has succeeded.
+        if (!core.releasesTooEarly(vm, store)) {
+            actions.store(vm, latest, store, "");
         }
     }
 

@@ -55,6 +55,8 @@ final class CoreState {
 
     /** Until this time, calls by an earlier process whose state this node has lost may still take effect. */
     Instant forgottenCallsUntil = Instant.MIN;
+    /** Until this time, a guest that looks off or saved may still be starting at the request of an earlier process. */
+    Instant offIsSureFrom = Instant.MIN;
     /** Id of the last answered poll; 0 if none. */
     long lastLook;
 
@@ -196,6 +198,13 @@ final class CoreState {
         return seen.record().phase() instanceof Phase.Placed placed
                 && placed.owner().equals(self)
                 && placed.incarnation() == incarnation;
+    }
+
+    /** Returns whether a write would let any node start a VM whose guest may still be starting here. */
+    boolean releasesTooEarly(TrackedVm vm, Duty.Store store) {
+        return store.next().phase() instanceof Phase.Stopped
+                && (vm.isOff() || vm.is(GuestState.SAVED))
+                && now.isBefore(offIsSureFrom);
     }
 
     /** Returns whether a write makes this incarnation the VM's new owner. */

@@ -275,7 +275,7 @@ public final class NodeCore {
         boolean hasUnknownPredecessor = core.incarnation > 1 && core.lease.remembersNothing();
         core.forgottenCallsUntil = hasUnknownPredecessor ? core.in(Timeouts.RESPONSE) : core.now;
         leaseChangesAt = core.lease.changesAt(core.now);
-        reconciler.distrustOffUntil(started.inherited().isPresent() ? core.in(START_TIME) : core.now);
+        core.offIsSureFrom = started.inherited().isPresent() ? core.in(START_TIME) : core.now;
         inheritedStartsUntil = started.inherited().isPresent() ? core.in(Timeouts.LATE_EFFECT) : core.now;
         unmanagedAt = core.in(STRANGERS);
         watched.readAll();

@@ -36,8 +36,6 @@ final class VmReconciler {
     /** In the order in which they are asked. */
     final List<VmRule> rules;
 
-    private Instant offIsSureFrom = Instant.MIN;
-
     /**
      * @param wanted the duty that the rules ask for
      * @param answer what may be done about it now
@@ -84,11 +82,6 @@ final class VmReconciler {
                 unhealthy,
                 new SavedStates(core),
                 new DesiredStates(core));
-    }
-
-    /** Until this time, a guest that looks off or saved may still be starting, so its VM is not released. */
-    void distrustOffUntil(Instant until) {
-        offIsSureFrom = until;
     }
 
     /** Notes that an operator has asked to start a paused guest. */
@@ -239,11 +232,9 @@ final class VmReconciler {
                 : Answer.NONE;
     }
 
-    /** Any node may start a VM once it is released as stopped. */
     private Answer untilSurelyOff(TrackedVm vm, Duty duty) {
-        boolean releases = duty instanceof Duty.Store store && store.next().phase() instanceof Phase.Stopped;
-        return releases && (vm.isOff() || vm.is(GuestState.SAVED)) && core.now.isBefore(offIsSureFrom)
-                ? Answer.waitFor(Wait.Reason.LATE_START, offIsSureFrom)
+        return duty instanceof Duty.Store store && core.releasesTooEarly(vm, store)
+                ? Answer.waitFor(Wait.Reason.LATE_START, core.offIsSureFrom)
                 : Answer.NONE;
     }
 
