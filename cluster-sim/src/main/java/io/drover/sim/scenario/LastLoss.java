@@ -27,6 +27,9 @@ final class LastLoss {
     /** The longest lease of any history, the time that a file server keeps a dead host's files, and a margin. */
     private static final long LIMIT = 200 * SECOND;
 
+    /** An agent reads the configurations of its VMs once a minute, and then has to record them. */
+    private static final long CONFIGURATION_KNOWN = 65 * SECOND;
+
     private static final String NAME = "safe VMs run again";
 
     private LastLoss() {}
@@ -34,6 +37,10 @@ final class LastLoss {
     /** Kills the host that the seed picks, or only its agent, and returns the promises that were broken. */
     static List<Violation> play(SimCluster cluster, Checks checks, long seed) {
         Kernel kernel = cluster.world().kernel();
+        cluster.world()
+                .outsider()
+                .attachedAt()
+                .ifPresent(at -> cluster.runUntil(Math.max(kernel.now(), at + CONFIGURATION_KNOWN), checks::isBroken));
         Optional<ClusterView> view =
                 cluster.coordinator().flatMap(agent -> agent.node().seat().view());
         if (view.isEmpty()) {

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
@@ -29,6 +30,8 @@ public final class Outsider {
 
     /** The host whose disk a VM has been given. */
     private final Map<VmId, Device> devices = new HashMap<>();
+
+    private OptionalLong attachedAt = OptionalLong.empty();
 
     private final Set<VmId> renamed = new HashSet<>();
 
@@ -189,7 +192,15 @@ public final class Outsider {
 
     /** Gives a VM a disk or a device of its host, in place of any that it has. */
     public void attach(VmId vm, MobilityLimit kind) {
-        withIdleGuest(vm, (host, guest) -> devices.put(vm, new Device(host.self, kind)));
+        withIdleGuest(vm, (host, guest) -> {
+            devices.put(vm, new Device(host.self, kind));
+            attachedAt = OptionalLong.of(world.kernel().now());
+        });
+    }
+
+    /** Returns when a VM was last given a disk or a device of its host, in nanoseconds of the kernel's time. */
+    public OptionalLong attachedAt() {
+        return attachedAt;
     }
 
     /** Returns what ties a VM to its host, apart from a disk in the local folder. */
