@@ -110,7 +110,7 @@ final class Executions extends Invariant {
         all.forEach((vm, hosts) -> hosts.replaceAll((host, execution) -> {
             if (!execution.isUnforeseen()) {
                 return execution;
-            } else if (!isOwnerInTouch(vm, host)) {
+            } else if (!isOwnerInTouch(vm, host) || hasOpenCommit(host, execution.since())) {
                 outOfTouchAt.put(vm, now);
             } else if (now - Math.max(execution.since(), outOfTouchAt.getOrDefault(vm, 0L)) > NOTICED) {
                 byHand.remove(vm, host);
@@ -118,6 +118,13 @@ final class Executions extends Invariant {
             }
             return execution;
         }));
+    }
+
+    /** An agent cannot take back what it has sent before the guest began to run. */
+    private boolean hasOpenCommit(NodeId host, long before) {
+        return cluster.agent(host)
+                .filter(agent -> agent.store().hasOpenCommitFrom(before))
+                .isPresent();
     }
 
     private boolean isOwnerInTouch(VmId vm, NodeId host) {

@@ -143,6 +143,10 @@ final class NoHarm extends Invariant {
             contact.lastSure = now;
         } else if (contact.since.orElse(now) - contact.lastSure > terms.blip().toNanos()) {
             contact.outageAt = Optional.of(now);
+        } else if (hasMissedLengthening(contact, now)) {
+            // A slow host pauses a guest after it is in touch again.
+            contact.excusedUntil.put(
+                    Excuse.LEASE_LENGTHENED, machine.hypervisor().calls().lastEnd());
         }
         if (contact.outageAt.isPresent()) {
             HypervisorCalls calls = machine.hypervisor().calls();

@@ -53,6 +53,9 @@ public final class StoreClient implements RecordStore {
     private final List<Deferred> deferred = new ArrayList<>();
     private boolean isForgetful;
 
+    /** When each commit was sent that has no outcome yet. */
+    private final List<Long> openCommits = new ArrayList<>();
+
     private record Lost(List<Write> writes, long writeId, long session, Consumer<Fate> then, long since) {}
 
     /** Creates a client, which starts connecting immediately. */
@@ -234,7 +237,10 @@ public final class StoreClient implements RecordStore {
         if (checks == 1 && epochSession != 0 && epochSession != link.session) {
             return staleEpoch(transaction.epoch().orElse(0L) + 1);
         }
+        Long sentAt = kernel.now();
+        openCommits.add(sentAt);
         return write(asCoordinator, writes)
+                .whenComplete((result, failure) -> openCommits.remove(sentAt))
                 .thenCompose(result -> {
                     if (result instanceof WritePipeline.Result.Refused refused && refused.index() < checks) {
                         return staleEpoch(transaction.epoch().orElse(0L) + 1);
@@ -248,6 +254,11 @@ public final class StoreClient implements RecordStore {
                     String why = String.valueOf(Failures.cause(failure).getMessage());
                     return why.startsWith("not") ? new CommitOutcome.Conflict(why) : new CommitOutcome.Unknown(why);
                 });
+    }
+
+    /** Returns whether a commit that was sent before this time, in nanoseconds, may still arrive. */
+    public boolean hasOpenCommitFrom(long before) {
+        return openCommits.stream().anyMatch(sentAt -> sentAt < before);
     }
 
     /** Notes that this node writes an epoch, which holds only in the current session. */
