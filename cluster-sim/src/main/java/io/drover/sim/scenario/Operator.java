@@ -233,6 +233,10 @@ final class Operator {
         if (isOriginalListedAsCopy(vm)) {
             return vm.phase().nodes().stream().map(node -> new Act.RemoveCopy(vm.id(), node));
         }
+        if (view.nodes().keySet().stream().allMatch(node -> vm.copyOn(node).isPresent())) {
+            // No host is left to name for the original.
+            return vm.conflictingHosts().stream().map(node -> new Act.RemoveCopy(vm.id(), node));
+        }
         Stream<NodeId> home = Stream.concat(vm.phase().node().stream(), view.nodes().keySet().stream())
                 .filter(node -> vm.copyOn(node).isEmpty())
                 .limit(1);
