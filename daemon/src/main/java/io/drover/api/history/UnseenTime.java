@@ -65,7 +65,10 @@ final class UnseenTime {
         Instant start = runs.get(runs.size() - 1).from();
         PeriodMap.Part<DownReason> outage =
                 down.parts(gap.to(), gap.to().plus(TOLERANCE)).get(0);
-        if (down.at(outage.to()).isEmpty() && running.covers(start, outage.to())) {
+        // The coordinator may lose sight of the VM again right after that report.
+        boolean hasEnded =
+                down.at(outage.to()).filter(next -> !next.isUnknown()).isEmpty();
+        if (hasEnded && running.covers(start, outage.to())) {
             down.remove(outage.from(), outage.to());
             downUntilStart.put(start, outage.value());
         }

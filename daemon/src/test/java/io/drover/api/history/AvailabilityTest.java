@@ -280,8 +280,9 @@ class AvailabilityTest {
         assertThat(of("web").getOutagesList()).map(VmOutage::getCause).containsExactly("crashed", "host_lost");
     }
 
-    @Test
-    void aStartThatANewCoordinatorHearsOfLateIsNoSecondOutage() {
+    @ParameterizedTest(name = "unseen again from {0} s ago")
+    @ValueSource(ints = {2, 5})
+    void aStartThatANewCoordinatorHearsOfLateIsNoSecondOutage(int unseenSecondsAgo) {
         pass(Duration.ofSeconds(10));
         cluster.skip(Duration.ofSeconds(30));
         Instant now = cluster.now();
@@ -297,6 +298,12 @@ class AvailabilityTest {
                                 .setHost("hv2")
                                 .setSince(elected)
                                 .setUntil(Times.toProto(now.minusSeconds(5))))
+                        .addLapses(Lapse.newBuilder()
+                                .setVm("web")
+                                .setCause("unseen")
+                                .setHost("hv1")
+                                .setSince(Times.toProto(now.minusSeconds(unseenSecondsAgo)))
+                                .setUntil(Times.toProto(now)))
                         .addRuns(GuestRun.newBuilder()
                                 .setVm("web")
                                 .setHost("hv1")
