@@ -56,7 +56,9 @@ class ClosedClusterLabTest {
     void hostsJoinByTokenAndOnlyValidCredentialsGetIn() throws IOException, InterruptedException, KeeperException {
         synchronized (Clusters.STARTING) {
             setUp("cluster", "create", "prod", "--node", "node1");
-            admin("config", "set", "lease.duration=10s", "failover.suspectAfter=10s");
+            // A lease cannot be shortened before the first voter is on record.
+            await().atMost(Lab.LIMIT)
+                    .untilAsserted(() -> admin("config", "set", "lease.duration=10s", "failover.suspectAfter=10s"));
             setUp("node", "join", admin("node", "token", "node2"));
             setUp("node", "join", admin("node", "token", "node3"));
         }
