@@ -8,6 +8,8 @@ import io.drover.model.report.Survey;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.RoleRemoval;
+import io.drover.model.windows.Signal;
+import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsOrder;
 import io.drover.model.windows.WindowsRole;
@@ -83,6 +85,22 @@ public interface HostManagement {
 
     /** Asks that cluster to drain or resume this host, and returns without waiting for the roles to move. */
     void obey(WindowsOrder order);
+
+    /** Reads one signal of that cluster. Does not throw. A {@linkplain Signal#isSlow slow} one may block for minutes. */
+    SignalReading readSignal(Signal signal);
+
+    /**
+     * Asks that cluster to live migrate a role of this host, and returns without waiting for it. The call cannot turn
+     * into a save or a restart. Only a later poll shows whether the role has moved.
+     *
+     * @param group the role's name in the cluster
+     * @param node the target's name there
+     * @throws HypervisorException if Windows refuses
+     */
+    void migrateRole(String group, String node);
+
+    /** Returns Hyper-V's error for the latest live migration of a role of this host; empty if it has none. */
+    Optional<String> roleMigrationError(String group);
 
     WindowsRole.Owners roleOwners(String role);
 

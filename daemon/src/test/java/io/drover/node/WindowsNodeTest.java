@@ -14,6 +14,8 @@ import io.drover.model.settings.FailbackMode;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.RoleState;
+import io.drover.model.windows.Signal;
+import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
@@ -95,6 +97,21 @@ class WindowsNodeTest {
         @Override
         public CompletionStage<Void> tidy(VmSpec vm, long generation, Announcer acts) {
             throw new AssertionError();
+        }
+
+        @Override
+        public CompletionStage<SignalReading> readSignal(Signal signal) {
+            return CompletableFuture.completedStage(SignalReading.of(signal, List.of()));
+        }
+
+        @Override
+        public CompletionStage<Void> migrateRole(String group, String node) {
+            return CompletableFuture.failedStage(new IllegalStateException("no role may be migrated"));
+        }
+
+        @Override
+        public CompletionStage<Optional<String>> roleMigrationError(String group) {
+            return CompletableFuture.completedStage(Optional.empty());
         }
 
         @Override

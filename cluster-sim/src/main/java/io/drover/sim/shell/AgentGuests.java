@@ -25,6 +25,8 @@ import io.drover.model.vm.SavedState.Saver;
 import io.drover.model.vm.ShutdownProgress;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.Signal;
+import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsOrder;
 import io.drover.node.port.ForcedStops;
@@ -385,6 +387,21 @@ final class AgentGuests implements Guests, GuestMoves {
             CompletableFuture<Optional<WindowsCluster>> found = new CompletableFuture<>();
             program.softly(CLUSTER_QUERIES, () -> found.complete(Optional.of(windows.seenBy(machine.id()))));
             return found;
+        }
+
+        @Override
+        public CompletionStage<SignalReading> readSignal(Signal signal) {
+            return CompletableFuture.completedStage(SignalReading.of(signal, List.of()));
+        }
+
+        @Override
+        public CompletionStage<Void> migrateRole(String group, String node) {
+            return CompletableFuture.failedStage(new IllegalStateException("no role may be migrated"));
+        }
+
+        @Override
+        public CompletionStage<Optional<String>> roleMigrationError(String group) {
+            return CompletableFuture.completedStage(Optional.empty());
         }
 
         @Override

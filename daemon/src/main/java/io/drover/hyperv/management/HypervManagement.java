@@ -14,6 +14,7 @@ import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.host.DiskCounters;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HostManagement;
+import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.VmId;
 import io.drover.model.report.ClosedHandles;
@@ -27,6 +28,8 @@ import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.Signal;
+import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsOrder;
 import io.drover.model.windows.WindowsRole;
@@ -243,6 +246,22 @@ public final class HypervManagement implements HostManagement {
     @Override
     public void obey(WindowsOrder order) {
         cluster.obey(order);
+    }
+
+    @Override
+    public SignalReading readSignal(Signal signal) {
+        return SignalReading.unknown(signal, "Drover does not read it");
+    }
+
+    @Override
+    public void migrateRole(String group, String node) {
+        throw new HypervisorException(
+                HypervisorException.Kind.REFUSED, "Drover does not migrate roles", "Use Failover Cluster Manager.");
+    }
+
+    @Override
+    public Optional<String> roleMigrationError(String group) {
+        return Optional.empty();
     }
 
     @Override

@@ -16,12 +16,16 @@ public enum WindowsNodeState implements WindowsState {
     DRAIN_FAILED,
     /** Its cluster service is starting. */
     JOINING,
-    /** The cluster does not say, or reports a state such as Isolated or Quarantined. */
+    /** The other nodes have lost contact with it, and wait a few minutes before they take its roles. */
+    ISOLATED,
+    /** It has left too often, and may not join for a while. Windows migrates its roles away. */
+    QUARANTINED,
+    /** The cluster does not say. */
     UNKNOWN;
 
     /** Returns whether the node is not known to take part in its cluster. A paused node does. */
     public boolean isOut() {
-        return this == DOWN || this == JOINING || this == UNKNOWN;
+        return this == DOWN || this == JOINING || this == ISOLATED || this == QUARANTINED || this == UNKNOWN;
     }
 
     /** Returns whether the node votes, but takes no roles. */

@@ -8,6 +8,8 @@ import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.Signal;
+import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsOrder;
 import java.util.Optional;
@@ -37,6 +39,13 @@ public interface Management {
     CompletionStage<Optional<WindowsCluster>> windowsCluster();
 
     CompletionStage<Void> obey(WindowsOrder order);
+
+    /** Takes no thread that a lease or a poll needs. */
+    CompletionStage<SignalReading> readSignal(Signal signal);
+
+    CompletionStage<Void> migrateRole(String group, String node);
+
+    CompletionStage<Optional<String>> roleMigrationError(String group);
 
     CompletionStage<StorageFacts> inspectStorage(Set<String> shares);
 }

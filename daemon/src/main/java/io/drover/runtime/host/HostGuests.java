@@ -28,6 +28,8 @@ import io.drover.model.vm.SavedState.Saver;
 import io.drover.model.vm.ShutdownProgress;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.Signal;
+import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsOrder;
 import io.drover.node.port.ForcedStops;
@@ -332,6 +334,21 @@ public final class HostGuests implements Guests, GuestMoves {
         @Override
         public CompletionStage<Void> obey(WindowsOrder order) {
             return call(() -> host.obey(order));
+        }
+
+        @Override
+        public CompletionStage<SignalReading> readSignal(Signal signal) {
+            return checks.call(() -> host.readSignal(signal));
+        }
+
+        @Override
+        public CompletionStage<Void> migrateRole(String group, String node) {
+            return call(() -> host.migrateRole(group, node));
+        }
+
+        @Override
+        public CompletionStage<Optional<String>> roleMigrationError(String group) {
+            return workers.call(() -> host.roleMigrationError(group));
         }
     }
 

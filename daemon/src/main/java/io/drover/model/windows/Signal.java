@@ -1,0 +1,24 @@
+package io.drover.model.windows;
+
+/** Something about a Windows failover cluster that is read apart from the poll of its nodes and roles. */
+public enum Signal implements WindowsState {
+    /** The virtual disks of Storage Spaces Direct, and their repairs. */
+    STORAGE,
+    /** The pool of Storage Spaces Direct, and its physical disks. */
+    POOL,
+    /** The witness, the votes, and whether quorum was forced. */
+    WITNESS,
+    /** The free space of the Cluster Shared Volumes. */
+    VOLUMES,
+    /** The cluster networks and their interfaces. */
+    NETWORKS,
+    /** The groups that are no VMs, such as the core group or a file server. */
+    GROUPS,
+    /** Where the roles of the reading host may run, and their memory. */
+    OWNERS;
+
+    /** Whether its queries can take minutes, as those of storage do after a reboot. */
+    public boolean isSlow() {
+        return this == STORAGE || this == POOL;
+    }
+}

@@ -1,0 +1,27 @@
+package io.drover.model.windows;
+
+import io.drover.model.text.Printable;
+import java.util.List;
+
+/**
+ * What one host has read of one signal. Without Storage Spaces Direct, the storage and the pool have neither
+ * parts nor trouble.
+ *
+ * @param parts what could be read; with trouble, there may be more
+ * @param trouble why the signal is not known to be good: a query failed, a list was empty that cannot be, or a value was
+ *     missing or unlisted; empty if all was read
+ */
+public record SignalReading(Signal signal, List<ObservedPart> parts, String trouble) {
+    public SignalReading {
+        parts = List.copyOf(parts);
+        trouble = Printable.line(trouble);
+    }
+
+    public static SignalReading of(Signal signal, List<ObservedPart> parts) {
+        return new SignalReading(signal, parts, "");
+    }
+
+    public static SignalReading unknown(Signal signal, String trouble) {
+        return new SignalReading(signal, List.of(), trouble);
+    }
+}
