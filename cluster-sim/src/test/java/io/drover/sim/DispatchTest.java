@@ -117,7 +117,6 @@ class DispatchTest {
                         "Stage.performOnNetwork",
                         "Stage.performOnPart",
                         "Stage.performOutside",
-                        "Stage.performInWindows",
                         "OperatorCall.of",
                         "OperatorCall.aboutVm",
                         "OperatorCall.aboutCluster"));

@@ -58,7 +58,8 @@ final class WindowsPlans {
         for (long left = dice.between(1, 2L * nodes.size()); left > 0; left--) {
             // An empty host shows little of a bad patch, and the first host decides most updates.
             NodeId owner = nodes.get(roles.isEmpty() && dice.chance(0.8) ? 0 : dice.below(nodes.size()));
-            roles.add(new ClusterPlan.Role(new VmId("role" + (roles.size() + 1)), owner, GIB, dice.chance(monitored)));
+            roles.add(new ClusterPlan.Role(
+                    new VmId("role" + (roles.size() + 1)), owner, GIB, dice.chance(monitored), List.of()));
         }
         Duration repair = Duration.ofSeconds(dice.chance(0.4) ? dice.between(20, 150) : 0);
         return new ClusterPlan.Windows(nodes, dice.chance(0.85), repair, roles);

@@ -10,6 +10,7 @@ import io.drover.model.windows.VolumeState;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;
+import io.drover.sim.scenario.WindowsActs;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.world.Outsider;
 import java.time.Duration;
@@ -31,12 +32,16 @@ final class WindowsTroubles {
         VmId role = windows.roles().get(dice.below(windows.roles().size())).id();
         long length = dice.between(10, 400) * SECOND;
         List<Act> acts = switch (dice.below(11)) {
-            case 0, 1 -> List.of(new Act.ClusterService(node, false), new Act.ClusterService(node, true));
-            case 2, 3 -> List.of(new Act.WindowsPause(node, true), new Act.WindowsPause(node, false));
-            case 4 -> List.of(new Act.RoleFault(role, true), new Act.RoleFault(role, false));
-            case 5 -> List.of(new Act.SharedVolume(VolumeState.NO_ACCESS), new Act.SharedVolume(VolumeState.ONLINE));
-            case 6 -> List.of(new Act.WindowsWitness(false), new Act.WindowsWitness(true));
-            case 7 -> List.of(new Act.StorageRepair(Duration.ofNanos(length)));
+            case 0, 1 ->
+                List.of(new WindowsActs.ClusterService(node, false), new WindowsActs.ClusterService(node, true));
+            case 2, 3 -> List.of(new WindowsActs.WindowsPause(node, true), new WindowsActs.WindowsPause(node, false));
+            case 4 -> List.of(new WindowsActs.RoleFault(role, true), new WindowsActs.RoleFault(role, false));
+            case 5 ->
+                List.of(
+                        new WindowsActs.SharedVolume(VolumeState.NO_ACCESS),
+                        new WindowsActs.SharedVolume(VolumeState.ONLINE));
+            case 6 -> List.of(new WindowsActs.WindowsWitness(false), new WindowsActs.WindowsWitness(true));
+            case 7 -> List.of(new WindowsActs.StorageRepair(Duration.ofNanos(length)));
             case 8 ->
                 List.of(new Act.Press(role, Outsider.Button.TURN_OFF), new Act.Press(role, Outsider.Button.START));
             default -> List.of(new Act.Probe(node, HealthLevel.CRITICAL), new Act.Probe(node, HealthLevel.HEALTHY));

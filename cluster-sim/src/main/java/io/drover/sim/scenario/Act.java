@@ -11,7 +11,6 @@ import io.drover.model.settings.Rack;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
-import io.drover.model.windows.VolumeState;
 import io.drover.sim.world.BadPatches;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.FileAdministration;
@@ -22,6 +21,7 @@ import io.drover.sim.world.Outsider;
 import io.drover.sim.world.ReplicationFault;
 import io.drover.sim.world.SimDisk;
 import io.drover.sim.world.SimShares;
+import io.drover.sim.world.SimWindowsCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -285,26 +285,10 @@ public sealed interface Act {
     /** From now on, every update that succeeds breaks its host. */
     record BadPatch(BadPatches.Effect effect) implements Act {}
 
-    /** Something that happens in the Windows cluster. */
-    sealed interface InWindows extends Act {}
-
-    /** A node's cluster service stops, and stays stopped after a reboot, or it starts again. */
-    record ClusterService(NodeId node, boolean isUp) implements InWindows {}
-
-    /** A person pauses and drains a node in Windows, or resumes it with failback. */
-    record WindowsPause(NodeId node, boolean isPaused) implements InWindows {}
-
-    /** The Windows cluster loses its witness, or gets it back. */
-    record WindowsWitness(boolean isUp) implements InWindows {}
-
-    /** A storage repair begins, during which Windows pauses no node. */
-    record StorageRepair(Duration length) implements InWindows {}
-
-    /** A role crashes and starts on no node, or is repaired. */
-    record RoleFault(VmId vm, boolean isFailed) implements InWindows {}
-
-    /** A Cluster Shared Volume that holds no role's files changes its state. */
-    record SharedVolume(VolumeState state) implements InWindows {}
+    /** Something that happens in the Windows cluster: one of {@link WindowsActs}. */
+    non-sealed interface InWindows extends Act {
+        void happenIn(SimWindowsCluster windows);
+    }
 
     /** Ends the maintenance run. */
     record CancelMaintenance() implements Act {}

@@ -133,7 +133,7 @@ final class Operator {
         windows.nodes().stream()
                 .filter(node ->
                         windows.pause(node).filter(pause -> !pause.isByDrover()).isPresent())
-                .forEach(node -> acts.add(new Act.WindowsPause(node, false)));
+                .forEach(node -> acts.add(new WindowsActs.WindowsPause(node, false)));
         cluster.namesakes().ended().forEach(node -> acts.add(new Act.ConfirmDead(node, false)));
         // Only the host that has a VM can say where its definition is.
         boolean areAllHeard = view.nodes().values().stream().allMatch(node -> NodeStates.isHeard(node, view.now()));

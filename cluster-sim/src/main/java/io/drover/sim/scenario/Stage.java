@@ -25,7 +25,6 @@ import io.drover.sim.world.Machine;
 import io.drover.sim.world.Outsider;
 import io.drover.sim.world.SimDefinitions;
 import io.drover.sim.world.SimDisk;
-import io.drover.sim.world.SimWindowsCluster;
 import io.drover.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +87,7 @@ public final class Stage {
         } else if (act instanceof Act.BadPatch patch) {
             world.patches().publish(patch.effect());
         } else if (act instanceof Act.InWindows inWindows) {
-            performInWindows(inWindows);
+            inWindows.happenIn(world.windows());
         } else if (act instanceof Act.CancelMaintenance) {
             new MaintenanceDesk(cluster).cancel();
         } else if (act instanceof Act.Outside outside) {
@@ -128,7 +127,7 @@ public final class Stage {
                         && run.failsOn().isEmpty()
                         && run.killedAfter().isEmpty())
                 || act instanceof Act.UpdateTimes
-                || act instanceof Act.StorageRepair
+                || act instanceof WindowsActs.StorageRepair
                 || act instanceof Act.FileServer
                 || act instanceof Act.Ambush;
     }
@@ -194,25 +193,6 @@ public final class Stage {
             outsider.bystanders().addNamesake(act.vm());
         } else {
             throw new AssertionError("unhandled act: " + act);
-        }
-    }
-
-    private void performInWindows(Act.InWindows act) {
-        SimWindowsCluster windows = world.windows();
-        if (act instanceof Act.ClusterService service) {
-            windows.service(service.node(), service.isUp());
-        } else if (act instanceof Act.WindowsPause pause && pause.isPaused()) {
-            windows.pauseByHand(pause.node());
-        } else if (act instanceof Act.WindowsPause pause) {
-            windows.resumeByHand(pause.node());
-        } else if (act instanceof Act.WindowsWitness witness) {
-            windows.witness(witness.isUp());
-        } else if (act instanceof Act.StorageRepair repair) {
-            windows.repair(repair.length().toNanos());
-        } else if (act instanceof Act.RoleFault fault) {
-            windows.roles().fail(fault.vm(), fault.isFailed());
-        } else if (act instanceof Act.SharedVolume volume) {
-            windows.volume(volume.state());
         }
     }
 

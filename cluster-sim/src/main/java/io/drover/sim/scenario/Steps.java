@@ -12,7 +12,6 @@ import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Words;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
-import io.drover.model.windows.VolumeState;
 import io.drover.sim.world.BadPatches;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.FileAdministration;
@@ -58,7 +57,7 @@ final class Steps {
         faultsOfHosts();
         otherFaults();
         actsOfOthers();
-        actsInWindows(windows);
+        windows.steps((name, type, field) -> steps.put(name, new Step(field, type::isInstance)));
         commandsAboutNodes();
         commandsAboutVms();
         commandsAboutTheCluster();
@@ -195,25 +194,6 @@ final class Steps {
         add("otherMoves", Act.OtherMoves.class, node, time("for"));
         add("passThrough", Act.PassThrough.class, vm, Field.required("attached", ValueKind.TRUTH));
         add("assignDevice", Act.AssignDevice.class, vm);
-    }
-
-    private void actsInWindows(WindowsFields windows) {
-        Field<NodeId> member = Field.required("node", windows.node);
-        add(windows, "clusterService", Act.ClusterService.class, member, UP);
-        add(windows, "windowsPause", Act.WindowsPause.class, member, Field.required("paused", ValueKind.TRUTH));
-        add(windows, "windowsWitness", Act.WindowsWitness.class, UP);
-        add(windows, "storageRepair", Act.StorageRepair.class, time("for"));
-        add(
-                windows,
-                "role",
-                Act.RoleFault.class,
-                Field.required("vm", windows.role),
-                Field.required("failed", ValueKind.TRUTH));
-        add(
-                windows,
-                "volume",
-                Act.SharedVolume.class,
-                Field.required("state", ScenarioValues.constant(VolumeState.values())));
     }
 
     private void commandsAboutNodes() {
@@ -372,10 +352,6 @@ final class Steps {
 
     private void add(String name, Class<? extends Act> type, Field<?>... fields) {
         steps.put(name, new Step(Field.record(type, fields), type::isInstance));
-    }
-
-    private void add(WindowsFields windows, String name, Class<? extends Act.InWindows> type, Field<?>... fields) {
-        steps.put(name, new Step(windows.needingCluster(Field.record(type, fields)), type::isInstance));
     }
 
     private void addFreeze(String name, Machine.Step before) {

@@ -5,7 +5,9 @@ import io.drover.config.ValueKind;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.text.SizeText;
+import io.drover.model.windows.VolumeState;
 import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.world.WindowsRoles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,8 +39,42 @@ final class WindowsFields {
                 .toList());
     }
 
+    /** Takes a step of a timeline. */
+    interface StepTable {
+        void add(String name, Class<? extends Act> type, Field<? extends Act> field);
+    }
+
+    void steps(StepTable table) {
+        Field<NodeId> member = Field.required("node", node);
+        Field<VmId> vm = Field.required("vm", role);
+        Field<Boolean> up = Field.required("up", ValueKind.TRUTH);
+        Field<Boolean> on = Field.required("on", ValueKind.TRUTH);
+        add(table, "clusterService", WindowsActs.ClusterService.class, member, up);
+        add(table, "windowsIsolation", WindowsActs.Isolation.class, member, on);
+        add(table, "windowsQuarantine", WindowsActs.Quarantine.class, member, on);
+        add(table, "windowsPause", WindowsActs.WindowsPause.class, member, Field.required("paused", ValueKind.TRUTH));
+        add(table, "windowsWitness", WindowsActs.WindowsWitness.class, up);
+        add(table, "storageRepair", WindowsActs.StorageRepair.class, Field.required("for", ScenarioValues.MOMENT));
+        add(table, "role", WindowsActs.RoleFault.class, vm, Field.required("failed", ValueKind.TRUTH));
+        add(
+                table,
+                "roleMigration",
+                WindowsActs.RoleMigration.class,
+                vm,
+                oneOf("outcome", WindowsRoles.Outcome.values()));
+        add(table, "volume", WindowsActs.SharedVolume.class, oneOf("state", VolumeState.values()));
+    }
+
+    private void add(StepTable table, String name, Class<? extends Act.InWindows> type, Field<?>... fields) {
+        table.add(name, type, needingCluster(Field.record(type, fields)));
+    }
+
+    private static <E extends Enum<E>> Field<E> oneOf(String key, E[] values) {
+        return Field.required(key, ScenarioValues.constant(values));
+    }
+
     /** Returns a field that is an error in a scenario without a Windows cluster. */
-    <T> Field<T> needingCluster(Field<T> field) {
+    private <T> Field<T> needingCluster(Field<T> field) {
         return new Field<>(
                 section -> {
                     if (!isPresent) {
@@ -88,6 +124,7 @@ final class WindowsFields {
                 Field.required("name", ScenarioValues.NEW_VM),
                 Field.required("owner", ScenarioValues.node(nodes)),
                 Field.optional("memory", ScenarioValues.MEMORY, ROLE_MEMORY),
-                Field.flag("monitored"));
+                Field.flag("monitored"),
+                Field.list("possibleOwners", ScenarioValues.node(nodes)));
     }
 }

@@ -391,17 +391,23 @@ final class AgentGuests implements Guests, GuestMoves {
 
         @Override
         public CompletionStage<SignalReading> readSignal(Signal signal) {
-            return CompletableFuture.completedStage(SignalReading.of(signal, List.of()));
+            CompletableFuture<SignalReading> found = new CompletableFuture<>();
+            cluster.world().windows().signals().read(machine.id(), program, signal, found::complete);
+            return found;
         }
 
         @Override
         public CompletionStage<Void> migrateRole(String group, String node) {
-            return CompletableFuture.failedStage(new IllegalStateException("no role may be migrated"));
+            return call(done -> cluster.world().windows().migrateRole(machine.id(), program, group, node, done));
         }
 
         @Override
         public CompletionStage<Optional<String>> roleMigrationError(String group) {
-            return CompletableFuture.completedStage(Optional.empty());
+            CompletableFuture<Optional<String>> found = new CompletableFuture<>();
+            program.after(
+                    CLUSTER_QUERIES,
+                    () -> found.complete(cluster.world().windows().roles().migrationError(machine.id(), group)));
+            return found;
         }
 
         @Override

@@ -183,8 +183,16 @@ public record ClusterPlan(
      *
      * @param memory bytes
      * @param isMonitored whether it is in Drover, as monitor only
+     * @param possibleOwners the nodes that it may run on; empty for all
      */
-    public record Role(VmId id, NodeId owner, long memory, boolean isMonitored) {}
+    public record Role(VmId id, NodeId owner, long memory, boolean isMonitored, List<NodeId> possibleOwners) {
+        public Role {
+            possibleOwners = List.copyOf(possibleOwners);
+            if (!possibleOwners.isEmpty() && !possibleOwners.contains(owner)) {
+                throw new IllegalArgumentException(owner + " is no possible owner of the role");
+            }
+        }
+    }
 
     public ClusterPlan {
         nodes = List.copyOf(nodes);

@@ -81,7 +81,9 @@ final class InitialState {
                         windows.hasWitness(),
                         windows.storageRepair().toNanos());
         for (ClusterPlan.Role role : windows.roles()) {
-            VmSpec spec = world.windows().roles().add(VmSpec.of(role.id(), role.memory()), role.owner());
+            VmSpec spec = world.windows()
+                    .roles()
+                    .add(VmSpec.of(role.id(), role.memory()), role.owner(), role.possibleOwners());
             if (role.isMonitored()) {
                 ClusterPlan.Vm watched =
                         new ClusterPlan.Vm(spec.withCare(ProtectionLevel.WATCHED), Optional.of(role.owner()), true);

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The Windows failover cluster of a simulated world: its nodes' states, and the calls that change them. It has no nodes
@@ -24,9 +26,15 @@ import java.util.TreeMap;
 public final class SimWindowsCluster {
     private static final long SECOND = 1_000_000_000L;
 
+    /** How long Windows leaves an isolated node its roles by default. */
+    private static final long RESILIENCY = 240 * SECOND;
+
     private final World world;
     private final WindowsQuorum quorum;
     private final WindowsRoles roles;
+    private final WindowsSignals signals;
+    private final Map<NodeId, Long> isolatedUntil = new TreeMap<>();
+    private final Set<NodeId> quarantined = new TreeSet<>();
     private final Map<NodeId, Pause> pauses = new TreeMap<>();
     private final Map<NodeId, Long> outSince = new TreeMap<>();
     private final List<Listener> listeners = new ArrayList<>();
@@ -50,12 +58,16 @@ public final class SimWindowsCluster {
     /** Notified of an agent's order, just before it takes effect. */
     public interface Listener {
         void ordered(NodeId node, WindowsOrder order, boolean isRefused);
+
+        /** The agent of a node asks for a role's live migration. */
+        default void askedToMigrate(NodeId node, VmId role, NodeId target, boolean isRefused) {}
     }
 
     SimWindowsCluster(World world, Dice dice) {
         this.world = world;
         this.quorum = new WindowsQuorum(world);
         this.roles = new WindowsRoles(world, this, quorum, dice);
+        this.signals = new WindowsSignals(world, this);
     }
 
     /**
@@ -83,13 +95,29 @@ public final class SimWindowsCluster {
         return roles;
     }
 
+    public WindowsSignals signals() {
+        return signals;
+    }
+
+    public boolean hasWitness() {
+        return hasWitness;
+    }
+
+    public boolean isWitnessOnline() {
+        return quorum.hasWitness();
+    }
+
     public void listen(Listener listener) {
         listeners.add(listener);
     }
 
     /** Returns a node's state as the members see it. */
     public WindowsNodeState state(NodeId node) {
-        if (!quorum.isMember(node)) {
+        if (quarantined.contains(node)) {
+            return WindowsNodeState.QUARANTINED;
+        } else if (!quorum.isMember(node) && isolatedUntil.containsKey(node)) {
+            return WindowsNodeState.ISOLATED;
+        } else if (!quorum.isMember(node)) {
             return quorum.isJoining(node) ? WindowsNodeState.JOINING : WindowsNodeState.DOWN;
         }
         return pause(node).map(Pause::state).orElse(WindowsNodeState.UP);
@@ -113,12 +141,15 @@ public final class SimWindowsCluster {
     public boolean takesRoles(NodeId node) {
         return quorum.isActive(node)
                 && !pauses.containsKey(node)
+                && !quarantined.contains(node)
                 && !world.machine(node).isShuttingDown();
     }
 
-    /** Windows also drains a node whose host shuts down. */
+    /** Windows also drains a node whose host shuts down, or that it has quarantined. */
     boolean isEmptying(NodeId node) {
-        return state(node) == WindowsNodeState.DRAINING || world.machine(node).isShuttingDown();
+        return state(node) == WindowsNodeState.DRAINING
+                || quarantined.contains(node)
+                || world.machine(node).isShuttingDown();
     }
 
     /** Returns whether a host's shutdown has to wait for roles that can still leave. */
@@ -158,15 +189,14 @@ public final class SimWindowsCluster {
                         new WindowsCluster.Volume("Volume2", volume)));
     }
 
-    /** The group is named as Virtual Machine Manager does it, so that nothing can take it for the VM's name. */
     private WindowsCluster.Role described(VmId vm, NodeId self) {
-        String group = "SCVMM " + vm + " Resources";
+        String group = WindowsRoles.group(vm);
         NodeId owner = roles.owner(vm);
         String name = owner.equals(self) ? world.outsider().nameOf(vm).value() : group;
         return new WindowsCluster.Role(name, group, computer(owner), roles.state(vm));
     }
 
-    private static String computer(NodeId node) {
+    static String computer(NodeId node) {
         return node.value().toUpperCase(Locale.ROOT);
     }
 
@@ -186,6 +216,31 @@ public final class SimWindowsCluster {
             order.failback()
                     .ifPresentOrElse(mode -> resume(node, mode == FailbackMode.IMMEDIATE), () -> drain(node, true));
             return Optional.empty();
+        });
+    }
+
+    /** Carries out an agent's request to live migrate a role of its host. A degraded storage does not hinder that. */
+    public void migrateRole(NodeId node, Program caller, String group, String to, SimHypervisor.Done done) {
+        HypervisorCalls calls = world.machine(node).hypervisor().calls();
+        calls.call(caller, calls.quickTime(), done, () -> {
+            Optional<VmId> role =
+                    roles.inGroup(group).filter(vm -> roles.owner(vm).equals(node));
+            Optional<NodeId> target = nodes().stream()
+                    .filter(other -> computer(other).equalsIgnoreCase(to))
+                    .findFirst();
+            if (!answersOn(node)) {
+                return SimHypervisor.failure(
+                        HypervisorException.Kind.UNREACHABLE, "the cluster service is not running");
+            } else if (role.isEmpty() || target.isEmpty()) {
+                return SimHypervisor.failure(HypervisorException.Kind.REFUSED, "the group or node was not found");
+            }
+            Optional<String> refusal = roles.refusal(role.get(), target.get());
+            listeners.forEach(listener -> listener.askedToMigrate(node, role.get(), target.get(), refusal.isPresent()));
+            if (refusal.isEmpty()) {
+                roles.send(role.get(), target.get());
+                note("the role " + role.get() + " is to migrate to " + target.get());
+            }
+            return refusal.flatMap(why -> SimHypervisor.failure(HypervisorException.Kind.FAILED, why));
         });
     }
 
@@ -228,6 +283,25 @@ public final class SimWindowsCluster {
         quorum.service(node, runs);
     }
 
+    /** Cuts a node off from the others, or ends that. Its roles run on until the others give up waiting. */
+    public void isolate(NodeId node, boolean isOn) {
+        quorum.service(node, !isOn);
+        if (isOn && quorum.isMember(node)) {
+            quorum.drop(node);
+            isolatedUntil.put(node, world.kernel().now() + RESILIENCY);
+            note(node + " is isolated");
+        }
+    }
+
+    /** Quarantines a node, or clears that. Its cluster service stops once its roles have left. */
+    public void quarantine(NodeId node, boolean isOn) {
+        if (isOn && quarantined.add(node)) {
+            note(node + " is quarantined");
+        } else if (!isOn && quarantined.remove(node)) {
+            quorum.service(node, true);
+        }
+    }
+
     /** Takes the witness away, or gives it back to a cluster that has one. */
     public void witness(boolean isUp) {
         quorum.witness(hasWitness && isUp);
@@ -251,7 +325,9 @@ public final class SimWindowsCluster {
     /** Ends every fault, and every repair. Pauses stay. */
     public void mend() {
         nodes().forEach(node -> quorum.service(node, true));
+        quarantined.clear();
         roles.all().forEach(vm -> roles.fail(vm, false));
+        roles.all().forEach(vm -> roles.migrations(vm, WindowsRoles.Outcome.WORKS));
         witness(true);
         volume = VolumeState.ONLINE;
         repairTime = 0;
@@ -270,14 +346,20 @@ public final class SimWindowsCluster {
 
     private void advance() {
         for (NodeId joined : quorum.advance()) {
-            outSince.remove(joined);
+            isolatedUntil.remove(joined);
             note(joined + " has joined");
             repair(repairTime);
         }
+        isolatedUntil.values().removeIf(end -> end <= world.kernel().now());
         for (NodeId node : nodes()) {
-            if (!quorum.isMember(node)
-                    && outSince.putIfAbsent(node, world.kernel().now()) == null) {
-                note(node + " is down");
+            if (quarantined.contains(node) && !delaysShutdown(node)) {
+                quorum.leave(node);
+                quorum.service(node, false);
+            }
+            if (!state(node).isOut()) {
+                outSince.remove(node);
+            } else if (outSince.putIfAbsent(node, world.kernel().now()) == null) {
+                note(node + " is out");
             }
             if (state(node) == WindowsNodeState.DRAINING && !roles.canDrain(node)) {
                 WindowsNodeState end =
@@ -286,7 +368,7 @@ public final class SimWindowsCluster {
                 note(node + ": " + end.text());
             }
         }
-        if (roles.advance() || quorum.isChanging()) {
+        if (roles.advance() || quorum.isChanging() || !isolatedUntil.isEmpty()) {
             changedAt = world.kernel().now();
         }
     }

@@ -53,6 +53,10 @@ final class WindowsQuorum {
         hasWitness = votes;
     }
 
+    boolean hasWitness() {
+        return hasWitness;
+    }
+
     void service(NodeId node, boolean runs) {
         if (runs) {
             stopped.remove(node);
@@ -84,6 +88,11 @@ final class WindowsQuorum {
         if (members.remove(node) && !members.isEmpty()) {
             voters.remove(node);
         }
+    }
+
+    /** Removes a node that has lost contact. It keeps its vote until the others have formed a quorum. */
+    void drop(NodeId node) {
+        members.remove(node);
     }
 
     /** Removes the nodes that have been missing for long enough, and returns those that have now joined. */

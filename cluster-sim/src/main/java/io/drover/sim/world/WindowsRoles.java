@@ -6,7 +6,9 @@ import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.RoleState;
+import io.drover.model.windows.WindowsNodeState;
 import io.drover.sim.kernel.Dice;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -25,6 +27,8 @@ public final class WindowsRoles {
     private static final long MOVE_FASTEST = 1_000_000_000L;
     private static final long MOVE_SLOWEST = 8_000_000_000L;
 
+    private static final long RUNNING_AT_FIRST = Duration.ofDays(1).toNanos();
+
     /** Hyper-V's default limit of simultaneous live migrations. */
     private static final int SLOTS = 2;
 
@@ -34,8 +38,18 @@ public final class WindowsRoles {
     private final Dice dice;
     private final Map<VmId, Role> roles = new TreeMap<>();
 
+    /** How the live migrations of a role end. */
+    public enum Outcome {
+        WORKS,
+        /** Windows refuses a request for one, and one of its own fails. */
+        REFUSED,
+        /** It fails after its usual time, and the guest runs on. */
+        FAILS
+    }
+
     private static final class Role {
         private final VmId vm;
+        private final List<NodeId> possibleOwners;
 
         /** The nodes on which its current start or move has failed. */
         private final Set<NodeId> tried = new HashSet<>();
@@ -43,13 +57,26 @@ public final class WindowsRoles {
         private Optional<NodeId> drainedFrom = Optional.empty();
         private Optional<NodeId> returnsTo = Optional.empty();
         private Optional<NodeId> movesTo = Optional.empty();
+
+        /** Where an agent has asked it to go, while it waits for a slot. */
+        private Optional<NodeId> sentTo = Optional.empty();
+
+        private Outcome migrations = Outcome.WORKS;
+
+        /** Why its latest live migration from its present owner has failed. */
+        private Optional<String> error = Optional.empty();
+
+        /** When its guest was started; empty while that is off or saved. */
+        private Optional<Long> startedAt = Optional.empty();
+
         private boolean isFailed;
 
         /** Whether it starts on no node. */
         private boolean isBroken;
 
-        Role(VmId vm) {
+        Role(VmId vm, List<NodeId> possibleOwners) {
             this.vm = vm;
+            this.possibleOwners = possibleOwners;
         }
     }
 
@@ -60,9 +87,14 @@ public final class WindowsRoles {
         this.dice = dice;
     }
 
-    /** Creates a role that runs on a node, and returns its VM as that host has it. */
-    public VmSpec add(VmSpec vm, NodeId owner) {
-        roles.put(vm.id(), new Role(vm.id()));
+    /**
+     * Creates a role that runs on a node, and returns its VM as that host has it.
+     *
+     * @param possibleOwners empty for all nodes
+     */
+    public VmSpec add(VmSpec vm, NodeId owner, List<NodeId> possibleOwners) {
+        roles.put(vm.id(), new Role(vm.id(), possibleOwners.isEmpty() ? quorum.nodes() : possibleOwners));
+        role(vm.id()).startedAt = Optional.of(world.kernel().now() - RUNNING_AT_FIRST);
         VmSpec spec = vm.withDefinition(
                 new DefinitionPath("C:\\ClusterStorage\\Volume1", SimDefinitions.identifierOf(vm.id()), "").file());
         hypervisor(owner).place(spec);
@@ -93,12 +125,76 @@ public final class WindowsRoles {
                 .toList();
     }
 
+    /** The group is named as Virtual Machine Manager does it, so that nothing can take it for the VM's name. */
+    public static String group(VmId role) {
+        return "SCVMM " + role + " Resources";
+    }
+
+    Optional<VmId> inGroup(String group) {
+        return all().stream().filter(vm -> group(vm).equalsIgnoreCase(group)).findFirst();
+    }
+
+    public List<NodeId> possibleOwners(VmId vm) {
+        return role(vm).possibleOwners;
+    }
+
+    /** Returns the memory of a role's guest in bytes, which is 0 while it is off or saved. */
+    public long memory(VmId vm) {
+        Guest guest = guest(role(vm));
+        return guest.hasMemory() ? guest.spec.memory() : 0;
+    }
+
+    /** Returns how long a role's guest has run. That outlasts a live migration. Empty while it is off or saved. */
+    public Optional<Duration> uptime(VmId vm) {
+        return role(vm).startedAt
+                .filter(at -> guest(role(vm)).hasMemory())
+                .map(at -> Duration.ofNanos(world.kernel().now() - at));
+    }
+
+    /** Returns whether a node is a possible owner of a role, takes roles and has the memory for it. */
+    public boolean fits(VmId vm, NodeId node) {
+        return takes(node, role(vm));
+    }
+
+    /** Decides how a role's live migrations end from now on. */
+    public void migrations(VmId vm, Outcome outcome) {
+        role(vm).migrations = outcome;
+    }
+
+    public Outcome migrations(VmId vm) {
+        return role(vm).migrations;
+    }
+
+    /** Returns why the latest live migration of a role has failed, as long as the role is on this node. */
+    public Optional<String> migrationError(NodeId node, String group) {
+        return inGroup(group).filter(vm -> owner(vm).equals(node)).flatMap(vm -> role(vm).error);
+    }
+
+    /** Returns why Windows refuses to live migrate a role. A lack of memory shows only when the migration fails. */
+    Optional<String> refusal(VmId vm, NodeId target) {
+        Role role = role(vm);
+        if (role.migrations == Outcome.REFUSED || state(vm) != RoleState.ONLINE) {
+            return Optional.of("the group is not in the correct state to perform the operation");
+        } else if (!role.possibleOwners.contains(target)) {
+            return Optional.of("the node is not a possible owner of the resource");
+        } else if (target.equals(owner(vm)) || !cluster.takesRoles(target)) {
+            return Optional.of("the node is not available for this operation");
+        }
+        return Optional.empty();
+    }
+
+    /** Queues a live migration that Windows has accepted. */
+    void send(VmId vm, NodeId target) {
+        role(vm).sentTo = Optional.of(target);
+        role(vm).error = Optional.empty();
+    }
+
     /** Returns a role's state as Windows reports it. */
     public RoleState state(VmId vm) {
         Role role = role(vm);
         if (role.isFailed) {
             return RoleState.FAILED;
-        } else if (role.movesTo.isPresent() || needsStart(role)) {
+        } else if (role.movesTo.isPresent() || role.sentTo.isPresent() || needsStart(role)) {
             return quorum.isMember(owner(vm)) ? RoleState.PENDING : RoleState.OFFLINE;
         }
         return guest(role).hasMemory() ? RoleState.ONLINE : RoleState.OFFLINE;
@@ -146,7 +242,13 @@ public final class WindowsRoles {
         NodeId owner = owner(role.vm);
         Guest guest = guest(role);
         role.isFailed &= !guest.hasMemory();
-        if (!quorum.isMember(owner)) {
+        role.startedAt = guest.hasMemory()
+                ? role.startedAt.or(() -> Optional.of(world.kernel().now()))
+                : Optional.empty();
+        role.sentTo = role.sentTo.filter(unused -> guest.hasMemory() && quorum.isActive(owner));
+        if (cluster.state(owner) == WindowsNodeState.ISOLATED) {
+            return true;
+        } else if (!quorum.isMember(owner)) {
             hypervisor(owner).kill(role.vm, GuestEvent.STOPPED_BY_WINDOWS);
             role.tried.clear();
             return reassign(role);
@@ -160,7 +262,7 @@ public final class WindowsRoles {
             role.tried.clear();
         }
         role.returnsTo = role.returnsTo.filter(home -> !home.equals(owner) && takes(home, role));
-        Optional<NodeId> target = cluster.isEmptying(owner) ? target(role) : role.returnsTo;
+        Optional<NodeId> target = role.sentTo.or(() -> cluster.isEmptying(owner) ? target(role) : role.returnsTo);
         target.ifPresent(node -> move(role, node));
         return target.isPresent();
     }
@@ -184,6 +286,7 @@ public final class WindowsRoles {
                 && host.execute(guest.spec, guest, GuestEvent.STARTED_BY_WINDOWS, true)
                         .isEmpty();
         if (hasStarted) {
+            role.startedAt = Optional.of(world.kernel().now());
             role.tried.clear();
             return;
         }
@@ -210,7 +313,9 @@ public final class WindowsRoles {
     }
 
     private boolean takes(NodeId node, Role role) {
-        return cluster.takesRoles(node) && room(node) >= guest(role).spec.memory();
+        return role.possibleOwners.contains(node)
+                && cluster.takesRoles(node)
+                && room(node) >= guest(role).spec.memory();
     }
 
     private long room(NodeId node) {
@@ -234,6 +339,8 @@ public final class WindowsRoles {
         }
         role.movesTo = Optional.of(target);
         role.returnsTo = Optional.empty();
+        role.sentTo = Optional.empty();
+        role.error = Optional.empty();
         world.kernel().after(time, () -> endMove(role, source, target));
     }
 
@@ -245,6 +352,7 @@ public final class WindowsRoles {
         boolean isLive = guest(role).hasMemory();
         boolean arrives = takes(target, role)
                 && quorum.areLinked(source, target)
+                && !(isLive && role.migrations != Outcome.WORKS)
                 && !(isLive && world.patches().fails(target, BadPatches.Effect.NO_MIGRATION))
                 && !(isLive && world.faults().isDue(role.vm, GuestFaults.Act.MIGRATE, source));
         if (arrives) {
@@ -256,6 +364,10 @@ public final class WindowsRoles {
         } else {
             world.journal().note("Windows: the role " + role.vm + " fails to move to " + target);
             role.tried.add(target);
+            role.error = Optional.of(
+                    room(target) < memory(role.vm)
+                            ? "not enough memory in the system to start the virtual machine"
+                            : "the virtual machine migration operation failed at the migration source");
         }
     }
 
@@ -270,6 +382,8 @@ public final class WindowsRoles {
                         GuestEvent.MOVED_AWAY_BY_WINDOWS,
                         GuestEvent.MOVED_HERE_BY_WINDOWS);
         guest(role).isShutDown = isShutDown;
+        role.error = Optional.empty();
+        role.sentTo = Optional.empty();
     }
 
     private Role role(VmId vm) {
