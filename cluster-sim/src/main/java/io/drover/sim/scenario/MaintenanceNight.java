@@ -5,6 +5,7 @@ import io.drover.api.maintenance.ClusterSnapshots;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.maintenance.ClusterSnapshot;
 import io.drover.engine.maintenance.MaintenanceFacts;
 import io.drover.engine.maintenance.MaintenanceRun;
@@ -75,7 +76,19 @@ final class MaintenanceNight {
                 last -> (last.pending().isEmpty() ? last.followedBy(hosts) : last)
                         .ledBy(name)
                         .revised(),
-                stored -> stored.ifPresentOrElse(this::lead, () -> after(SECOND, this::begin)));
+                stored -> stored.ifPresentOrElse(this::lead, this::beginAgain));
+    }
+
+    /** An operator repeats the command, but not if a host that has failed must be dealt with first. */
+    private void beginAgain() {
+        boolean hasFailedHost = view().map(MaintenanceState::new)
+                .filter(state ->
+                        state.run().isBeforeCommand() || state.run().pending().isEmpty())
+                .filter(state ->
+                        !state.view().settings().updateHistory().suspectHosts().isEmpty()
+                                || !state.failedAndDrained().isEmpty())
+                .isPresent();
+        after(SECOND, hasFailedHost ? this::kill : this::begin);
     }
 
     private void lead(Maintenance record) {

@@ -1,6 +1,7 @@
 package io.drover.api.maintenance;
 
 import io.drover.engine.maintenance.ClusterSnapshot;
+import io.drover.engine.maintenance.PatchGuard;
 import io.drover.model.Labelled;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -18,6 +19,7 @@ import io.drover.platform.messages.EnumMapping;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.MaintenanceCodec;
 import io.drover.platform.messages.Times;
+import io.drover.platform.messages.UpdateHistoryCodec;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.HealthLevel;
@@ -65,7 +67,9 @@ public final class ClusterSnapshots {
                 FaultMessages.problems(status)
                         .filter(problem -> problem.kind() == FaultKind.STORAGE_LOST)
                         .flatMap(problem -> problem.nodes().stream())
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                new PatchGuard(UpdateHistoryCodec.fromProto(status.getSettings().getUpdateHistory())
+                        .suspectHosts()));
     }
 
     private static Stream<OperationRecord> running(GetStatusResponse status) {

@@ -21,10 +21,12 @@ public record Interruption(String effect, MaintenanceRecord next) {
     public static Interruption cancel(MaintenanceRecord run) {
         MaintenanceRecord.Builder next =
                 run.toBuilder().clearPending().clearRunner().clearPaused();
+        String effect = "end the rolling update without " + String.join(", ", run.getPendingList());
         if (!MaintenanceCodec.fromProto(run).isBeforeCommand()) {
             next.putFailed(run.getPending(0), "the rolling update was cancelled; the host stays drained");
+            effect += "; a command that is running on " + run.getPending(0)
+                    + " goes on, and the host stays drained unless it is back in service already";
         }
-        return new Interruption(
-                "end the rolling update without " + String.join(", ", run.getPendingList()), next.build());
+        return new Interruption(effect, next.build());
     }
 }

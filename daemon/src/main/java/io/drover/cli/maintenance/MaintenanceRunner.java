@@ -166,7 +166,7 @@ final class MaintenanceRunner {
                         "this process has stopped orchestrating the rolling update",
                         "the rolling update was cancelled, or another process now orchestrates it",
                         "drover rolling-update status");
-            case HOST_IS_NEEDED ->
+            case HOST_IS_NEEDED, SUSPECT_HOST ->
                 throw CommandException.of(
                         ExitCode.REFUSED,
                         "the rolling update stopped before updating " + record.current(),

@@ -31,7 +31,8 @@ public sealed interface ClusterSnapshot {
             Quorum quorum,
             List<Node> nodes,
             List<Vm> vms,
-            Set<NodeId> withoutStorage)
+            Set<NodeId> withoutStorage,
+            PatchGuard patchGuard)
             implements ClusterSnapshot {
         public Seen {
             nodes = List.copyOf(nodes);

@@ -6,7 +6,7 @@ package io.drover.engine.maintenance;
  * @param nowNanos a monotonic time of any origin
  * @param result of the last step
  * @param cluster as it was seen after that step
- * @param isLate whether the time has passed after which no host is begun
+ * @param isLate whether the end time has passed, after which no host is begun and no guest is stopped
  */
 public record MaintenanceFacts(long nowNanos, StepResult result, ClusterSnapshot cluster, boolean isLate) {
     /** Creates the facts of a run that may take any time. */

@@ -53,9 +53,11 @@ public sealed interface MaintenanceStep {
         FINISHED,
         PAUSED,
         TOO_MANY_FAILURES,
+        /** The {@link PatchGuard} lets no further host begin. */
+        SUSPECT_HOST,
         /** The cluster could not spare the current host within the limit. */
         HOST_IS_NEEDED,
-        /** The time has passed after which no host is begun. */
+        /** The end time has passed. */
         TOO_LATE,
         /** Somebody has cancelled the run, or taken it over. */
         TAKEN_AWAY,

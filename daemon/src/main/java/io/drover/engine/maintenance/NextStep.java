@@ -163,12 +163,15 @@ public final class NextStep {
         } else if (run.record().failures() > terms.maxFailures()) {
             return new End(Ending.TOO_MANY_FAILURES, "");
         } else if (facts.isLate()) {
-            return new End(Ending.TOO_LATE, "");
+            return new End(Ending.TOO_LATE, turn().isRebootPutOff() ? node() + " still needs its reboot" : "");
         } else if (host().pause().isPresent() && !ownsPause()) {
             return leaveAlone(host().pause().get());
         }
-        return checks().holdup()
-                .map(this::await)
+        return cluster()
+                .patchGuard()
+                .ofTurn(run.record())
+                .<MaintenanceStep>map(suspect -> new End(Ending.SUSPECT_HOST, suspect.why() + "; " + suspect.remedy()))
+                .or(() -> checks().holdup().map(this::await))
                 .or(this::awaitFailback)
                 .or(this::tryDrain)
                 .orElseGet(() -> store(run.record().withStage(Stage.DRAINING).withIncarnation(0)));
@@ -224,7 +227,7 @@ public final class NextStep {
         } else if (!ownsPause()) {
             return leaveAlone(pause);
         } else if (pause.status() != DrainStatus.COMPLETED) {
-            return notDrained(pause.outcome());
+            return facts.isLate() ? putOff(task) : notDrained(pause.outcome());
         }
         return hasStoppedVmsEarly(task) ? store(run.record().waiting()) : drain(task);
     }
@@ -241,13 +244,22 @@ public final class NextStep {
     }
 
     private MaintenanceStep drain(MaintenanceTask task) {
-        if (turn().drains() >= DRAINS_MAX) {
+        if (facts.isLate()) {
+            return putOff(task);
+        } else if (turn().drains() >= DRAINS_MAX) {
             return notDrained("it was needed again after each of " + DRAINS_MAX + " drains");
         }
         return tryDrain().orElseGet(() -> {
             notes.add(node() + ": draining");
             return new Drain(node(), policyBefore(task));
         });
+    }
+
+    /** A host that is not empty at the end time has not failed. It stays first in line for the next run. */
+    private MaintenanceStep putOff(MaintenanceTask task) {
+        remember(turn().withIsRebootPutOff(task == MaintenanceTask.REBOOT_COMMAND));
+        notes.add(node() + " goes back into service, because the end time has passed");
+        return store(run.record().waiting());
     }
 
     private MaintenanceStep giveWay(Holdup holdup) {

@@ -11,11 +11,17 @@ import java.util.Optional;
  * @param drains how many drains the leader has begun
  * @param wasPaused whether the leader has seen the host paused since the turn last began
  * @param needsReboot whether the update command has asked for a reboot
+ * @param isRebootPutOff whether the host has gone back into service without the reboot that it needs
  * @param failure why the host will count as failed once it is back in service
  */
 @RecordBuilder
 public record Turn(
-        Optional<OperationId> ownDrain, int drains, boolean wasPaused, boolean needsReboot, Optional<String> failure)
+        Optional<OperationId> ownDrain,
+        int drains,
+        boolean wasPaused,
+        boolean needsReboot,
+        boolean isRebootPutOff,
+        Optional<String> failure)
         implements TurnBuilder.With {
-    static final Turn NEW = new Turn(Optional.empty(), 0, false, false, Optional.empty());
+    static final Turn NEW = new Turn(Optional.empty(), 0, false, false, false, Optional.empty());
 }

@@ -6,6 +6,8 @@
  *
  * <ul>
  *   <li>What is the next step of a rolling update? {@link NextStep}.
+ *   <li>May a further host get a patch after one has failed? {@link PatchGuard}, and for requests {@code
+ *       engine.coordinator.requests.FailedHosts}.
  *   <li>Does the cluster begin one, and may a host reboot? {@code engine.coordinator.requests.MaintenanceOrders} and
  *       {@code engine.coordinator.requests.HostTurns}.
  * </ul>

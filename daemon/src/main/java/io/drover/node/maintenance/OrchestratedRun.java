@@ -116,7 +116,8 @@ final class OrchestratedRun {
             // The run stays the cluster's, and is taken up again.
             case CALL_FAILED, TAKEN_AWAY -> note("trying again, because " + end.why(), stopped);
             case FINISHED, PAUSED -> release.run();
-            case TOO_LATE -> note("the deadline for starting another host's update has passed", release);
+            case TOO_LATE -> note("the end time has passed" + (end.why().isEmpty() ? "" : "; " + end.why()), release);
+            case SUSPECT_HOST -> note(end.why(), release);
             case TOO_MANY_FAILURES -> note("too many hosts have failed", release);
             case HOST_IS_NEEDED -> note("the cluster cannot do without this host: " + end.why(), release);
         }

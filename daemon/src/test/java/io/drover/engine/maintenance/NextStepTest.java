@@ -62,6 +62,8 @@ class NextStepTest {
     private long incarnation = 1;
     private boolean isSeen = true;
     private boolean isArmed = true;
+    private boolean isLate;
+    private List<NodeId> suspects = List.of();
     private long now;
     private MaintenanceRun run;
 
@@ -104,7 +106,8 @@ class NextStepTest {
                 windowsRefusal));
         ClusterSnapshot.Quorum quorum = new ClusterSnapshot.Quorum(3, Set.of(HV1, HV2, HV3), 1, "");
         return isSeen
-                ? new ClusterSnapshot.Seen(true, isArmed, false, stored, quorum, nodes, vms, withoutStorage)
+                ? new ClusterSnapshot.Seen(
+                        true, isArmed, false, stored, quorum, nodes, vms, withoutStorage, new PatchGuard(suspects))
                 : new ClusterSnapshot.Unseen("silence");
     }
 
@@ -120,7 +123,7 @@ class NextStepTest {
     }
 
     private MaintenanceStep decide(StepResult result) {
-        NextStep.Decided next = NextStep.next(run, new MaintenanceFacts(now, result, snapshot()));
+        NextStep.Decided next = NextStep.next(run, new MaintenanceFacts(now, result, snapshot(), isLate));
         run = next.run();
         notes.addAll(next.notes());
         return next.step();
@@ -183,6 +186,35 @@ class NextStepTest {
         drain = Optional.of(DrainStatus.COMPLETED);
         ownsPause = false;
         assertThat(takeUp(Stage.RETURNING, Reboots.NEVER)).isEqualTo(new TryDrain(HV2, DrainPolicy.DEFAULT));
+    }
+
+    @Test
+    void noTurnBeginsWhileAnotherHostMayHaveABadPatch() {
+        suspects = List.of(HV3);
+        assertThat(takeUp(Stage.WAITING, Reboots.NEVER))
+                .isInstanceOfSatisfying(
+                        End.class, end -> assertThat(end.ending()).isEqualTo(Ending.SUSPECT_HOST));
+        suspects = List.of(HV1, HV3);
+        assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
+    }
+
+    @Test
+    void anEmptyHostIsRebootedAfterTheEndTime() {
+        runCommand(Reboots.ON_REQUEST);
+        isLate = true;
+        assertThat(after(exit(194))).isEqualTo(new Execute(HV1, MaintenanceTask.REBOOT_COMMAND, true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHostThatIsNotEmptyAtTheEndTimeReturnsToServiceAndStaysFirst(boolean hasDrainFailed) {
+        runCommand(Reboots.ON_REQUEST);
+        blocking.add("web");
+        drain = Optional.of(hasDrainFailed ? DrainStatus.FAILED : DrainStatus.COMPLETED);
+        isLate = true;
+        assertThat(after(exit(194))).isEqualTo(RESUME);
+        assertThat(poll()).isEqualTo(new End(Ending.TOO_LATE, "hv1 still needs its reboot"));
+        assertThat(stored.pending()).containsExactly(HV1, HV2);
     }
 
     @Test

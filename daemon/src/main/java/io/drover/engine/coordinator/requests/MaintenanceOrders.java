@@ -67,7 +67,7 @@ public final class MaintenanceOrders {
     static Optional<String> refusal(ClusterView view) {
         List<NodeId> hosts = inService(view);
         return unlessFree(new MaintenanceState(view))
-                .or(() -> unlessPatchIsContained(view, hosts))
+                .or(() -> FailedHosts.unlessDealtWith(view, NOT_BEGUN, hosts))
                 .or(() -> unlessInService(view, hosts))
                 .or(() -> unlessAble(view, NOT_BEGUN, hosts))
                 .map(verdict -> ((Verdict.Refused) verdict).problem().why());
@@ -82,7 +82,7 @@ public final class MaintenanceOrders {
         }
         List<NodeId> hosts = request.nodes().isEmpty() ? inTurn(last) : request.nodes();
         return unlessFree(last)
-                .or(() -> unlessPatchIsContained(view, hosts))
+                .or(() -> FailedHosts.unlessDealtWith(view, NOT_BEGUN, hosts))
                 .or(() -> unlessFuture(view, request))
                 .or(() -> unlessTimely(order))
                 .or(() -> unlessInService(view, hosts))
@@ -128,7 +128,6 @@ public final class MaintenanceOrders {
                 .toList();
     }
 
-    /** A bad update must not cost one more host in each window. */
     private static Optional<Verdict> unlessFree(MaintenanceState last) {
         if (!last.run().pending().isEmpty() && !last.isGivenUp()) {
             return Optional.of(Verdicts.refused(
@@ -140,24 +139,7 @@ public final class MaintenanceOrders {
                     "drover rolling-update status",
                     "to end it: drover rolling-update cancel"));
         }
-        return last.leftDrained().stream()
-                .findFirst()
-                .map(node -> Verdicts.refused(
-                        NOT_BEGUN,
-                        node + " failed in the previous rolling update, and is still out of service",
-                        "fix the host, then: drover node resume " + node));
-    }
-
-    /** A host that may have a bad patch can be updated again by itself, because that may repair it. */
-    private static Optional<Verdict> unlessPatchIsContained(ClusterView view, List<NodeId> hosts) {
-        List<NodeId> suspects = view.settings().updateHistory().suspectHosts();
-        return suspects.stream()
-                .filter(unused -> !suspects.containsAll(hosts))
-                .findFirst()
-                .map(node -> Verdicts.refused(
-                        NOT_BEGUN,
-                        node + " did not work after its last update, and the same patch could break the next host",
-                        "fix the host, then: drover rolling-update dismiss " + node));
+        return Optional.empty();
     }
 
     private static Optional<Verdict> unlessFuture(ClusterView view, Request.StartMaintenance request) {
@@ -232,7 +214,7 @@ public final class MaintenanceOrders {
         }
         MaintenancePolicy usual = view.settings().maintenance();
         Optional<MaintenanceOrder> former = last.lead().order();
-        // The failures so far have been seen by whoever asks.
+        // Somebody has dealt with the failures so far, or they were allowed.
         MaintenanceOrder order = new MaintenanceOrder(
                 request.context().actor(),
                 request.context().requestId(),
@@ -243,7 +225,8 @@ public final class MaintenanceOrders {
                         (int) run.failures(),
                         former.map(MaintenanceOrder::maxFailures).orElse(0)),
                 former.map(MaintenanceOrder::limit).orElse(usual.limit()));
-        return unlessAble(view, what, run.pending())
+        return FailedHosts.unlessResumable(view, what, run)
+                .or(() -> unlessAble(view, what, run.pending()))
                 .orElseGet(() ->
                         taken(view, request.context(), run, order, "continues with " + Summaries.all(run.pending())));
     }
@@ -257,7 +240,8 @@ public final class MaintenanceOrders {
         String text = does
                 + (order.at().isAfter(view.now()) ? ", from " + order.at().truncatedTo(ChronoUnit.SECONDS) : "")
                 + order.until()
-                        .map(until -> ", and starts no host's update after " + until.truncatedTo(ChronoUnit.SECONDS))
+                        .map(until -> ", and starts no host's update and stops no VM after "
+                                + until.truncatedTo(ChronoUnit.SECONDS))
                         .orElse("");
         Round round = new Round(view);
         ClusterSettings next = view.settings()

@@ -50,6 +50,10 @@ final class MaintenanceRequests {
                     "the cluster may still be running the update command on its current host",
                     "stop it after that host, and then resume it: drover rolling-update pause");
         }
+        Optional<Verdict> failedHost = FailedHosts.unlessStorable(view, what, next);
+        if (failedHost.isPresent()) {
+            return failedHost.get();
+        }
         Optional<String> objection = HostTurns.objectionToReboot(view, next);
         if (objection.isPresent()) {
             return Verdicts.refused("the reboot is not ordered", objection.get(), "drover rolling-update status");

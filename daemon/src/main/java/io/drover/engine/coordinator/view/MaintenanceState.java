@@ -65,9 +65,13 @@ public record MaintenanceState(ClusterView view) {
 
     /** Returns the hosts that have failed in a run of the cluster's own, and have been out of service since. */
     public List<NodeId> leftDrained() {
+        return lead().order().isPresent() ? failedAndDrained() : List.of();
+    }
+
+    /** Returns the same for the last run, whoever has led it. */
+    public List<NodeId> failedAndDrained() {
         return run().failed().entrySet().stream()
-                .filter(failed ->
-                        lead().order().isPresent() && failed.getValue().kind() == Maintenance.Setback.Kind.FAILED)
+                .filter(failed -> failed.getValue().kind() == Maintenance.Setback.Kind.FAILED)
                 .map(Map.Entry::getKey)
                 .filter(this::isStillDrained)
                 .toList();

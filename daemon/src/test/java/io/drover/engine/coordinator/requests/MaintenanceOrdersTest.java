@@ -105,12 +105,64 @@ class MaintenanceOrdersTest {
 
         assertThat(problems()).containsExactly("maintenance_failed/hv1");
         assertThat(cluster.refused(start(Requests.ADMIN)).why()).contains("hv1 failed");
+        assertThat(cluster.refused(new Request.ResumeMaintenance(Requests.ADMIN, true))
+                        .why())
+                .contains("hv1 failed");
 
         cluster.ask(new Request.Resume(Requests.ADMIN, HV1, FailbackMode.NONE));
         cluster.ticks(2).ask(new Request.ResumeMaintenance(Requests.ADMIN, false));
 
         assertThat(problems()).containsExactly("update_missed/hv1");
         assertThat(cluster.settings().openOrder().orElseThrow().maxFailures()).isOne();
+    }
+
+    private void failHv1InService() {
+        cluster.ask(start(Requests.ADMIN));
+        store(run().withStage(Maintenance.Stage.RETURNING));
+        store(run().after(new Maintenance.Setback(Maintenance.Setback.Kind.FAILED, "no VM starts")));
+    }
+
+    @Test
+    void noRequestTakesARunUpUntilASuspectIsDismissed() {
+        failHv1InService();
+        store(run().withRunner(""));
+        Request resume = new Request.ResumeMaintenance(Requests.ADMIN, true);
+        Maintenance fresh = run().followedBy(run().pending());
+
+        assertThat(List.of(
+                        start(Requests.ADMIN),
+                        resume,
+                        new Request.SetMaintenance(
+                                Requests.ADMIN, run().ledBy("a terminal").revised()),
+                        new Request.SetMaintenance(
+                                Requests.DRY_RUN, fresh.ledBy("a terminal").revised())))
+                .allSatisfy(
+                        request -> assertThat(cluster.refused(request).why()).startsWith("hv1 did not work"));
+
+        cluster.ask(new Request.DismissMissedUpdates(Requests.ADMIN, List.of(HV1)));
+        assertThat(cluster.ask(resume)).isInstanceOf(Verdict.Accepted.class);
+    }
+
+    @Test
+    void aRunThatMayHaveFailuresGoesOnAndItsLastTurnCanBeFinished() {
+        failHv1InService();
+        store(run().withStage(Maintenance.Stage.DRAINING));
+        store(run().withStage(Maintenance.Stage.WORKING).withRunner(""));
+
+        cluster.ask(new Request.ResumeMaintenance(Requests.ADMIN, false));
+
+        assertThat(run().runner()).isEqualTo(Maintenance.CLUSTER);
+    }
+
+    @Test
+    void theCoordinatorStoresNoTurnThatWouldSpreadAnEarlierPatch() {
+        failHv1InService();
+        store(run().followedBy(run().pending()).ledBy(Maintenance.CLUSTER));
+        Maintenance begun = run().withStage(Maintenance.Stage.DRAINING).revised();
+
+        assertThat(cluster.refused(new Request.SetMaintenance(Requests.ADMIN, begun))
+                        .why())
+                .startsWith("hv1 did not work");
     }
 
     @Test

@@ -1,0 +1,50 @@
+package io.drover.engine.maintenance;
+
+import io.drover.model.NodeId;
+import io.drover.model.maintenance.Maintenance;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps a patch that has broken one host from the next, until a person has dealt with that host. A suspect itself may be
+ * updated again, because that may repair it. Pure.
+ *
+ * @param suspects the hosts that did not work after their last update, and that nobody has dismissed
+ */
+public record PatchGuard(List<NodeId> suspects) {
+    public PatchGuard {
+        suspects = List.copyOf(suspects);
+    }
+
+    /** The host that keeps others from being updated. */
+    public record Suspect(NodeId host) {
+        /** Worded to follow "because". */
+        public String why() {
+            return host + " did not work after its last update, and the same patch could break the next host";
+        }
+
+        public String remedy() {
+            return "fix the host, then: drover rolling-update dismiss " + host;
+        }
+    }
+
+    /**
+     * Returns what keeps the turn of the run's current host from beginning. The run's own failures do not: its order says
+     * how many of those it may have.
+     */
+    public Optional<Suspect> ofTurn(Maintenance run) {
+        return against(List.of(run.current()), List.copyOf(run.failed().keySet()));
+    }
+
+    /** Returns what keeps a run over these hosts from being started or resumed. No allowance for failures applies. */
+    public Optional<Suspect> ofRequest(List<NodeId> hosts) {
+        return against(hosts, List.of());
+    }
+
+    private Optional<Suspect> against(List<NodeId> hosts, List<NodeId> allowed) {
+        return suspects.stream()
+                .filter(suspect -> !allowed.contains(suspect) && !suspects.containsAll(hosts))
+                .findFirst()
+                .map(Suspect::new);
+    }
+}
