@@ -9,6 +9,7 @@ releases() {
     echo 0.4.0 a48cbcf5 6
     echo 0.5.0 030f1dca 7
     echo 0.6.0 b84f9e66 8
+    echo 0.7.0 47bfcb8d 9
 }
 
 # Prints the whole name of a commit. Fails in a clone that lacks it.
