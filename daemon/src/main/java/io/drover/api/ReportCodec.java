@@ -30,6 +30,7 @@ import io.drover.model.report.ResourceReport;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Printable;
 import io.drover.model.vm.Vitals;
+import io.drover.model.windows.ReadingOrder;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Cancellation;
 import io.drover.proto.v1.ReportPart;
@@ -53,6 +54,9 @@ public final class ReportCodec {
     static ReportResponse.Builder toProto(NodeOrders orders) {
         ReportResponse.Builder message = ReportResponse.newBuilder();
         orders.windows().map(WindowsCodec::toProto).ifPresent(message::setWindowsOrder);
+        if (!orders.reading().equals(ReadingOrder.NONE)) {
+            message.setWindowsReading(SignalCodec.toProto(orders.reading()));
+        }
         orders.trial().map(FencingCodec::toProto).ifPresent(message::setProbeTrial);
         orders.shares()
                 .forEach((share, disks) ->
@@ -92,6 +96,7 @@ public final class ReportCodec {
                         .toList(),
                 response.getSeparationsList().stream().map(VmId::new).toList(),
                 WindowsCodec.fromProto(response.getWindowsOrder()),
+                SignalCodec.fromProto(response.getWindowsReading()),
                 response.getClearedList().stream().map(VmId::new).toList(),
                 response.getResetsList().stream().map(VmId::new).toList(),
                 response.getResumesList().stream().map(VmId::new).toList(),

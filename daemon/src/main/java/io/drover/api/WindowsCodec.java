@@ -22,6 +22,7 @@ final class WindowsCodec {
                 .setCluster(toProto(membership.cluster()))
                 .setRefusal(membership.refusal());
         membership.cluster().otherRoles().forEach(role -> message.addOtherRoles(toProto(role)));
+        membership.signals().forEach(signal -> message.addSignals(SignalCodec.toProto(signal)));
         membership.obeyed().map(WindowsCodec::toProto).ifPresent(message::setObeyed);
         return message.build();
     }
@@ -42,7 +43,10 @@ final class WindowsCodec {
                                 .toList(),
                         cluster.getTrouble()),
                 fromProto(message.getObeyed()),
-                message.getRefusal());
+                message.getRefusal(),
+                message.getSignalsList().stream()
+                        .flatMap(signal -> SignalCodec.fromProto(signal).stream())
+                        .toList());
     }
 
     static io.drover.proto.v1.WindowsCluster toProto(WindowsCluster cluster) {

@@ -129,7 +129,7 @@ final class Reporting {
                 self.id(), loop, ports.power(), node -> neighbours.address(node).isPresent());
         this.windows = ports.guests()
                 .management()
-                .map(host -> new WindowsNode(self.id(), loop, host, ports.log(), this::windowsChanged));
+                .map(host -> new WindowsNode(self.id(), loop, host, ports.log(), this::windowsChanged, this::changed));
         this.replicas = ports.guests()
                 .replicas()
                 .map(host -> new ReplicaTasks(self.id(), loop, host, ports.log(), this::replicaChanged));
@@ -340,6 +340,7 @@ final class Reporting {
         shares.check(orders.shares(), orders.disks());
         storage.ifPresent(inspections -> inspections.refresh(orders.shares().keySet()));
         windows.ifPresent(node -> node.orderIs(orders.windows()));
+        windows.ifPresent(node -> node.signals().orderIs(orders.reading()));
         replicas.ifPresent(tasks -> tasks.obey(orders.replicas()));
         plannedFailovers.ifPresent(tasks -> tasks.obey(orders.replicas()));
         if (!orders.identifiers().isEmpty()) {

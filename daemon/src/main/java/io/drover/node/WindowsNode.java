@@ -38,6 +38,7 @@ final class WindowsNode {
     private final Management host;
     private final Log log;
     private final Runnable onChange;
+    private final SignalReader signals;
     private Optional<WindowsMembership> membership = Optional.empty();
     private Optional<WindowsOrder> wanted = Optional.empty();
     private Optional<WindowsOrder> obeyed = Optional.empty();
@@ -47,7 +48,8 @@ final class WindowsNode {
     private Instant polledAt = Instant.MIN;
     private List<WindowsCluster.Role> lastRoles = List.of();
 
-    WindowsNode(NodeId self, Loop loop, Management host, Log log, Runnable onChange) {
+    WindowsNode(NodeId self, Loop loop, Management host, Log log, Runnable onChange, Runnable onSignal) {
+        this.signals = new SignalReader(loop, host, onSignal);
         this.onChange = onChange;
         this.self = self;
         this.loop = loop;
@@ -71,7 +73,11 @@ final class WindowsNode {
 
     /** Returns empty if the host is in no Windows cluster. */
     Optional<WindowsMembership> membership() {
-        return membership;
+        return membership.map(known -> known.withSignals(signals.reports()));
+    }
+
+    SignalReader signals() {
+        return signals;
     }
 
     private boolean mayRest() {
@@ -80,6 +86,7 @@ final class WindowsNode {
     }
 
     private void next() {
+        signals.clusterIs(membership.map(WindowsMembership::cluster));
         if (mayRest()) {
             loop.pollAfter(AS_MEMBER, this::next);
             return;

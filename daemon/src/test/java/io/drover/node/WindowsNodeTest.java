@@ -11,10 +11,10 @@ import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.settings.Signal;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.RoleState;
-import io.drover.model.windows.Signal;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
@@ -42,7 +42,8 @@ class WindowsNodeTest {
     private final TestLog log = new TestLog();
     private final Host host = new Host();
     private final AtomicInteger changes = new AtomicInteger();
-    private final WindowsNode node = new WindowsNode(new NodeId("hv1"), loop, host, log, changes::incrementAndGet);
+    private final WindowsNode node =
+            new WindowsNode(new NodeId("hv1"), loop, host, log, changes::incrementAndGet, () -> {});
 
     private static final class Host implements Management {
         int polls;

@@ -1,9 +1,9 @@
 package io.drover.sim.world;
 
 import io.drover.model.NodeId;
+import io.drover.model.settings.Signal;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
-import io.drover.model.windows.Signal;
 import io.drover.model.windows.SignalReading;
 import io.drover.sim.kernel.Program;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.ObservationOrder;
 import io.drover.model.report.ProbeTrial;
 import io.drover.model.report.ReplicaOrder;
+import io.drover.model.windows.ReadingOrder;
 import io.drover.model.windows.WindowsOrder;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
  * @param observations the silent hosts that the node is to observe
  * @param separations the node's VMs whose definition another host has registered too
  * @param windows what its Windows failover cluster is to do
+ * @param reading how it is to read that cluster's signals
  * @param cleared the node's VMs that have waited for their dependencies or for a check of other copies, and may start now
  * @param resets the node's guests that are to be reset, if they are still silent
  * @param resumes the node's paused guests that an operator has asked to start
@@ -43,6 +45,7 @@ public record NodeOrders(
         List<ObservationOrder> observations,
         List<VmId> separations,
         Optional<WindowsOrder> windows,
+        ReadingOrder reading,
         List<VmId> cleared,
         List<VmId> resets,
         List<VmId> resumes,
@@ -58,6 +61,7 @@ public record NodeOrders(
             List.of(),
             List.of(),
             Optional.empty(),
+            ReadingOrder.NONE,
             List.of(),
             List.of(),
             List.of(),

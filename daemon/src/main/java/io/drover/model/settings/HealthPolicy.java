@@ -45,7 +45,12 @@ public record HealthPolicy(
                 byDefault = "true",
                 help =
                         "whether the VMs of a host with an uncorrected or fatal hardware error migrate away; false in clusters from before 0.4.0")
-        boolean emptyOnFault) {
+        boolean emptyOnFault,
+
+        @Setting(
+                label = "Ignored signals of a Windows cluster",
+                help = "what Drover neither reads nor waits for in a Windows cluster; the status names them")
+        IgnoredSignals ignoredSignals) {
 
     public static final SettingTable<HealthPolicy> SETTINGS = new SettingTable<>(HealthPolicy.class, "health.");
 

@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  * from this entry, through a {@link SettingTable}. The message that stores the record needs a field of the same name.
  *
  * <p>The component is an {@code int}, a {@code boolean}, an enum, a {@code Duration}, a {@code long} of bytes, a
- * {@link ReadySign}, a {@link MaintenanceWindow}, or a list of nodes or VMs. Values are written here as an operator types them.
+ * {@link ReadySign}, a {@link MaintenanceWindow}, signals, or a list of nodes or VMs. Values are written here as an operator types them.
  *
  * <p>On a method {@code x()}, it makes a <em>derived</em> setting, which is not stored: it is computed from the others,
  * and {@code withX(value)} changes those.

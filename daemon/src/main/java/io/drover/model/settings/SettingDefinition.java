@@ -32,8 +32,12 @@ public final class SettingDefinition {
 
     /** The types whose values are texts of a certain form. The empty text is the default of each. */
     private static final Map<Class<?>, Form> FORMS = Map.of(
-            ReadySign.class, new Form(ReadySign.FORMS, ReadySign::new),
-            MaintenanceWindow.class, new Form(MaintenanceWindow.FORMS, MaintenanceWindow::parse));
+            ReadySign.class,
+            new Form(ReadySign.FORMS, ReadySign::new),
+            MaintenanceWindow.class,
+            new Form(MaintenanceWindow.FORMS, MaintenanceWindow::parse),
+            IgnoredSignals.class,
+            new Form(IgnoredSignals.FORMS, IgnoredSignals::parse));
 
     private record Form(String expected, Function<String, Object> reader) {}
 

@@ -1,12 +1,14 @@
 package io.drover.model.windows;
 
-import static io.drover.model.windows.Signal.GROUPS;
-import static io.drover.model.windows.Signal.NETWORKS;
-import static io.drover.model.windows.Signal.OWNERS;
-import static io.drover.model.windows.Signal.POOL;
-import static io.drover.model.windows.Signal.STORAGE;
-import static io.drover.model.windows.Signal.VOLUMES;
-import static io.drover.model.windows.Signal.WITNESS;
+import static io.drover.model.settings.Signal.GROUPS;
+import static io.drover.model.settings.Signal.NETWORKS;
+import static io.drover.model.settings.Signal.OWNERS;
+import static io.drover.model.settings.Signal.POOL;
+import static io.drover.model.settings.Signal.STORAGE;
+import static io.drover.model.settings.Signal.VOLUMES;
+import static io.drover.model.settings.Signal.WITNESS;
+
+import io.drover.model.settings.Signal;
 
 /** A part of a Windows failover cluster in one of its states. A state that is not listed here is unknown. */
 public enum PartState implements WindowsState {
@@ -80,6 +82,19 @@ public enum PartState implements WindowsState {
 
     public Signal signal() {
         return signal;
+    }
+
+    /** Returns whether the storage has fewer copies of some data than it should. */
+    public boolean lacksRedundancy() {
+        return this == VIRTUAL_DISK_DEGRADED || this == REPAIR_RUNNING || this == REPAIR_WAITING;
+    }
+
+    /** Returns whether a node that is paused or out causes this state by itself. */
+    public boolean comesWithAbsentNode() {
+        return switch (this) {
+            case POOL_WARNING, POOL_DISK_LOST, POOL_DISK_IN_MAINTENANCE, POOL_DISK_WARNING, INTERFACE_DOWN -> true;
+            default -> false;
+        };
     }
 
     /** Returns the word for the kind of part, such as "virtual disk". Programs rely on it. */

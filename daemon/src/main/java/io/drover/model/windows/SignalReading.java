@@ -1,5 +1,6 @@
 package io.drover.model.windows;
 
+import io.drover.model.settings.Signal;
 import io.drover.model.text.Printable;
 import java.util.List;
 
@@ -19,6 +20,10 @@ public record SignalReading(Signal signal, List<ObservedPart> parts, String trou
 
     public static SignalReading of(Signal signal, List<ObservedPart> parts) {
         return new SignalReading(signal, parts, "");
+    }
+
+    public boolean isComplete() {
+        return trouble.isEmpty();
     }
 
     public static SignalReading unknown(Signal signal, String trouble) {

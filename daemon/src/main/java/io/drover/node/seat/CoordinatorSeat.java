@@ -22,6 +22,7 @@ import io.drover.engine.coordinator.status.BlockedProbes;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OldCopies;
+import io.drover.engine.coordinator.view.ReadingOrders;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
@@ -29,6 +30,7 @@ import io.drover.model.event.Severity;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.problem.RequestException;
 import io.drover.model.report.NodeReport;
+import io.drover.model.windows.ReadingOrder;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;
@@ -301,6 +303,7 @@ public final class CoordinatorSeat implements Election.Listener {
                 fencing.observationsFor(node),
                 separations.due(node),
                 report.windows().flatMap(unused -> WindowsDrains.order(view.get(), node)),
+                report.windows().map(unused -> ReadingOrders.of(view.get())).orElse(ReadingOrder.NONE),
                 StartOrder.cleared(view, report),
                 GuestResets.due(view, report),
                 ResumeOrders.due(view, report),

@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.MaintenanceWindow;
+import io.drover.model.settings.IgnoredSignals;
 import io.drover.model.settings.ReadySign;
 import io.drover.model.settings.SettingDefinition;
 import io.drover.model.settings.SettingTable;
@@ -48,6 +49,7 @@ public final class SettingFields {
             // Older agents refuse a request with a field that they do not know, and "nothing" needs none.
             boolean isNothing = ReadySign.NONE.equals(value)
                     || MaintenanceWindow.NONE.equals(value)
+                    || IgnoredSignals.NONE.equals(value)
                     || (Duration.ZERO.equals(value) && setting.byDefault().equals(Optional.of(Duration.ZERO)));
             if (value != null && !isNothing) {
                 message.setField(field, toField(value, field));
@@ -79,7 +81,9 @@ public final class SettingFields {
         } else if (value instanceof Enum<?> constant) {
             return field.getEnumType()
                     .findValueByName(prefix(field.getEnumType().getValues().get(0)) + constant.name());
-        } else if (value instanceof ReadySign || value instanceof MaintenanceWindow) {
+        } else if (value instanceof ReadySign
+                || value instanceof MaintenanceWindow
+                || value instanceof IgnoredSignals) {
             return value.toString();
         }
         return value instanceof List<?> names

@@ -40,6 +40,7 @@ import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.settings.ForcedQuorum;
 import io.drover.model.settings.HealthPolicy;
+import io.drover.model.settings.IgnoredSignals;
 import io.drover.model.settings.Integration;
 import io.drover.model.settings.IntegrationType;
 import io.drover.model.settings.Integrations;
@@ -311,7 +312,13 @@ final class Samples {
     static ClusterSettings settings() {
         return ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                 .health(new HealthPolicy(
-                        3, Duration.ofMinutes(5), Duration.ZERO, Duration.ofMinutes(1), Duration.ofHours(1), true))
+                        3,
+                        Duration.ofMinutes(5),
+                        Duration.ZERO,
+                        Duration.ofMinutes(1),
+                        Duration.ofHours(1),
+                        true,
+                        IgnoredSignals.parse("pool,groups")))
                 .integrations(Integrations.NONE.with(new Integration(
                         IntegrationType.BMC,
                         "hv1",

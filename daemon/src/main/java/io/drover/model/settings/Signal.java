@@ -1,7 +1,7 @@
-package io.drover.model.windows;
+package io.drover.model.settings;
 
 /** Something about a Windows failover cluster that is read apart from the poll of its nodes and roles. */
-public enum Signal implements WindowsState {
+public enum Signal {
     /** The virtual disks of Storage Spaces Direct, and their repairs. */
     STORAGE,
     /** The pool of Storage Spaces Direct, and its physical disks. */

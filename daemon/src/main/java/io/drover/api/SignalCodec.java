@@ -1,0 +1,91 @@
+package io.drover.api;
+
+import io.drover.model.settings.IgnoredSignals;
+import io.drover.model.settings.Signal;
+import io.drover.model.text.Words;
+import io.drover.model.windows.ObservedPart;
+import io.drover.model.windows.PartState;
+import io.drover.model.windows.ReadingOrder;
+import io.drover.model.windows.SignalReading;
+import io.drover.model.windows.SignalReport;
+import io.drover.model.windows.WindowsState;
+import io.drover.proto.v1.WindowsReadingOrder;
+import io.drover.proto.v1.WindowsSignalPart;
+import io.drover.proto.v1.WindowsSignalReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Converts the signals of a Windows failover cluster to and from messages. */
+final class SignalCodec {
+    private SignalCodec() {}
+
+    static WindowsSignalReport toProto(SignalReport report) {
+        WindowsSignalReport.Builder message = WindowsSignalReport.newBuilder()
+                .setSignal(Words.of(report.signal()))
+                .setTrouble(report.reading().trouble())
+                .setOccasion(report.occasion())
+                .setCourse(report.course().text());
+        report.reading().parts().forEach(part -> message.addParts(toProto(part)));
+        report.lasting().forEach(state -> message.addLasting(state.text()));
+        return message.build();
+    }
+
+    private static WindowsSignalPart toProto(ObservedPart part) {
+        return WindowsSignalPart.newBuilder()
+                .setState(part.state().text())
+                .setName(part.name())
+                .addAllNodes(part.nodes())
+                .setUsedBytes(part.usedBytes())
+                .setTotalBytes(part.totalBytes())
+                .build();
+    }
+
+    /** Returns empty for a signal that only a newer release knows. A state that only it knows makes the signal unknown. */
+    static Optional<SignalReport> fromProto(WindowsSignalReport message) {
+        List<ObservedPart> parts = message.getPartsList().stream()
+                .flatMap(part -> fromProto(part).stream())
+                .toList();
+        String trouble =
+                parts.size() < message.getPartsCount() && message.getTrouble().isEmpty()
+                        ? "a newer agent reports a state that this one does not know"
+                        : message.getTrouble();
+        return signal(message.getSignal())
+                .map(signal -> new SignalReport(
+                        new SignalReading(signal, parts, trouble),
+                        message.getOccasion(),
+                        known(message.getLastingList(), text -> WindowsState.find(text, PartState.class)),
+                        WindowsState.parse(message.getCourse(), SignalReport.Course.CHANGING)));
+    }
+
+    private static Optional<ObservedPart> fromProto(WindowsSignalPart part) {
+        return WindowsState.find(part.getState(), PartState.class)
+                .map(state -> new ObservedPart(
+                        state, part.getName(), part.getNodesList(), part.getUsedBytes(), part.getTotalBytes()));
+    }
+
+    static WindowsReadingOrder toProto(ReadingOrder order) {
+        return WindowsReadingOrder.newBuilder()
+                .setOccasion(order.occasion())
+                .addAllIgnored(order.ignored().signals().stream().map(Words::of).toList())
+                .build();
+    }
+
+    static ReadingOrder fromProto(WindowsReadingOrder message) {
+        return new ReadingOrder(
+                message.getOccasion(), new IgnoredSignals(known(message.getIgnoredList(), SignalCodec::signal)));
+    }
+
+    private static Optional<Signal> signal(String text) {
+        return Stream.of(Signal.values())
+                .filter(signal -> Words.of(signal).equals(text))
+                .findFirst();
+    }
+
+    private static <S> Set<S> known(List<String> texts, Function<String, Optional<S>> find) {
+        return texts.stream().flatMap(text -> find.apply(text).stream()).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,34 @@
+package io.drover.engine.coordinator.view;
+
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.windows.ReadingOrder;
+
+/** Says how the nodes of Windows failover clusters are to read their signals. Pure. */
+public final class ReadingOrders {
+    private ReadingOrders() {}
+
+    public static ReadingOrder of(ClusterView view) {
+        return new ReadingOrder(occasion(view), view.settings().health().ignoredSignals());
+    }
+
+    /**
+     * Changes when a turn begins, when a command or a reboot has been permitted, and when the host has been resumed. It
+     * follows from the records alone, so a new coordinator accepts the same readings.
+     */
+    private static String occasion(ClusterView view) {
+        MaintenanceState state = new MaintenanceState(view);
+        Maintenance run = state.run();
+        if (run.pending().isEmpty() || !state.isLed() || state.plannedStart().isPresent()) {
+            return "";
+        }
+        boolean isPaused = view.node(run.current())
+                .flatMap(host -> host.record().windowsPause())
+                .isPresent();
+        String point = switch (run.stage()) {
+            case WAITING, DRAINING -> "before";
+            case WORKING -> run.incarnation() == 0 ? "command" : "reboot " + run.incarnation();
+            case RETURNING -> isPaused ? "returned" : "resumed";
+        };
+        return run.current() + " " + point;
+    }
+}

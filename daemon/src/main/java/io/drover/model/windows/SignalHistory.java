@@ -1,0 +1,124 @@
+package io.drover.model.windows;
+
+import io.drover.model.settings.Signal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Follows one host's readings of one signal. All times are those at which readings began. Not thread-safe. */
+public final class SignalHistory {
+    /** A repair is not listed at once when a node's disks return. */
+    public static final Duration SETTLED_AFTER = Duration.ofSeconds(30);
+
+    /** How long a node's disks and interfaces may take to follow it back into service. */
+    public static final Duration RETURNING = Duration.ofMinutes(5);
+
+    public static final Duration UNREADABLE_AFTER = Duration.ofMinutes(10);
+    public static final Duration STALLED_AFTER = Duration.ofHours(1);
+
+    private final Map<PartState, Instant> seenSince = new EnumMap<>(PartState.class);
+    private final Set<PartState> lasting = EnumSet.noneOf(PartState.class);
+    private Optional<Instant> unknownSince = Optional.empty();
+    private Optional<Whole> whole = Optional.empty();
+    private Optional<Damage> damage = Optional.empty();
+
+    /**
+     * When the host last saw a node of its cluster paused, and when paused or out.
+     *
+     * @param pausedAt {@link Instant#MIN} if it never has; {@code awayAt} likewise
+     */
+    public record Absences(Instant pausedAt, Instant awayAt) {
+        public static final Absences NONE = new Absences(Instant.MIN, Instant.MIN);
+
+        /** Returns them as they are after the host has seen these nodes. */
+        public Absences after(List<WindowsCluster.Node> nodes, Instant now) {
+            return new Absences(
+                    nodes.stream().anyMatch(node -> node.state().isPaused()) ? now : pausedAt,
+                    nodes.stream().anyMatch(node -> node.state() != WindowsNodeState.UP) ? now : awayAt);
+        }
+    }
+
+    private record Whole(Instant since, String occasion) {}
+
+    /** The storage lacks redundancy. The bytes are those that its repairs had processed when that last changed. */
+    private record Damage(boolean isAfterPause, long bytes, Instant advancedAt) {}
+
+    /** Adds a reading, and returns what the host reports from now on. */
+    public SignalReport add(SignalReading reading, Instant begunAt, String occasion, Absences absences) {
+        followStates(reading, begunAt, isRecent(absences.awayAt(), begunAt));
+        unknownSince = reading.isComplete() ? Optional.empty() : unknownSince.or(() -> Optional.of(begunAt));
+        if (reading.signal() == Signal.STORAGE) {
+            followStorage(reading, begunAt, occasion, isRecent(absences.pausedAt(), begunAt));
+        }
+        return new SignalReport(reading, occasion, lasting, course(begunAt));
+    }
+
+    /** Returns whether the next reading would make a problem of something that the last one saw first. */
+    public boolean awaitsConfirmation(Instant lastBegunAt) {
+        return seenSince.entrySet().stream()
+                .anyMatch(seen -> seen.getValue().equals(lastBegunAt) && !lasting.contains(seen.getKey()));
+    }
+
+    private void followStates(SignalReading reading, Instant now, boolean isNodeAway) {
+        Set<PartState> states = EnumSet.noneOf(PartState.class);
+        reading.parts().forEach(part -> states.add(part.state()));
+        // A failed query does not show that a fault has passed.
+        if (reading.isComplete()) {
+            seenSince.keySet().retainAll(states);
+            lasting.retainAll(states);
+        }
+        for (PartState state : states) {
+            if (isNodeAway && state.comesWithAbsentNode()) {
+                seenSince.remove(state);
+                continue;
+            }
+            Instant since = seenSince.computeIfAbsent(state, unused -> now);
+            if (now.isAfter(state == PartState.POOL_DISK_IN_MAINTENANCE ? since.plus(RETURNING) : since)) {
+                lasting.add(state);
+            }
+        }
+    }
+
+    private void followStorage(SignalReading reading, Instant now, String occasion, boolean isNodePaused) {
+        List<ObservedPart> damaged = reading.parts().stream()
+                .filter(part -> part.state().lacksRedundancy())
+                .toList();
+        whole = damaged.isEmpty() && reading.isComplete()
+                ? whole.filter(known -> known.occasion().equals(occasion))
+                        .or(() -> Optional.of(new Whole(now, occasion)))
+                : Optional.empty();
+        if (!damaged.isEmpty()) {
+            long bytes = damaged.stream().mapToLong(ObservedPart::usedBytes).sum();
+            Damage before = damage.orElse(new Damage(isNodePaused, bytes, now));
+            damage = Optional.of(before.bytes() == bytes ? before : new Damage(before.isAfterPause(), bytes, now));
+        } else if (reading.isComplete()) {
+            damage = Optional.empty();
+        }
+    }
+
+    private SignalReport.Course course(Instant now) {
+        if (hasLasted(unknownSince, UNREADABLE_AFTER, now)) {
+            return SignalReport.Course.UNREADABLE;
+        } else if (hasLasted(damage.map(Damage::advancedAt), STALLED_AFTER, now)) {
+            return SignalReport.Course.STALLED;
+        } else if (damage.filter(Damage::isAfterPause).isPresent()) {
+            return SignalReport.Course.AFTER_PAUSE;
+        }
+        return hasLasted(whole.map(Whole::since), SETTLED_AFTER, now)
+                ? SignalReport.Course.SETTLED
+                : SignalReport.Course.CHANGING;
+    }
+
+    private static boolean hasLasted(Optional<Instant> since, Duration time, Instant now) {
+        return since.filter(begin -> !now.isBefore(begin.plus(time))).isPresent();
+    }
+
+    private static boolean isRecent(Instant time, Instant now) {
+        return time.plus(RETURNING).isAfter(now);
+    }
+}
