@@ -26,14 +26,14 @@ $recordedFields = @{
         'ErrorDescription', 'ErrorSummaryDescription', 'GuestStateDataRoot', 'GuestStateFile', 'HostComputerSystemName'
         'HostResource', 'IncludedDisks', 'InsertionStrings', 'InstanceID', 'InterfaceDescription'
         'InterfaceGuid', 'LastKnownSwitchName', 'LogDataRoot', 'Machine', 'Message'
-        'MessageArguments', 'MigrationServiceListenerIPAddressList', 'Name', 'NodeID', 'NodeNames'
-        'ObjectId', 'Owner', 'OwnerGroup', 'OwnerNode', 'Parent'
-        'ParentIdentifier', 'ParentPath', 'Path', 'ShareRelativePath', 'sNames'
-        'SnapshotDataRoot', 'SnapshotFolder', 'SnapshotId', 'sSubKeyName', 'StartName'
-        'SubnetNumber', 'SuspendDataRoot', 'sValueName', 'SwapFileDataRoot', 'SystemDefinitionFile'
-        'SystemName', 'Text', 'To', 'UserName', 'VirtualDiskId'
-        'VirtualDiskIdentifiers', 'VirtualSwitchNames', 'VirtualSystemIdentifier', 'VirtualSystemIdentifiers', 'VirtualSystemName'
-        'VmID', 'VmId'
+        'MessageArguments', 'MigrationServiceListenerIPAddressList', 'Name', 'Network', 'Node'
+        'NodeID', 'NodeName', 'NodeNames', 'ObjectId', 'Owner'
+        'OwnerGroup', 'OwnerNode', 'Parent', 'ParentIdentifier', 'ParentPath'
+        'Path', 'ShareRelativePath', 'sNames', 'SnapshotDataRoot', 'SnapshotFolder'
+        'SnapshotId', 'sSubKeyName', 'StartName', 'SubnetNumber', 'SuspendDataRoot'
+        'sValueName', 'SwapFileDataRoot', 'SystemDefinitionFile', 'SystemName', 'Text'
+        'To', 'UserName', 'VirtualDiskId', 'VirtualDiskIdentifiers', 'VirtualSwitchNames'
+        'VirtualSystemIdentifier', 'VirtualSystemIdentifiers', 'VirtualSystemName', 'VmID', 'VmId'
     )
     query = @(
         'Filter'
@@ -46,8 +46,8 @@ $recordedFields = @{
     )
     bytes = @(
         'AdditionalErrorData', 'Bytes', 'EncryptionCertificate', 'ErrorData', 'ImageData'
-        'KeyProtector', 'OEMLogoBitmap', 'RawData', 'Scancodes', 'SigningCertificate'
-        'ThumbnailImage', 'uValue'
+        'InputBuffer', 'KeyProtector', 'OEMLogoBitmap', 'OutputBuffer', 'Parameters'
+        'RawData', 'Scancodes', 'SigningCertificate', 'ThumbnailImage', 'uValue'
     )
     text = @(
         'AdditionalRecoveryInformation', 'AdvancedOptions', 'AllocatedGPU', 'AntiAffinityClassNames', 'asciiText'

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.guests.Inventory;
 import io.drover.model.OperationId;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.HostAspect;
@@ -21,6 +23,7 @@ import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
 import io.drover.model.windows.WindowsRole;
 import io.drover.sim.hyperv.host.EmulatedCluster;
+import io.drover.sim.hyperv.host.NextFailures;
 import io.drover.sim.hyperv.host.RolePolicy;
 import io.drover.sim.hyperv.host.Touches;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
@@ -102,11 +105,86 @@ class FailoverClusterTest extends EstateFixture {
     }
 
     @Test
-    void theClusterIsReadWithoutTheClassOfSharedVolumes() {
+    void volumesThatCannotBeReadAreUnknownAndTheNodesAreStillRead() {
         role(RolePolicy.USUAL);
         hv1.misbehaviours().setMissing(Set.of("MSCluster_ClusterSharedVolume"));
         assertThat(poll().ownState()).isEqualTo(WindowsNodeState.UP);
-        assertThat(poll().volumes()).isEmpty();
+        assertThat(poll().volumes()).extracting(WindowsCluster.Volume::state).containsExactly(VolumeState.UNKNOWN);
+    }
+
+    @Test
+    void aNodeWithoutItsFlagsIsNotKnownToBeUp() {
+        role(RolePolicy.USUAL);
+        hv1.misbehaviours().setMissing(Set.of("MSCluster_Node.StatusInformation"));
+        assertThat(poll().ownState()).isEqualTo(WindowsNodeState.UNKNOWN);
+        assertThat(poll().roles()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneRoleMigratesLiveAndKeepsItsUptimeWhichAFailoverResets(boolean takesControlCode) {
+        if (takesControlCode) {
+            site.hosts.misbehave("HV1", Misbehaviour.CLUSTER_TAKES_MIGRATION_CODE, true);
+            hv1.misbehaviours().setMissing(Set.of("MSCluster_ResourceGroup.MoveToNewNodeParams"));
+        }
+        role(RolePolicy.USUAL);
+        cluster().setWitness(true);
+        cluster().setResiliency(Duration.ZERO);
+        Instant booted = site.hosts.now();
+
+        management(site.one).migrateRole(ROLE, "hv2");
+
+        awaitOwner("HV2");
+        assertThat(site.hosts.truth().restarts(GUID)).isZero();
+        assertThat(poll().ownState()).isEqualTo(WindowsNodeState.UP);
+        Duration sinceBoot = Duration.between(booted, site.hosts.now());
+        assertThat(uptimeOn("HV2")).isGreaterThanOrEqualTo(sinceBoot.minusMillis(1));
+
+        Instant died = site.hosts.now();
+        site.hosts.powerOff("HV2");
+        awaitOwner("HV1");
+        assertThat(uptimeOn("HV1")).isLessThanOrEqualTo(Duration.between(died, site.hosts.now()));
+    }
+
+    private void awaitOwner(String host) {
+        await().atMost(LIMIT).until(() -> cluster().describe().contains("role " + ROLE + " " + host + " ONLINE"));
+    }
+
+    private Duration uptimeOn(String host) {
+        try (HookedSession session = site.session(host)) {
+            return Duration.ofMillis(new Inventory(new HostCalls(session))
+                    .systems()
+                    .get(0)
+                    .uptime()
+                    .orElseThrow());
+        }
+    }
+
+    @Test
+    void aMigrationThatWindowsRefusesGivesItsReason() {
+        role(new RolePolicy(2000, List.of(), List.of("hv1"), List.of(), false));
+
+        assertThatThrownBy(() -> management(site.one).migrateRole(ROLE, "hv2")).hasMessageContaining("possible owner");
+        assertThatThrownBy(() -> management(site.one).migrateRole("other", "hv2"))
+                .hasMessageContaining("'other'");
+        cluster().pause(hv2, false);
+        assertThatThrownBy(() -> management(site.one).migrateRole(ROLE, "hv2")).hasMessageContaining("not available");
+    }
+
+    @Test
+    void aFailedMigrationLeavesTheErrorOfHyperVUntilTheNextBegins() {
+        role(RolePolicy.USUAL);
+        assertThat(management(site.one).roleMigrationError(ROLE)).isEmpty();
+        hv1.nextFailures().fail(NextFailures.Work.MOVE, "21024", 0x80070534L, "No such account");
+
+        management(site.one).obey(DRAIN);
+
+        awaitState(WindowsNodeState.DRAIN_FAILED);
+        assertThat(management(site.one).roleMigrationError(ROLE))
+                .hasValueSatisfying(error -> assertThat(error).startsWith("No such account (0x80070534)"));
+        management(site.one).migrateRole(ROLE, "hv2");
+        awaitOwner("HV2");
+        assertThat(management(site.one).roleMigrationError(ROLE)).isEmpty();
     }
 
     @ParameterizedTest
@@ -198,10 +276,10 @@ class FailoverClusterTest extends EstateFixture {
         site.hosts.powerOff("HV1");
 
         WindowsCluster seen = management(site.two).windowsCluster().orElseThrow();
-        assertThat(seen.stateOf("hv1")).isEqualTo(WindowsNodeState.DOWN);
+        assertThat(seen.stateOf("hv1")).isEqualTo(WindowsNodeState.ISOLATED);
         assertThat(seen.otherRoles()).extracting(WindowsCluster.Role::group).containsExactly(ROLE);
         assertThat(smokeTest(Emulated.config(site.hosts, "HV2", folder)))
-                .containsEntry("the roles of all its nodes", "0 of 1 here; by the state of their node: {DOWN=1}");
+                .containsEntry("the roles of all its nodes", "0 of 1 here; by the state of their node: {ISOLATED=1}");
     }
 
     @Test
@@ -210,8 +288,8 @@ class FailoverClusterTest extends EstateFixture {
 
         site.hosts.misbehave("HV2", Misbehaviour.CLUSTER_QUARANTINED, true);
 
-        assertThat(poll().stateOf("hv2").isOut()).isTrue();
-        assertThat(smokeTest().get("the states in that cluster")).startsWith("FAILED");
+        assertThat(poll().stateOf("hv2")).isEqualTo(WindowsNodeState.QUARANTINED);
+        assertThat(smokeTest().get("the states in that cluster")).contains("QUARANTINED=1");
     }
 
     @ParameterizedTest

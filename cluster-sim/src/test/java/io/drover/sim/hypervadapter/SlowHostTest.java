@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.hyperv.HypervHypervisor;
 import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
@@ -34,13 +33,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pauses and turn-offs on a host that serves few calls at once, and whose VMs are slow to change their state. */
+/** Pauses and turn-offs on a host whose VMs are slow to change their state. */
 @Tag("integration")
 class SlowHostTest {
     private static final VmId VM = new VmId("vm01");
-    private static final Duration CALL = Duration.ofMillis(27);
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String REQUEST = "RequestStateChange";
 
@@ -60,24 +58,24 @@ class SlowHostTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 500, 125", "1, 5000, 140", "2, 5000, 290"})
-    void eachProcessPausesAHundredVmsWithLittleMoreThanAHundredCalls(int processes, int pauseMillis, int callsMax)
-            throws IOException {
-        start(usual(100).serving(2, CALL));
-        host.setPauseTime(Duration.ofMillis(pauseMillis));
-        List<Hypervisor> callers = Stream.generate(
-                        () -> knowing(HypervHypervisor.ofGuard(Emulated.config(hosts, "HV1", folder))))
-                .limit(processes)
-                .toList();
-        long begun = System.nanoTime();
-
-        callers.stream()
+    @ValueSource(ints = {1, 2})
+    void eachProcessAsksOnceToPauseEachOfAHundredVmsBeforeTheFirstHasPaused(int processes) throws IOException {
+        start(usual(100).manual());
+        List<HookedSession> sessions =
+                Stream.generate(this::hooked).limit(processes).toList();
+        List<CompletableFuture<Void>> pauses = sessions.stream()
+                .map(session -> knowing(TwoHosts.over(session, "HV1").withoutDefinitions()))
                 .flatMap(caller -> host.vms().stream().map(vm -> pause(caller, vm)))
-                .toList()
-                .forEach(CompletableFuture::join);
+                .toList();
+        await("that all are asked while time stands still")
+                .atMost(LIMIT)
+                .until(() -> sessions.stream().allMatch(session -> session.calls(REQUEST) >= 100)
+                        && host.vms().stream().allMatch(vm -> vm.state() == EnabledState.PAUSING));
 
-        assertThat(hosts.calls("HV1")).isBetween(100L * processes, (long) callsMax);
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(CALL.multipliedBy(50L * processes));
+        hosts.advance(Duration.ofSeconds(1));
+
+        assertThat(pauses).allSatisfy(pause -> assertThat(pause).succeedsWithin(LIMIT));
+        assertThat(sessions).extracting(session -> session.calls(REQUEST)).containsOnly(100);
     }
 
     @Test

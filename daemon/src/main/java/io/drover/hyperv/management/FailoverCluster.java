@@ -1,21 +1,25 @@
 package io.drover.hyperv.management;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.drover.hyperv.calls.ErrorCodes;
+import static io.drover.hyperv.management.ClusterCalls.VM_RESOURCES;
+import static io.drover.hyperv.management.ClusterCalls.group;
+import static io.drover.hyperv.management.ClusterCalls.guidOf;
+import static io.drover.hyperv.management.ClusterCalls.name;
+import static io.drover.hyperv.management.ClusterCalls.query;
+import static io.drover.hyperv.management.ClusterCalls.reference;
+
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.AllSettings;
 import io.drover.hyperv.host.ClusterService;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
-import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.CimReference;
-import io.drover.hyperv.wsman.CimResult;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.vm.Priority;
 import io.drover.model.windows.RoleRemoval;
+import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
@@ -23,17 +27,14 @@ import io.drover.model.windows.WindowsRole;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * The Windows failover cluster that this host may be a node of. Drover reads it, has it drain and resume this node, and
- * removes a role on request. It never starts, stops or moves one. Thread-safe.
+ * removes a role on request. It never starts, stops or fails over one. Thread-safe.
  */
 public final class FailoverCluster {
-    private static final String VM_RESOURCES =
-            "SELECT Name,OwnerGroup,PrivateProperties FROM MSCluster_Resource WHERE Type = 'Virtual Machine'";
     private static final String GROUPS = "SELECT Name,State,OwnerNode,Priority,AntiAffinityClassNames,AutoFailbackType"
             + " FROM MSCluster_ResourceGroup WHERE GroupType = 111";
     private static final String NODES = "SELECT Name,State,NodeDrainStatus,StatusInformation FROM MSCluster_Node";
@@ -53,12 +54,15 @@ public final class FailoverCluster {
     }
 
     private final HostCalls calls;
+    private final ClusterCalls windows;
     private final ClusterService service;
+    private volatile List<String> volumeNames = List.of();
     private volatile String computer = "";
     private volatile Membership membership = Membership.UNKNOWN;
 
     public FailoverCluster(HostCalls calls) {
         this.calls = calls;
+        this.windows = new ClusterCalls(calls);
         this.service = new ClusterService(calls);
     }
 
@@ -107,17 +111,26 @@ public final class FailoverCluster {
     private WindowsCluster described(String name, Map<String, String> names) {
         // In the other order, a failover between the two queries would look like a live migration.
         List<WindowsCluster.Role> roles = allRoles(names);
-        List<WindowsCluster.Node> nodes = list(NODES).stream()
+        List<WindowsCluster.Node> nodes = windows.list(NODES).stream()
                 .map(node -> new WindowsCluster.Node(name(node), nodeState(node)))
                 .toList();
-        List<WindowsCluster.Volume> volumes = calls
-                .listOptional(
-                        "the Cluster Shared Volumes",
-                        query("SELECT Name,FaultState FROM MSCluster_ClusterSharedVolume"))
-                .stream()
-                .map(volume -> new WindowsCluster.Volume(name(volume), ClusterCodes.volume(code(volume, "FaultState"))))
-                .toList();
-        return WindowsCluster.seenBy(self(), name, nodes, roles, volumes);
+        return WindowsCluster.seenBy(self(), name, nodes, roles, volumes());
+    }
+
+    /** Nodes and roles matter even if the volumes cannot be read. Those that were last listed are unknown then. */
+    private List<WindowsCluster.Volume> volumes() {
+        try {
+            List<CimInstance> rows = windows.list("SELECT Name,FaultState FROM MSCluster_ClusterSharedVolume");
+            volumeNames = rows.stream().map(ClusterCalls::name).toList();
+            return rows.stream()
+                    .map(row -> new WindowsCluster.Volume(
+                            name(row), ClusterCodes.volume(ClusterCodes.of(row, "FaultState"))))
+                    .toList();
+        } catch (HypervisorException e) {
+            return volumeNames.stream()
+                    .map(name -> new WindowsCluster.Volume(name, VolumeState.UNKNOWN))
+                    .toList();
+        }
     }
 
     /**
@@ -128,27 +141,23 @@ public final class FailoverCluster {
     public List<WindowsCluster.Role> allRoles(Map<String, String> names) {
         String own = " AND OwnerNode = " + CimQuery.quoted(self());
         Map<String, String> vmOfGroup = new HashMap<>();
-        for (CimInstance resource : list(VM_RESOURCES + own)) {
+        for (CimInstance resource : windows.list(VM_RESOURCES + own)) {
             guidOf(resource).map(names::get).ifPresent(vm -> vmOfGroup.put(group(resource), vm));
         }
-        return list(GROUPS).stream()
+        return windows.list(GROUPS).stream()
                 .map(role -> new WindowsCluster.Role(
                         vmOfGroup.getOrDefault(name(role), name(role)),
                         name(role),
                         role.text("OwnerNode").orElse(""),
-                        ClusterCodes.role(code(role, "State"))))
+                        ClusterCodes.role(ClusterCodes.of(role, "State"))))
                 .toList();
     }
 
     private static WindowsNodeState nodeState(CimInstance node) {
         return ClusterCodes.node(
-                code(node, "State"),
-                code(node, "NodeDrainStatus"),
-                node.sint64("StatusInformation").orElse(0));
-    }
-
-    private static long code(CimInstance row, String property) {
-        return row.sint64(property).orElse(-1);
+                ClusterCodes.of(node, "State"),
+                ClusterCodes.of(node, "NodeDrainStatus"),
+                ClusterCodes.of(node, "StatusInformation"));
     }
 
     /**
@@ -167,9 +176,9 @@ public final class FailoverCluster {
     private Map<String, Optional<WindowsRole>> roles(CimInstance cluster) {
         boolean isEnforced = cluster.sint64("ClusterEnforcedAntiAffinity").orElse(0) == 1;
         Map<String, WindowsRole> groups = new HashMap<>();
-        list(GROUPS).forEach(group -> groups.put(name(group), role(group, isEnforced)));
+        windows.list(GROUPS).forEach(group -> groups.put(name(group), role(group, isEnforced)));
         Map<String, Optional<WindowsRole>> roles = new HashMap<>();
-        for (CimInstance resource : list(VM_RESOURCES)) {
+        for (CimInstance resource : windows.list(VM_RESOURCES)) {
             Optional<String> guid = guidOf(resource);
             if (guid.isEmpty()) {
                 return marked();
@@ -192,14 +201,6 @@ public final class FailoverCluster {
                 group.sint64("AutoFailbackType").orElse(0) == 1 ? FailbackMode.IMMEDIATE : FailbackMode.NONE);
     }
 
-    /** Microsoft's documents spell the property VmId, and its clients VmID. */
-    private static Optional<String> guidOf(CimInstance resource) {
-        return resource.embedded("PrivateProperties").stream()
-                .flatMap(own -> own.text("VmID").or(() -> own.text("VmId")).stream())
-                .map(guid -> guid.toUpperCase(Locale.ROOT))
-                .findFirst();
-    }
-
     /** Returns the VMs whose own settings say that they are roles. */
     public Map<String, Optional<WindowsRole>> marked() {
         Map<String, Optional<WindowsRole>> roles = new HashMap<>();
@@ -220,21 +221,22 @@ public final class FailoverCluster {
                 .map(FailoverCluster::nodeState)
                 .orElse(WindowsNodeState.UNKNOWN);
         if (order.failback().isEmpty() && needsDrain(state)) {
-            invoke(CimInvocation.of(node, "Pause").number("DrainType", DRAIN));
+            windows.invoke(CimInvocation.of(node, "Pause").number("DrainType", DRAIN));
         } else if (order.failback().isPresent() && state != WindowsNodeState.UP) {
             int type = switch (order.failback().get()) {
                 case NONE -> 0;
                 case IMMEDIATE -> 1;
                 case POLICY -> 2;
             };
-            invoke(CimInvocation.of(node, "Resume").number("FailbackType", type));
+            windows.invoke(CimInvocation.of(node, "Resume").number("FailbackType", type));
         }
     }
 
     /** A paused node that owns nothing needs none, and the storage repair after its own reboot would refuse it. */
     private boolean needsDrain(WindowsNodeState state) {
         if (state == WindowsNodeState.PAUSED || state == WindowsNodeState.DRAINED) {
-            return !list("SELECT Name FROM MSCluster_ResourceGroup WHERE OwnerNode = " + CimQuery.quoted(self()))
+            return !windows.list(
+                            "SELECT Name FROM MSCluster_ResourceGroup WHERE OwnerNode = " + CimQuery.quoted(self()))
                     .isEmpty();
         }
         return state != WindowsNodeState.DRAINING;
@@ -242,15 +244,15 @@ public final class FailoverCluster {
 
     /** A role may run only where all its resources may. */
     public WindowsRole.Owners owners(String role) {
-        List<String> preferred = invoke(
+        List<String> preferred = windows.invoke(
                         CimInvocation.of(reference("MSCluster_ResourceGroup", role), "GetPreferredOwners"))
                 .texts("NodeNames");
-        List<String> possible = new ArrayList<>(list("SELECT Name FROM MSCluster_Node").stream()
-                .map(FailoverCluster::name)
+        List<String> possible = new ArrayList<>(windows.list("SELECT Name FROM MSCluster_Node").stream()
+                .map(ClusterCalls::name)
                 .toList());
         List<WindowsRole.Resource> resources = resources(role);
         for (WindowsRole.Resource resource : resources) {
-            List<String> allowed = invoke(
+            List<String> allowed = windows.invoke(
                             CimInvocation.of(reference("MSCluster_Resource", resource.name()), "GetPossibleOwners"))
                     .texts("NodeNames");
             possible.removeIf(node -> allowed.stream().noneMatch(node::equalsIgnoreCase));
@@ -259,7 +261,8 @@ public final class FailoverCluster {
     }
 
     private List<WindowsRole.Resource> resources(String role) {
-        return list("SELECT Name,Type,PrivateProperties FROM MSCluster_Resource WHERE OwnerGroup = "
+        return windows
+                .list("SELECT Name,Type,PrivateProperties FROM MSCluster_Resource WHERE OwnerGroup = "
                         + CimQuery.quoted(role))
                 .stream()
                 .map(row -> new WindowsRole.Resource(
@@ -277,29 +280,8 @@ public final class FailoverCluster {
     }
 
     private void destroy(RoleRemoval.Allowed removal) {
-        invoke(CimInvocation.of(reference("MSCluster_ResourceGroup", removal.role()), "DestroyGroup")
+        windows.invoke(CimInvocation.of(reference("MSCluster_ResourceGroup", removal.role()), "DestroyGroup")
                 .number("Options", KEEP_VM));
-    }
-
-    /** These methods have no return value, and fail with a fault. */
-    @CanIgnoreReturnValue
-    private CimResult invoke(CimInvocation.Builder call) {
-        CimInvocation invocation = call.build();
-        try {
-            return calls.callOrThrow(invocation);
-        } catch (CimException e) {
-            throw refusal(invocation, e);
-        }
-    }
-
-    /** Puts Windows' own reason first, because a status shows only the beginning of a long message. */
-    private static HypervisorException refusal(CimInvocation invocation, CimException fault) {
-        HypervisorException failure = ErrorCodes.exception(invocation + " failed", fault);
-        long code = fault.wmiCode().orElse(0);
-        String call = invocation + (code == 0 ? "" : ", WMI code 0x" + Long.toHexString(code));
-        return fault.evidence()
-                .map(why -> new HypervisorException(failure.kind(), why + " (" + call + ")", failure.remedy(), fault))
-                .orElse(failure);
     }
 
     private String self() {
@@ -307,25 +289,5 @@ public final class FailoverCluster {
             computer = HostOffers.computer(calls);
         }
         return computer;
-    }
-
-    private List<CimInstance> list(String wql) {
-        return calls.list("the Windows cluster", query(wql));
-    }
-
-    private static CimQuery query(String wql) {
-        return CimQuery.of(CimNamespace.CLUSTER, wql);
-    }
-
-    private static CimReference reference(String type, String name) {
-        return CimReference.of(CimNamespace.CLUSTER.cimClass(type), "Name", name);
-    }
-
-    private static String name(CimInstance row) {
-        return row.text("Name").orElse("");
-    }
-
-    private static String group(CimInstance resource) {
-        return resource.text("OwnerGroup").orElse("");
     }
 }

@@ -14,7 +14,6 @@ import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.host.DiskCounters;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HostManagement;
-import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.VmId;
 import io.drover.model.report.ClosedHandles;
@@ -255,13 +254,12 @@ public final class HypervManagement implements HostManagement {
 
     @Override
     public void migrateRole(String group, String node) {
-        throw new HypervisorException(
-                HypervisorException.Kind.REFUSED, "Drover does not migrate roles", "Use Failover Cluster Manager.");
+        new RoleMigrations(calls).begin(group, node);
     }
 
     @Override
     public Optional<String> roleMigrationError(String group) {
-        return Optional.empty();
+        return new RoleMigrations(calls).error(group);
     }
 
     @Override

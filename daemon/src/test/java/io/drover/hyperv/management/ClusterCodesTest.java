@@ -21,11 +21,21 @@ class ClusterCodesTest {
         "3, 0, 0, JOINING",
         "-1, 0, 0, UNKNOWN",
         "4294967295, 0, 0, UNKNOWN",
-        "0, 0, 1, UNKNOWN",
-        "2, 2, 2, UNKNOWN",
-        "1, 0, 2, DOWN"
+        "2, 1, 4, DRAINING",
+        "2, 2, 8, DRAINED",
+        "2, 3, 16, DRAIN_FAILED",
+        "0, 0, 96, UP",
+        "0, 0, 1, ISOLATED",
+        "1, 0, 1, ISOLATED",
+        "2, 2, 10, QUARANTINED",
+        "1, 0, 2, QUARANTINED",
+        "1, 0, 3, QUARANTINED",
+        "0, 0, -1, UNKNOWN",
+        "0, 0, 4294967295, UNKNOWN",
+        "1, 0, -1, DOWN"
     })
-    void aNodeThatIsIsolatedOrQuarantinedIsOut(long state, long drain, long status, WindowsNodeState expected) {
+    void ofTheFlagsOnlyIsolatedAndQuarantinedMakeANodeOut(
+            long state, long drain, long status, WindowsNodeState expected) {
         assertThat(ClusterCodes.node(state, drain, status)).isEqualTo(expected);
     }
 
@@ -47,6 +57,10 @@ class ClusterCodesTest {
         "8, NO_ACCESS",
         "12, IN_MAINTENANCE",
         "16, UNKNOWN",
+        "17, UNKNOWN",
+        "18, NO_ACCESS",
+        "24, NO_ACCESS",
+        "4294967295, UNKNOWN",
         "-1, UNKNOWN"
     })
     void theFaultStateOfAVolumeIsASetOfFlags(long faultState, VolumeState expected) {

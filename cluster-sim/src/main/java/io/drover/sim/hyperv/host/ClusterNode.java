@@ -19,19 +19,24 @@ final class ClusterNode {
         }
     }
 
-    /** The values of NodeDrainStatus. */
+    /** The values of NodeDrainStatus, each with its flag in StatusInformation. */
     enum Drain {
-        NONE(0),
-        UNDER_WAY(1),
-        DONE(2),
-        FAILED(3);
+        NONE(0, 0),
+        UNDER_WAY(1, 4),
+        DONE(2, 8),
+        FAILED(3, 16);
 
         final long code;
+        final long flag;
 
-        Drain(long code) {
+        Drain(long code, long flag) {
             this.code = code;
+            this.flag = flag;
         }
     }
+
+    private static final long ISOLATED = 1;
+    private static final long QUARANTINED = 2;
 
     final EmulatedHost host;
     boolean isPaused;
@@ -45,6 +50,9 @@ final class ClusterNode {
 
     /** When it last went down, until the cluster has dealt with that. */
     Optional<Instant> lostAt = Optional.empty();
+
+    /** Whether it told the other nodes before it last went down. */
+    boolean hasLeftInOrder;
 
     ClusterNode(EmulatedHost host) {
         this.host = host;
@@ -68,5 +76,10 @@ final class ClusterNode {
             return State.DOWN;
         }
         return isPaused ? State.PAUSED : State.UP;
+    }
+
+    long statusInformation() {
+        boolean isIsolated = !isActive && !hasLeftInOrder && lostAt.isPresent();
+        return drain.flag | (isIsolated ? ISOLATED : 0) | (isQuarantined() ? QUARANTINED : 0);
     }
 }

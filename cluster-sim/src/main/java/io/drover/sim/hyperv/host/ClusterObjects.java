@@ -20,9 +20,6 @@ final class ClusterObjects {
     private static final long VM_GROUP = 111;
     private static final long CORE_GROUP = 1;
     private static final String CORE = "Cluster Group";
-    private static final long NORMAL = 0;
-    private static final long ISOLATED = 1;
-    private static final long QUARANTINED = 2;
 
     private final EmulatedHost host;
     private final EmulatedCluster cluster;
@@ -66,11 +63,10 @@ final class ClusterObjects {
     }
 
     private static CimObject node(SchemaClass type, ClusterNode node) {
-        long status = !node.isActive && node.lostAt.isPresent() ? ISOLATED : NORMAL;
         return named(type, nameOf(node.host))
                 .with("NodeDrainStatus", node.drain.code)
                 .with("State", node.state().code)
-                .with("StatusInformation", node.isQuarantined() ? QUARANTINED : status);
+                .with("StatusInformation", node.statusInformation());
     }
 
     /** The core group leaves a paused node at once, if it can. */

@@ -1,6 +1,7 @@
 package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import io.drover.sim.hyperv.repository.ProviderFault;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ public final class EmulatedCluster {
             ClusterNode node = node(host);
             if (isStopped) {
                 moves.interrupt(host);
-                leave(node);
+                leave(node, true);
             }
             node.isServiceStopped = isStopped;
             rejoin(node);
@@ -117,12 +118,7 @@ public final class EmulatedCluster {
     /** Puts a disk of the cluster into the group of a role, as Move-ClusterResource does. */
     public void addDisk(String role, String disk) {
         synchronized (site.lock()) {
-            roles.stream()
-                    .filter(each -> each.name.equals(role))
-                    .findFirst()
-                    .orElseThrow()
-                    .disks
-                    .add(disk);
+            role(role).disks.add(disk);
         }
     }
 
@@ -236,6 +232,14 @@ public final class EmulatedCluster {
                 .findFirst();
     }
 
+    ClusterRole role(String name) {
+        return roles.stream()
+                .filter(role -> role.name.equals(name))
+                .findFirst()
+                .orElseThrow(() -> new ProviderFault(
+                        ProviderFault.INVALID_PARAMETER, "The group '" + name + "' is no virtual machine."));
+    }
+
     /** Removes a role, and leaves its VM as it is. */
     void remove(ClusterRole role) {
         roles.remove(role);
@@ -245,11 +249,12 @@ public final class EmulatedCluster {
         });
     }
 
-    /** Notes that a host has lost its power. */
+    /** Notes that a host has lost its power. One that is paused and has no roles counts as shut down in order. */
     void lose(EmulatedHost host) {
         if (has(host)) {
-            node(host).isServiceStopped = false;
-            leave(node(host));
+            ClusterNode node = node(host);
+            node.isServiceStopped = false;
+            leave(node, node.isPaused && roles.stream().noneMatch(role -> role.owner == host));
         }
     }
 
@@ -260,8 +265,9 @@ public final class EmulatedCluster {
         }
     }
 
-    private void leave(ClusterNode node) {
+    private void leave(ClusterNode node, boolean isInOrder) {
         if (node.isActive) {
+            node.hasLeftInOrder = isInOrder;
             node.isActive = false;
             node.lostAt = Optional.of(node.host.now());
             storage.nodeLeft(node.host);

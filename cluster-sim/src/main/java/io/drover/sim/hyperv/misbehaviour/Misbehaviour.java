@@ -147,6 +147,8 @@ public enum Misbehaviour {
     CLUSTER_QUARANTINED,
     /** The cluster provider answers queries, and refuses every method that changes something. */
     CLUSTER_REFUSES,
+    /** A VM's resource starts a live migration by its control code, which MS-CMRP advises servers to reject. */
+    CLUSTER_TAKES_MIGRATION_CODE,
     /** The resources of the cluster come without their private properties. */
     CLUSTER_HIDES_PROPERTIES,
     /** The GUID of a role is in the property VmId and in lower case, instead of in VmID. */

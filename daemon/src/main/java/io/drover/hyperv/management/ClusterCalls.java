@@ -1,0 +1,72 @@
+package io.drover.hyperv.management;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.drover.hyperv.calls.ErrorCodes;
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.wsman.CimException;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimNamespace;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hyperv.wsman.CimReference;
+import io.drover.hyperv.wsman.CimResult;
+import io.drover.hypervisor.HypervisorException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Queries and methods of root/MSCluster. Blocks, and throws {@link HypervisorException} if a call fails. */
+record ClusterCalls(HostCalls calls) {
+    /** Only these resources are asked for their private properties, because a cloud witness has its token there. */
+    static final String VM_RESOURCES =
+            "SELECT Name,OwnerGroup,PrivateProperties FROM MSCluster_Resource WHERE Type = 'Virtual Machine'";
+
+    List<CimInstance> list(String wql) {
+        return calls.list("the Windows cluster", query(wql));
+    }
+
+    static CimQuery query(String wql) {
+        return CimQuery.of(CimNamespace.CLUSTER, wql);
+    }
+
+    static CimReference reference(String type, String name) {
+        return CimReference.of(CimNamespace.CLUSTER.cimClass(type), "Name", name);
+    }
+
+    static String name(CimInstance row) {
+        return row.text("Name").orElse("");
+    }
+
+    static String group(CimInstance resource) {
+        return resource.text("OwnerGroup").orElse("");
+    }
+
+    /** Microsoft's documents spell the property VmId, and its clients VmID. */
+    static Optional<String> guidOf(CimInstance resource) {
+        return resource.embedded("PrivateProperties").stream()
+                .flatMap(own -> own.text("VmID").or(() -> own.text("VmId")).stream())
+                .map(guid -> guid.toUpperCase(Locale.ROOT))
+                .findFirst();
+    }
+
+    /** These methods have no return value, and fail with a fault. */
+    @CanIgnoreReturnValue
+    CimResult invoke(CimInvocation.Builder call) {
+        CimInvocation invocation = call.build();
+        try {
+            return calls.callOrThrow(invocation);
+        } catch (CimException e) {
+            throw refusal(invocation, e);
+        }
+    }
+
+    /** Puts Windows' own reason first, because a status shows only the beginning of a long message. */
+    static HypervisorException refusal(CimInvocation invocation, CimException fault) {
+        HypervisorException failure = ErrorCodes.exception(invocation + " failed", fault);
+        long code = fault.wmiCode().orElse(0);
+        String call = invocation + (code == 0 ? "" : ", WMI code 0x" + Long.toHexString(code));
+        return fault.evidence()
+                .map(why -> new HypervisorException(failure.kind(), why + " (" + call + ")", failure.remedy(), fault))
+                .orElse(failure);
+    }
+}

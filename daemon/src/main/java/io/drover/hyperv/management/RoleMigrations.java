@@ -1,0 +1,123 @@
+package io.drover.hyperv.management;
+
+import io.drover.hyperv.calls.ErrorCodes;
+import io.drover.hyperv.calls.ErrorCodes.HostError;
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.calls.JobView;
+import io.drover.hyperv.wsman.CimException;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hypervisor.HypervisorException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Has a Windows cluster live migrate one role of this host. Both calls name a live migration, unlike a plain move of
+ * the group, which saves the guest. Blocks.
+ */
+record RoleMigrations(HostCalls calls) {
+    /** CLUSCTL_RESOURCE_VM_START_MIGRATION. */
+    private static final int START_MIGRATION = 0x01600004;
+
+    /** VmResdllContextLiveMigration. */
+    private static final int LIVE = 4;
+
+    private static final int RETURN_TO_SOURCE_ON_ERROR = 2;
+    private static final int QUEUE = 4;
+
+    // The syntaxes of a cluster property list.
+    private static final int NAME = 0x00040003;
+    private static final int NUMBER = 0x00010002;
+    private static final int END = 0;
+
+    /**
+     * The control code can do nothing but a live migration, so it comes first. MS-CMRP advises servers to reject it,
+     * and those get the call of Move-ClusterVirtualMachineRole -MigrationType Live.
+     */
+    void begin(String group, String node) {
+        CimInstance resource = vmResource(group)
+                .orElseThrow(() -> new HypervisorException(
+                        HypervisorException.Kind.NO_SUCH_GUEST,
+                        "the Windows cluster has no VM in a role named '" + group + "'",
+                        "Run Get-ClusterGroup on the host."));
+        CimInvocation control = CimInvocation.of(
+                        ClusterCalls.reference("MSCluster_Resource", ClusterCalls.name(resource)),
+                        "ExecuteResourceControl")
+                .number("ControlCode", START_MIGRATION)
+                .bytes("InputBuffer", terminated(node))
+                .build();
+        CimInvocation move = CimInvocation.of(
+                        ClusterCalls.reference("MSCluster_ResourceGroup", group), "MoveToNewNodeParams")
+                .text("NodeName", node)
+                .bytes("Parameters", liveFor("Virtual Machine", "Virtual Machine Configuration"))
+                .number("Flags", RETURN_TO_SOURCE_ON_ERROR | QUEUE)
+                .build();
+        refusalOf(control).flatMap(unused -> refusalOf(move)).ifPresent(refusal -> {
+            throw refusal;
+        });
+    }
+
+    /** A call whose answer is late or lost may have begun the migration, which only a poll can show. */
+    private Optional<HypervisorException> refusalOf(CimInvocation call) {
+        try {
+            var unused = calls.callOrThrow(call);
+            return Optional.empty();
+        } catch (CimException e) {
+            boolean isUnanswered = e.kind() == CimException.Kind.TIMED_OUT || e.kind() == CimException.Kind.TRANSPORT;
+            return isUnanswered && e.isOutcomeUnknown() ? Optional.empty() : Optional.of(ClusterCalls.refusal(call, e));
+        }
+    }
+
+    /** Returns the cluster property list that asks each of these resource types for a live migration. */
+    private static byte[] liveFor(String... types) {
+        ByteBuffer list = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
+        list.putInt(types.length);
+        for (String type : types) {
+            byte[] name = terminated(type);
+            list.putInt(NAME).putInt(name.length).put(name).put(new byte[name.length % Integer.BYTES]);
+            list.putInt(NUMBER).putInt(Integer.BYTES).putInt(LIVE).putInt(END);
+        }
+        return Arrays.copyOf(list.array(), list.position());
+    }
+
+    private static byte[] terminated(String text) {
+        return (text + "\0").getBytes(StandardCharsets.UTF_16LE);
+    }
+
+    /** Returns the error of the role's latest migration job. Hyper-V keeps a job for five minutes after its end. */
+    Optional<String> error(String group) {
+        return vmResource(group)
+                .flatMap(ClusterCalls::guidOf)
+                .flatMap(this::latestJob)
+                .filter(job -> JobView.of(job).stage() == JobView.Stage.FAILED)
+                .map(this::evidence)
+                .filter(text -> !text.isEmpty());
+    }
+
+    private Optional<CimInstance> latestJob(String guid) {
+        return calls
+                .list(
+                        "the migrations of a role",
+                        CimQuery.where(HostCalls.type("Msvm_MigrationJob"), "VirtualSystemName", guid))
+                .stream()
+                .max(Comparator.comparing(job -> job.instant("TimeSubmitted").orElse(Instant.MIN)));
+    }
+
+    private String evidence(CimInstance job) {
+        List<HostError> errors = calls.errors(job.reference(List.of("InstanceID")));
+        return ErrorCodes.evidence(errors.isEmpty() ? JobView.of(job).asErrors() : errors);
+    }
+
+    private Optional<CimInstance> vmResource(String group) {
+        return new ClusterCalls(calls)
+                .list(ClusterCalls.VM_RESOURCES + " AND OwnerGroup = " + CimQuery.quoted(group)).stream()
+                        .findFirst();
+    }
+}
