@@ -198,9 +198,7 @@ public final class ReportCodec {
     }
 
     private static void add(ProbeStatus probe, ReportRequest.Builder message) {
-        String evidence = probe.isChecked() ? probe.evidence() : LegacyMessages.UNCHECKED;
-        message.addProbes(toProto(probe).toBuilder().setEvidence(evidence))
-                .putProbesChecked(probe.name(), probe.isChecked());
+        message.addProbes(toProto(probe)).putProbesChecked(probe.name(), probe.isChecked());
     }
 
     private static io.drover.proto.v1.RenewalSeen toProto(RenewalSeen renewal) {

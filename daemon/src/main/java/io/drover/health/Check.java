@@ -1,5 +1,6 @@
 package io.drover.health;
 
+import io.drover.engine.agent.ProbeVerdict;
 import io.drover.model.node.HealthLevel;
 
 /** A single health check. */
@@ -17,10 +18,18 @@ interface Check {
         return HealthLevel.CRITICAL;
     }
 
+    default Observation noAnswer(String why) {
+        return new Observation(unanswered(), why, ProbeVerdict.Answered.NONE);
+    }
+
     /**
      * A check's result.
      *
      * @param evidence a description of what was found
      */
-    record Observation(HealthLevel level, String evidence) {}
+    record Observation(HealthLevel level, String evidence, ProbeVerdict.Answered answered) {
+        Observation(HealthLevel level, String evidence) {
+            this(level, evidence, ProbeVerdict.Answered.ALL);
+        }
+    }
 }

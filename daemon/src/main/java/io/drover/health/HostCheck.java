@@ -1,6 +1,7 @@
 package io.drover.health;
 
 import io.drover.config.ProbeConfig;
+import io.drover.engine.agent.ProbeVerdict;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.HostAspect;
 import io.drover.model.node.HostFinding;
@@ -26,7 +27,7 @@ record HostCheck(HostAnswer host, ProbeConfig.Check.Host side) implements Check 
                     .sorted(Comparator.comparing(HostFinding::level).reversed())
                     .toList();
         } catch (RuntimeException e) {
-            return new Observation(unanswered(), "the host cannot be queried: " + Evidence.of(e));
+            return noAnswer("the host cannot be queried: " + Evidence.of(e));
         }
         HealthLevel worst = findings.stream().map(HostFinding::level).reduce(HealthLevel.HEALTHY, HealthLevel::worse);
         boolean isFault = side.aspect().isOfHardware() && worst.compareTo(HealthLevel.CRITICAL) >= 0;
@@ -34,7 +35,12 @@ record HostCheck(HostAnswer host, ProbeConfig.Check.Host side) implements Check 
         List<HostFinding> shown = findings.stream()
                 .filter(finding -> !isFault || finding.level() == worst)
                 .toList();
-        return new Observation(worst, shown.isEmpty() ? allIsWell(side.aspect()) : Evidence.of(text(shown)));
+        return new Observation(
+                worst,
+                shown.isEmpty() ? allIsWell(side.aspect()) : Evidence.of(text(shown)),
+                findings.stream().anyMatch(HostFinding::isUnanswered)
+                        ? ProbeVerdict.Answered.SOME
+                        : ProbeVerdict.Answered.ALL);
     }
 
     /** The worst finding comes first, because long evidence is truncated at the end. */

@@ -110,9 +110,7 @@ final class ProbeSchedule {
     private void check() {
         if (running.isPresent()) {
             if (running.get().isGivenUp()) {
-                observe(new Observation(
-                        check.unanswered(),
-                        "still no answer after " + running.get().age()));
+                observe(check.noAnswer("still no answer after " + running.get().age()));
             }
             return;
         }
@@ -131,7 +129,7 @@ final class ProbeSchedule {
         if (running.filter(run::equals).isPresent()) {
             run.giveUp();
             String limit = DurationText.format(config.timeout());
-            observe(new Observation(check.unanswered(), "no answer within " + limit));
+            observe(check.noAnswer("no answer within " + limit));
         }
     }
 
@@ -147,7 +145,7 @@ final class ProbeSchedule {
 
     private void observe(Observation observation) {
         ProbeStatus before = status();
-        verdict = verdict.observe(observation.level(), observation.evidence(), clock.instant());
+        verdict = verdict.observe(observation.level(), observation.evidence(), observation.answered(), clock.instant());
         ProbeStatus after = status();
         if (after.level() != before.level()) {
             try {
@@ -175,7 +173,7 @@ final class ProbeSchedule {
 
         @Override
         public void run() {
-            Observation observation = new Observation(check.unanswered(), "the check was interrupted");
+            Observation observation = check.noAnswer("the check was interrupted");
             try {
                 enter();
                 observation = check.run();
@@ -184,7 +182,7 @@ final class ProbeSchedule {
                 LOG.debug("health check {}: check interrupted", config.name());
             } catch (RuntimeException e) {
                 LOG.debug("health check {}: check failed", config.name(), e);
-                observation = new Observation(check.unanswered(), "the check failed: " + Evidence.of(e));
+                observation = check.noAnswer("the check failed: " + Evidence.of(e));
             } finally {
                 leave();
             }

@@ -106,6 +106,13 @@ class ReportCodecTest {
     }
 
     @Test
+    void aCheckWithoutAnAnswerKeepsItsEvidence() {
+        NodeReport report = with(GuestWait.DEPENDENCIES, "WinRM refuses", ProbeStatus.Finding.UNCHECKED);
+
+        assertThat(ReportCodec.fromProto(ReportCodec.toProto(report))).isEqualTo(report);
+    }
+
+    @Test
     void startThatIsLockedOutStaysSoOnTheWire() {
         NodeReport report =
                 with(new GuestWait(GuestWait.Kind.LOCKED_OUT, "its files"), "no result", ProbeStatus.Finding.TRANSIENT);
@@ -115,11 +122,10 @@ class ReportCodecTest {
 
     @Test
     void olderReleasesGetTheirWordsAndAreUnderstoodByThem() {
-        NodeReport reworded =
-                with(new GuestWait(GuestWait.Kind.DEPENDENCIES, "others"), "no result", ProbeStatus.Finding.UNCHECKED);
+        NodeReport reworded = with(
+                new GuestWait(GuestWait.Kind.DEPENDENCIES, "others"), "not checked yet", ProbeStatus.Finding.UNCHECKED);
         ReportRequest.Builder message = ReportCodec.toProto(reworded).toBuilder();
         assertThat(message.getGuests(0).getWaitsFor()).isEqualTo("the VMs that it starts after");
-        assertThat(message.getProbes(0).getEvidence()).isEqualTo("not checked yet");
 
         NodeReport expected = with(GuestWait.DEPENDENCIES, "not checked yet", ProbeStatus.Finding.UNCHECKED);
         assertThat(read(message)).isEqualTo(expected);

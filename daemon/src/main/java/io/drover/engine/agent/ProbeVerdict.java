@@ -17,7 +17,7 @@ import java.util.Optional;
  *   <li>The verdict worsens when {@code failures} of the last {@code window} checks are worse than it. It drops to the
  *       worst level reached by that many checks.
  *   <li>It improves when every check during {@code holdOff} is better than it. It rises to the worst level among those
- *       checks, and the hold-off restarts.
+ *       checks, and the hold-off restarts. A check without an answer is not better than anything.
  *   <li>Otherwise it stays the same, so a flapping probe moves no VMs.
  * </ul> An unchecked probe counts as healthy, so that a restarted agent does not evacuate its node.
  */
@@ -91,13 +91,34 @@ public final class ProbeVerdict {
         return status;
     }
 
+    /** How much of what a check asks has been answered. */
+    public enum Answered {
+        ALL,
+        SOME,
+        NONE
+    }
+
+    /** Returns the verdict after one more check that was answered. */
+    public ProbeVerdict observe(HealthLevel observed, String evidence, Instant at) {
+        return observe(observed, evidence, Answered.ALL, at);
+    }
+
     /**
      * Returns the verdict after one more check.
      *
      * @param evidence a description of what the check found
      * @param at when the check ended, on the node's clock
      */
-    public ProbeVerdict observe(HealthLevel observed, String evidence, Instant at) {
+    public ProbeVerdict observe(HealthLevel observed, String evidence, Answered answered, Instant at) {
+        ProbeVerdict next = answered == Answered.NONE && observed.compareTo(status.level()) < 0
+                ? new ProbeVerdict(rule, status, recent, Optional.empty())
+                : weigh(observed, evidence, at);
+        return answered == Answered.ALL && observed.compareTo(next.status.level()) <= 0
+                ? next
+                : new ProbeVerdict(rule, next.status.unchecked(), next.recent, next.better);
+    }
+
+    private ProbeVerdict weigh(HealthLevel observed, String evidence, Instant at) {
         List<HealthLevel> seen = lookBack(observed);
         HealthLevel agreed = agreed(seen);
         if (agreed.compareTo(status.level()) > 0) {

@@ -64,6 +64,9 @@ final class HealthWalk {
 
     private boolean isOver;
 
+    /** A part that the account may not read does not count: that would never change. */
+    private boolean isUnanswered;
+
     private HealthWalk(Session session, JsonNode root) {
         this.session = session;
         this.expands = root.at("/ProtocolFeaturesSupported/ExpandQuery/NoLinks").asBoolean();
@@ -85,7 +88,7 @@ final class HealthWalk {
         List<HostFinding> all = new ArrayList<>(walk.findings.values());
         if (!walk.unread.isEmpty()) {
             String more = walk.unread.size() == 1 ? "" : ", and " + (walk.unread.size() - 1) + " more";
-            all.add(new HostFinding(HealthLevel.HEALTHY, "not read: " + walk.unread.get(0) + more));
+            all.add(new HostFinding(HealthLevel.HEALTHY, "not read: " + walk.unread.get(0) + more, walk.isUnanswered));
         }
         return all;
     }
@@ -143,9 +146,11 @@ final class HealthWalk {
                 return answer.body();
             } else if (answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
                 unread.add(RemoteText.of(path) + " (" + answer.words() + ")");
+                isUnanswered |= answer.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR;
             }
         } catch (FencingException e) {
             unread.add(RemoteText.of(String.valueOf(e.getMessage())));
+            isUnanswered = true;
             isOver = session.deadline().isPassed() || Thread.currentThread().isInterrupted();
         }
         return MissingNode.getInstance();

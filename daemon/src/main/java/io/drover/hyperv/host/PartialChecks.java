@@ -16,7 +16,7 @@ final class PartialChecks {
         try {
             return check.get();
         } catch (HypervisorException | CimException e) {
-            return List.of(new HostFinding(HealthLevel.WARNING, String.valueOf(e.getMessage())));
+            return List.of(new HostFinding(HealthLevel.WARNING, String.valueOf(e.getMessage()), true));
         }
     }
 }

@@ -14,7 +14,7 @@ import java.time.Instant;
 public record ProbeStatus(String name, HealthLevel level, String evidence, Instant since, Finding finding) {
     /** Whether a probe has a result, and how long that holds. */
     public enum Finding {
-        /** It has no result yet, and only counts as healthy. */
+        /** It has no result yet, lacks an answer, or is about to get worse. Its level does not show that anything is well. */
         UNCHECKED,
         /** The result passes with its cause. */
         TRANSIENT,
@@ -42,6 +42,10 @@ public record ProbeStatus(String name, HealthLevel level, String evidence, Insta
 
     public boolean isChecked() {
         return finding != Finding.UNCHECKED;
+    }
+
+    public ProbeStatus unchecked() {
+        return new ProbeStatus(name, level, evidence, since, Finding.UNCHECKED);
     }
 
     /** Returns a copy that is no reason to move VMs. */

@@ -22,7 +22,7 @@ public final class LegacyMessages {
     public static final String DEPENDENCIES = "the VMs that it starts after";
 
     /** The evidence, in reports, of a probe without a result. Older coordinators go by these words. */
-    public static final String UNCHECKED = "not checked yet";
+    private static final String UNCHECKED = "not checked yet";
 
     private static final String LEFT_ALONE = "it was left alone";
     private static final String SAFE_MODE = "safe mode: the records are older than ";

@@ -51,6 +51,33 @@ class ProbeVerdictTest {
         assertThat(seen).as(rule).hasToString(verdicts);
     }
 
+    /** A question mark is a check without an answer, and w one with a part of it. The last column says which verdicts are checked. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "silence ends no fault,                     CC?????, HCCCCCC, -+-----",
+        "silence starts the hold-off anew,          CCHH?HH, HCCCCCC, -+++---",
+        "a warning for silence is no result,        ??HHHH,  HWWWWH,  -----+",
+        "nor is the way from silence to a fault,    ?CC,     HWC,     --+",
+        "nor is what a part of the answers has led to, CCwwwwW, HCCCCWW, -+----+",
+    })
+    void noAnswerIsNoEvidence(String rule, String checks, String verdicts, String checked) {
+        ProbeVerdict verdict = verdict(2, 3, 30);
+        StringBuilder seen = new StringBuilder();
+        StringBuilder marks = new StringBuilder();
+        for (int i = 0; i < checks.length(); i++) {
+            char check = checks.charAt(i);
+            Instant at = START.plus(INTERVAL.multipliedBy(i));
+            verdict = switch (check) {
+                case '?' -> verdict.observe(HealthLevel.WARNING, "", ProbeVerdict.Answered.NONE, at);
+                case 'w' -> verdict.observe(HealthLevel.WARNING, "", ProbeVerdict.Answered.SOME, at);
+                default -> verdict.observe(level(check), "", at);
+            };
+            seen.append(verdict.status().level().name().charAt(0));
+            marks.append(verdict.status().isChecked() ? '+' : '-');
+        }
+        assertThat(seen + " " + marks).as(rule).isEqualTo(verdicts + " " + checked);
+    }
+
     @Test
     void uncheckedProbeIsHealthySinceItsStart() {
         assertThat(verdict(1, 1, 0).status())
