@@ -36,7 +36,9 @@ public final class BackupFile {
 
     /** Takes a backup from a coordinator's answers. */
     public static Backup of(GetStatusResponse status, GetConfigResponse config) {
-        Backup.Builder backup = Backup.newBuilder().setCluster(status.getCluster());
+        Backup.Builder backup = Backup.newBuilder()
+                .setCluster(status.getCluster())
+                .setFeatureLevel(status.getSettings().getFeatureLevel());
         for (NodeStatus node : status.getNodesList()) {
             if (!node.getWitness()) {
                 backup.addNodes(node.getName());
@@ -65,14 +67,19 @@ public final class BackupFile {
     /**
      * Returns the saved settings that nobody has changed in the cluster. That includes the lease with which a Hyper-V
      * cluster starts. Both arguments lack the settings that have their default, and an empty value restores that.
+     *
+     * @param isLost whether the database was lost, so that the present values are only those with which a cluster starts
      */
-    public static Map<String, String> settingsToRestore(Map<String, String> saved, Map<String, String> present) {
+    public static Map<String, String> settingsToRestore(
+            Map<String, String> saved, Map<String, String> present, boolean isLost) {
         Map<String, String> wanted = new TreeMap<>(saved);
-        wanted.keySet().removeAll(present.keySet());
+        wanted.entrySet()
+                .removeIf(setting ->
+                        isLost ? present.entrySet().contains(setting) : present.containsKey(setting.getKey()));
         Map<String, String> initial = LeaseTerms.SET_FOR_HYPERV;
         boolean hasOwnLease = initial.keySet().stream().anyMatch(saved::containsKey)
                 && !saved.entrySet().containsAll(initial.entrySet());
-        if (hasOwnLease && present.entrySet().containsAll(initial.entrySet())) {
+        if (hasOwnLease && (isLost || present.entrySet().containsAll(initial.entrySet()))) {
             initial.keySet().forEach(name -> wanted.put(name, saved.getOrDefault(name, "")));
         }
         return wanted;

@@ -16,6 +16,7 @@ import io.drover.proto.v1.AffinityRule;
 import io.drover.proto.v1.ArmRequest;
 import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
+import io.drover.proto.v1.CommitUpgradeRequest;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.GetStatusResponse;
@@ -78,7 +79,7 @@ public final class RestoreCommand extends WriteCommand {
     protected ExitCode run(ClusterClient client) {
         Backup backup = read();
         GetStatusResponse status = client.status();
-        Backup missing = missing(backup, BackupCommand.current(client, status));
+        Backup missing = missing(backup, BackupCommand.current(client, status), BackupCommand.isInSafeMode(status));
         List<Step> plan = plan(client, missing, status);
         if (isDryRun() || program().asks()) {
             plan.forEach(step -> program().note(step.text()));
@@ -115,7 +116,7 @@ public final class RestoreCommand extends WriteCommand {
         }
     }
 
-    private Backup missing(Backup backup, Backup now) {
+    private Backup missing(Backup backup, Backup now, boolean isInSafeMode) {
         if (!backup.getCluster().equals(now.getCluster())) {
             throw CommandException.of(
                     ExitCode.REFUSED,
@@ -147,7 +148,8 @@ public final class RestoreCommand extends WriteCommand {
                 .addAllVms(without(backup.getVmsList(), now.getVmsList(), VmSpec::getName))
                 .addAllRules(without(backup.getRulesList(), now.getRulesList(), AffinityRule::getName));
         missing.clearSettings()
-                .putAllSettings(BackupFile.settingsToRestore(backup.getSettingsMap(), now.getSettingsMap()));
+                .putAllSettings(BackupFile.settingsToRestore(
+                        backup.getSettingsMap(), now.getSettingsMap(), isInSafeMode && now.getVmsCount() == 0));
         return missing.build();
     }
 
@@ -160,6 +162,16 @@ public final class RestoreCommand extends WriteCommand {
     private List<Step> plan(ClusterClient client, Backup missing, GetStatusResponse status) {
         boolean isInSafeMode = BackupCommand.isInSafeMode(status);
         List<Step> steps = new ArrayList<>();
+        if (isInSafeMode && missing.getFeatureLevel() > status.getSettings().getFeatureLevel()) {
+            steps.add(new Step(
+                    "raise the cluster functional level",
+                    false,
+                    call(
+                            client,
+                            (stub, context) -> stub.commitUpgrade(CommitUpgradeRequest.newBuilder()
+                                    .setContext(context)
+                                    .build()))));
+        }
         if (missing.getSettingsCount() > 0) {
             SetConfigRequest.Builder request = SetConfigRequest.newBuilder().putAllValues(missing.getSettingsMap());
             steps.add(new Step(

@@ -65,7 +65,7 @@ public final class Coordinator {
      */
     public static List<Proposal> decide(ClusterView view, ClusterSettings initial) {
         Round round = new Round(view);
-        if (SafeMode.advance(round)) {
+        if (SafeMode.advance(round, initial)) {
             return round.proposals();
         }
         Fencing.advance(round);

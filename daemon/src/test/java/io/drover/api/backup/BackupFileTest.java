@@ -73,11 +73,20 @@ class BackupFileTest {
         Map<String, String> initial = LeaseTerms.SET_FOR_HYPERV;
         Map<String, String> saved = Map.of("lease.duration", "32250ms");
 
-        assertThat(BackupFile.settingsToRestore(saved, initial))
+        assertThat(BackupFile.settingsToRestore(saved, initial, false))
                 .isEqualTo(Map.of("lease.duration", "32250ms", "lease.pauseBefore", ""));
-        assertThat(BackupFile.settingsToRestore(saved, Map.of("lease.duration", "20s")))
+        assertThat(BackupFile.settingsToRestore(saved, Map.of("lease.duration", "20s"), false))
                 .isEmpty();
-        assertThat(BackupFile.settingsToRestore(initial, initial)).isEmpty();
-        assertThat(BackupFile.settingsToRestore(Map.of(), initial)).isEmpty();
+        assertThat(BackupFile.settingsToRestore(initial, initial, false)).isEmpty();
+        assertThat(BackupFile.settingsToRestore(Map.of(), initial, false)).isEmpty();
+    }
+
+    @Test
+    void savedSettingsReplaceThoseWithWhichALostDatabaseHasBegunAgain() {
+        Map<String, String> saved = Map.of("lease.duration", "32250ms", "placement.spareHosts", "1");
+
+        assertThat(BackupFile.settingsToRestore(
+                        saved, Map.of("lease.duration", "20s", "placement.spareHosts", "1"), true))
+                .isEqualTo(Map.of("lease.duration", "32250ms", "lease.pauseBefore", ""));
     }
 }

@@ -6,10 +6,12 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.report.AbilityReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.ClusterSettingsBuilder;
 import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.HealthPolicy;
 import io.drover.model.settings.LeaseTerms;
 import java.util.ArrayList;
@@ -25,8 +27,12 @@ import java.util.Optional;
 public final class SafeMode {
     private SafeMode() {}
 
-    /** Disarms the cluster if its records are too old, and returns whether it did. */
-    public static boolean advance(Round round) {
+    /**
+     * Disarms the cluster if its records are too old, and returns whether it did.
+     *
+     * @param initial the settings of a new cluster
+     */
+    public static boolean advance(Round round, ClusterSettings initial) {
         ClusterView view = round.view();
         ClusterSettings settings = view.settings();
         FailoverPolicy policy = settings.failover();
@@ -41,7 +47,7 @@ public final class SafeMode {
                 + " remembers, so the cluster database was lost or restored from an old backup, or a forced quorum"
                 + " lacks its last changes. VMs that are missing from it keep running. Add them again (drover"
                 + " restore, or drover vm add), then resume automatic failover with 'drover failover resume'";
-        ClusterSettings next = view.vms().isEmpty() ? withDefaults(settings) : settings;
+        ClusterSettings next = view.vms().isEmpty() && view.unreadable().isEmpty() ? afresh(view, initial) : settings;
         round.put(
                 next.withFailover(next.failover().inSafeMode(why)),
                 Reason.of(
@@ -52,9 +58,24 @@ public final class SafeMode {
         return true;
     }
 
-    /** A restore replaces only values that are the default, so settings that were lost begin from that. */
-    private static ClusterSettings withDefaults(ClusterSettings found) {
-        ClusterSettings next = found.lease().equals(LeaseTerms.UNSTORED) ? found.withLease(LeaseTerms.DEFAULTS) : found;
+    /**
+     * Begins lost settings as a new cluster does. A backup leaves the defaults out, and may need any functional level,
+     * and the guests that still run need a lease that suits their hypervisor.
+     */
+    private static ClusterSettings afresh(ClusterView view, ClusterSettings initial) {
+        ClusterSettings found = view.settings();
+        List<AbilityReport> nodes = view.nodes().values().stream()
+                .flatMap(node -> node.report().stream())
+                .map(NodeReport::abilities)
+                .toList();
+        int supported = nodes.stream().mapToInt(AbilityReport::featureLevel).reduce(FeatureLevel.NEWEST, Math::min);
+        ClusterSettings next = found.withFeatureLevel(Math.max(found.featureLevel(), supported));
+        if (found.lease().equals(LeaseTerms.UNSTORED) || found.lease().equals(LeaseTerms.DEFAULTS)) {
+            // A witness does not know the hosts' hypervisor from its own configuration.
+            boolean isHyperv = nodes.stream().anyMatch(AbilityReport::hasRegistrations);
+            next = next.withLease(
+                    isHyperv && initial.lease().equals(LeaseTerms.DEFAULTS) ? LeaseTerms.HYPERV : initial.lease());
+        }
         if (found.failover().equals(FailoverPolicy.UNSTORED)) {
             next = next.withFailover(FailoverPolicy.DEFAULTS);
         }

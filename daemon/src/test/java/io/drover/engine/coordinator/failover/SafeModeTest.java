@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
@@ -49,6 +50,16 @@ class SafeModeTest {
 
         assertThat(ClusterSettings.SETTINGS.differences(cluster.settings(), ClusterSettings.DEFAULTS))
                 .isEmpty();
+    }
+
+    @Test
+    void aLostDatabaseBeginsAtTheNewestLevel() {
+        ClusterModel cluster = ClusterModel.of(2).ticks(1).settings(ClusterSettings.UNSTORED);
+        cluster.host("hv2").remembersOtherRecords();
+        cluster.ticks(1);
+
+        assertThat(policy(cluster).mode()).isEqualTo(FailoverPolicy.Mode.SAFE_MODE);
+        assertThat(cluster.settings().featureLevel()).isEqualTo(FeatureLevel.NEWEST);
     }
 
     @Test
