@@ -71,7 +71,7 @@ public final class VmCodec {
         vm.reopenedBy().stream().sorted().forEach(message::addReopenedBy);
         vm.otherCopies().forEach(copy -> message.addOtherCopies(toProto(copy)));
         if (!vm.savedState().equals(SavedState.UNKNOWN)) {
-            message.setSavedState(toProto(vm.savedState()));
+            message.setSavedState(toProto(vm.savedState(), vm.revision()));
         }
         return message.build();
     }
@@ -94,7 +94,7 @@ public final class VmCodec {
                         : Optional.empty(),
                 message.hasOutsideAct() ? Optional.of(fromProto(message.getOutsideAct())) : shutdownOf(message),
                 message.hasLastGiveUp() ? Optional.of(fromProto(message.getLastGiveUp())) : Optional.empty(),
-                fromProto(message.getSavedState()),
+                fromProto(message.getSavedState(), message.getRevision()),
                 message.getOtherCopiesList().stream().map(VmCodec::fromProto).toList(),
                 message.hasForcedStop() ? Optional.of(new OperationId(message.getForcedStop())) : Optional.empty(),
                 message.getShutdownPending(),
@@ -150,9 +150,13 @@ public final class VmCodec {
         return new GiveUp(Times.fromProto(message.getAt()), message.getByUserLimit(), message.getCount());
     }
 
-    private static io.drover.proto.v1.SavedState.Builder toProto(SavedState state) {
+    private static io.drover.proto.v1.SavedState.Builder toProto(SavedState state, long revision) {
         var message = io.drover.proto.v1.SavedState.newBuilder()
                 .addAllRefusedBy(state.refusedBy().stream().map(NodeId::value).toList());
+        state.keeper().ifPresent(host -> message.setKeeper(host.value()).setRevision(revision));
+        if (state.isLost()) {
+            message.setLost(true).setRevision(revision);
+        }
         return switch (state.saver()) {
             case DROVER -> message.setByDrover(true);
             case PERSON -> message.setByPerson(true);
@@ -160,11 +164,15 @@ public final class VmCodec {
         };
     }
 
-    private static SavedState fromProto(io.drover.proto.v1.SavedState message) {
+    /** An earlier release carries the keeper along unread. It writes the record before it starts the VM, though. */
+    private static SavedState fromProto(io.drover.proto.v1.SavedState message, long revision) {
+        boolean isCurrent = message.getRevision() == revision;
         Saver other = message.getByPerson() ? Saver.PERSON : Saver.UNKNOWN;
         return new SavedState(
                 message.getByDrover() ? Saver.DROVER : other,
-                message.getRefusedByList().stream().map(NodeId::new).toList());
+                message.getRefusedByList().stream().map(NodeId::new).toList(),
+                IdCodec.node(message.getKeeper()).filter(unused -> isCurrent),
+                isCurrent && message.getLost());
     }
 
     /** A shutdown has a field of its own, because earlier releases refuse a kind of act that they do not know. */

@@ -31,7 +31,7 @@ import java.util.Set;
  *   <li>a running copy is turned off immediately if the record places the VM on another node;
  *   <li>during {@link Phase.Migrating}, and on copies left by a migration, only the migration's session or its recovery
  *       may act;
- *   <li>a guest's saved memory is deleted if the VM has since been placed on another node, because its disks have
+ *   <li>a guest's saved memory is deleted if another node may have started the VM since, because its disks have
  *       changed.
  * </ul>
  */
@@ -76,7 +76,7 @@ public final class Duties {
                 && assigned.owner().equals(self)) {
             // Another node that has had the VM since may have changed its disks. What that node has saved arrives
             // after the claim.
-            return guest.state().equals(Optional.of(GuestState.SAVED)) && !guest.isLastHere()
+            return guest.state().equals(Optional.of(GuestState.SAVED)) && !isSavedMemoryCurrent(record, guest)
                     ? Optional.of(GuestCall.of(GuestCall.Kind.FORGET, Grounds.OTHER_OWNER))
                     : Optional.of(new Duty.Store(record.claimedBy(self, incarnation), "is accepted by " + self));
         } else if (record.phase() instanceof Phase.Placed placed
@@ -96,9 +96,14 @@ public final class Duties {
         Optional<NodeId> owner = isGiven ? record.phase().node().filter(node -> !node.equals(self)) : Optional.empty();
         boolean isOff = guest.state().filter(GuestState.OFF::equals).isPresent();
         boolean isSaved = guest.state().filter(GuestState.SAVED::equals).isPresent();
-        boolean isExpected = isSaved && guest.isLastHere() && record.phase() instanceof Phase.Placed;
+        boolean isExpected = isSaved && isSavedMemoryCurrent(record, guest) && record.phase() instanceof Phase.Placed;
         boolean mayGo = !guest.hasSession() && (isOff || isExpected);
         return mayGo ? owner.map(GuestCall::handOver) : Optional.empty();
+    }
+
+    /** The record names a keeper only for what Drover has saved on request. */
+    private boolean isSavedMemoryCurrent(VmRecord record, LocalGuest guest) {
+        return record.savedState().isKeptBy(self) || guest.isLastHere();
     }
 
     /** Returns whether a later process of this node owns the VM. If so, this one is about to exit. */
@@ -304,8 +309,7 @@ public final class Duties {
             return Optional.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.STOP_REQUESTED));
         }
         if (isBack(record) && guest.state().get() == GuestState.RUNNING) {
-            return Optional.of(new Duty.Store(
-                    record.assignedTo(self).claimedBy(self, incarnation), "runs here again, as desired"));
+            return Optional.of(new Duty.Store(record.foundOn(self, incarnation), "runs here again, as desired"));
         }
         return switch (guest.state().get()) {
             case RUNNING, PAUSED ->
@@ -314,7 +318,7 @@ public final class Duties {
                         : Optional.empty();
             // Once the VM has run elsewhere, its saved memory no longer matches its disks. Until then it may be needed.
             case SAVED ->
-                others || wasElsewhere(record)
+                (others || wasElsewhere(record)) && !record.savedState().isKeptBy(self)
                         ? Optional.of(GuestCall.of(GuestCall.Kind.FORGET, Grounds.OTHER_OWNER))
                         : Optional.empty();
             case OFF, INCOMING, ARRIVED, DEPARTED -> Optional.empty();

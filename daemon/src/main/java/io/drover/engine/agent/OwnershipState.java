@@ -46,6 +46,9 @@ final class OwnershipState {
     /** When a guest that went off during a job counts as crashed; {@link Instant#MAX} if there is none. */
     Instant crashIsSureAt = Instant.MAX;
 
+    /** Since when another host is to hand over the guest's saved memory; {@link Instant#MAX} if none was. */
+    Instant awaitsMemorySince = Instant.MAX;
+
     /** A paused guest has been resumed once, so that it could shut down. */
     boolean isResumedToShutDown;
 

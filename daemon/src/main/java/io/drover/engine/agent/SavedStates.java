@@ -35,7 +35,7 @@ final class SavedStates implements VmRule {
         SavedState known = record.savedState();
         if (vm.is(GuestState.RUNNING) || vm.is(GuestState.PAUSED)) {
             // This is written before the save, so that it survives a crash of the agent.
-            SavedState next = Duties.isToBeSaved(record) ? SavedState.BY_DROVER : SavedState.UNKNOWN;
+            SavedState next = Duties.isToBeSaved(record) ? SavedState.BY_DROVER : known.afterStart();
             return next.equals(known) ? Answer.NONE : Answer.of(new Duty.Store(record.withSavedState(next), ""));
         }
         boolean isUnusable =
@@ -47,9 +47,7 @@ final class SavedStates implements VmRule {
 
     /** Records that this host cannot restore the saved state. No restart limit counts that. */
     Duty.Store refused(TrackedVm vm, VmRecord record, String why) {
-        SavedState known = vm.suspension.isSavedForLease()
-                ? new SavedState(SavedState.Saver.DROVER, record.savedState().refusedBy())
-                : record.savedState();
+        SavedState known = vm.suspension.isSavedForLease() ? record.savedState().byDrover() : record.savedState();
         VmRecord noted = record.withSavedState(known.withRefusal(core.self));
         boolean mayLeave = core.hasRegistrations && record.spec().failsOver() && Duties.isToRun(record) && isArmed();
         if (mayLeave && known.isByDrover() && !known.refusedBy().contains(core.self)) {

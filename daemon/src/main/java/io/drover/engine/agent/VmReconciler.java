@@ -80,6 +80,7 @@ final class VmReconciler {
                 outsideActs,
                 selfFencing::release,
                 unhealthy,
+                new SavedMemory(core),
                 new SavedStates(core),
                 new DesiredStates(core));
     }

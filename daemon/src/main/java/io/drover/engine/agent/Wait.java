@@ -43,6 +43,8 @@ record Wait(Reason reason, Instant until) {
         START_SLOT,
         /** Only the coordinator knows about the VM's dependencies and copies. */
         COORDINATOR,
+        /** Another host has yet to hand over the guest's saved memory. */
+        SAVED_MEMORY,
         /** A conflicting copy blocks the start. */
         OTHER_COPY,
         /** The former host's handles on the VM's files are being closed. */

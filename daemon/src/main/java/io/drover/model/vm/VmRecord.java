@@ -157,6 +157,13 @@ public record VmRecord(
                 .build();
     }
 
+    /** Returns the record of a guest that was found on a node. Memory that another host has saved is older. */
+    public VmRecord foundOn(NodeId owner, long incarnation) {
+        return VmRecordBuilder.builder(assignedTo(owner).claimedBy(owner, incarnation))
+                .savedState(savedState.keeper().isPresent() ? savedState.unkept() : savedState)
+                .build();
+    }
+
     /** Returns the record claimed by its owner, or adopted by a later incarnation of the owner. */
     public VmRecord claimedBy(NodeId owner, long incarnation) {
         return next(new Phase.Placed(owner, incarnation)).build();
@@ -332,6 +339,11 @@ public record VmRecord(
         return next().savedState(savedState).build();
     }
 
+    /** Returns the record of a VM that has to go on without its memory, and so without a shutdown that it had begun. */
+    public VmRecord withMemoryLost() {
+        return next().savedState(savedState.lost()).isShutdownPending(false).build();
+    }
+
     public VmRecord withOtherCopies(List<OtherCopy> copies) {
         return next().otherCopies(copies).build();
     }
@@ -384,10 +396,12 @@ public record VmRecord(
      * is.
      */
     private VmRecordBuilder next(Phase phase) {
+        boolean keepsMemory = phase instanceof Phase.Placed
+                || phase instanceof Phase.Migrating
+                || savedState.keeper().isPresent();
         boolean stays = phase instanceof Phase.Placed && phase.node().equals(this.phase.node());
         return next().phase(phase)
-                .isShutdownPending(
-                        isShutdownPending && (phase instanceof Phase.Placed || phase instanceof Phase.Migrating))
+                .isShutdownPending(isShutdownPending && keepsMemory)
                 .storageMove(stays ? storageMove : Optional.empty())
                 .outsideAct(stays || phase.equals(this.phase) ? outsideAct : Optional.empty());
     }

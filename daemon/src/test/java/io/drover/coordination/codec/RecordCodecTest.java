@@ -67,6 +67,8 @@ class RecordCodecTest {
                 new Sample<>(VM, Samples.shutDownVm()),
                 new Sample<>(VM, Samples.givenUpVm()),
                 new Sample<>(VM, Samples.givenUpVm().withSavedState(SavedState.BY_PERSON)),
+                new Sample<>(VM, kept()),
+                new Sample<>(VM, kept().withMemoryLost()),
                 new Sample<>(NODE, NodeRecord.unseen(Samples.HV1, false)),
                 new Sample<>(RecordKey.assignmentsOf(Samples.HV1), Assignments.none(Samples.HV1)),
                 new Sample<>(RecordKey.CONFIG, ClusterSettings.UNSTORED),
@@ -102,7 +104,10 @@ class RecordCodecTest {
                 .setShutDownAt(VmCodec.toProto(Samples.shutDownVm(), Samples.PROVENANCE)
                         .getShutDownAt())
                 .setLastGiveUp(givenUp.getLastGiveUp())
-                .setSavedState(givenUp.getSavedState())
+                .setSavedState(givenUp.getSavedState().toBuilder()
+                        .mergeFrom(VmCodec.toProto(kept(), Samples.PROVENANCE).getSavedState())
+                        .mergeFrom(VmCodec.toProto(kept().withMemoryLost(), Samples.PROVENANCE)
+                                .getSavedState()))
                 .addAllOtherCopies(givenUp.getOtherCopiesList())
                 .build();
         Stream.of(
@@ -114,6 +119,21 @@ class RecordCodecTest {
                         EpochCodec.toProto(Samples.epoch(), Samples.PROVENANCE),
                         OperationCodec.toProto(Samples.operation(), Samples.PROVENANCE))
                 .forEach(RecordCodecTest::assertEveryFieldSet);
+    }
+
+    private static VmRecord kept() {
+        return Samples.givenUpVm().withSavedState(SavedState.BY_DROVER.keptBy(Samples.HV1));
+    }
+
+    /** That release may have started the VM, so the saved memory may no longer match the disks. */
+    @Test
+    void theKeeperOfSavedMemoryDoesNotOutlastAWriteByAnEarlierRelease() {
+        io.drover.proto.v1.VmRecord stored = VmCodec.toProto(kept(), Samples.PROVENANCE);
+
+        VmRecord read = VmCodec.fromProto(
+                stored.toBuilder().setRevision(stored.getRevision() + 1).build());
+
+        assertThat(read.savedState()).isEqualTo(SavedState.BY_DROVER);
     }
 
     @Test

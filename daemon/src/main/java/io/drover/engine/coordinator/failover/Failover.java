@@ -14,6 +14,7 @@ import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MigrationResult;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Priority;
+import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
 import java.util.Comparator;
@@ -136,6 +137,13 @@ public final class Failover {
         boolean wasRunning = vm.desired() == DesiredState.RUNNING && !(vm.phase() instanceof Phase.Assigned);
         if (wasRunning && round.view().settings().featureLevel() >= FeatureLevel.FAILOVER_HISTORY) {
             free = free.withFailure(VmFailure.failover(round.view().now(), lastOwner, free.generation()));
+        }
+        boolean isUnsaved = vm.stopRequest()
+                        .filter(request -> request.way() == StopRequest.Way.SAVE)
+                        .isPresent()
+                && vm.savedState().keeper().isEmpty();
+        if (isUnsaved) {
+            free = free.withMemoryLost();
         }
         boolean isManual =
                 vm.spec().priority() == Priority.NO_AUTO_START || !vm.spec().isProtected();

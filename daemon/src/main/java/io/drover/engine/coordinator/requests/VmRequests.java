@@ -216,7 +216,7 @@ final class VmRequests {
                     return refusal.get();
                 }
                 if (StartOrder.awaited(round, vm.spec()).isEmpty()) {
-                    wanted = wanted.assignedTo(chosen.target());
+                    wanted = Starts.assigned(view, wanted, chosen.target());
                     where = " on " + chosen.target() + " (" + chosen.why() + ")";
                 }
             } else if (!RuleRepair.makesRoom(view, wanted)
@@ -351,6 +351,8 @@ final class VmRequests {
         if (request.turnOff() && vm.savedState().saver() == SavedState.Saver.PERSON) {
             // If no host has the VM registered, the next one that imports it may discard the state.
             unwanted = unwanted.withSavedState(SavedState.UNKNOWN);
+        } else if (request.turnOff() && vm.savedState().keeper().isPresent()) {
+            unwanted = unwanted.withSavedState(vm.savedState().unkept());
         }
         VmRecord next = unwanted;
         if (vm.phase() instanceof Phase.Assigned assigned) {

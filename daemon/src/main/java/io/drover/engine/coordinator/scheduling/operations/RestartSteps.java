@@ -63,8 +63,10 @@ public final class RestartSteps {
             return round.holdUp(operation, step, obstacle.get());
         }
         boolean isSaved = isSaved(round, step);
+        VmRecord afresh =
+                vm.savedState().isLost() ? vm.withSavedState(vm.savedState().unkept()) : vm;
         round.put(
-                vm.withStopRequest(new StopRequest(operation.id(), way(operation, step, lost.isPresent())))
+                afresh.withStopRequest(new StopRequest(operation.id(), way(operation, step, lost.isPresent())))
                         .withDrainedFrom(MovePlanner.home(round, operation, vm, owner)),
                 Reason.of(
                                 Severity.WARNING,
@@ -203,6 +205,15 @@ public final class RestartSteps {
 
     private static OperationStep ended(Round round, Operation operation, OperationStep step, VmRecord vm) {
         Instant now = round.view().now();
+        if (isSaved(round, step) && vm.savedState().isLost()) {
+            return step.ended(
+                    StepState.FAILED,
+                    now,
+                    "its memory was lost: it was started from its files on "
+                            + vm.phase().node().orElseThrow(),
+                    "check the guest as after a power failure",
+                    Optional.empty());
+        }
         if (!step.source().equals(vm.phase().node())) {
             String how = isSaved(round, step) ? "saved and restored" : "stopped and started again";
             return step.ended(StepState.DONE, now, how, "", Optional.empty());
@@ -210,8 +221,10 @@ public final class RestartSteps {
         if (operation.cancelRequested()) {
             return step.ended(StepState.CANCELLED, now, "cancelled; the VM keeps running", "", Optional.empty());
         }
-        // The request was not stored, the save failed, or an operator restarted the VM here.
-        String what = step.kind() == MoveKind.QUICK ? "it was not saved" : "it was not stopped";
+        // The request was not stored, the save failed, the target gave the VM back, or an operator restarted it here.
+        String what = step.kind() == MoveKind.QUICK
+                ? "it was not saved, or not restored on its target"
+                : "it was not stopped";
         return Retries.again(
                 round, operation, step, what, "drover vm show " + vm.id().argument(), true);
     }

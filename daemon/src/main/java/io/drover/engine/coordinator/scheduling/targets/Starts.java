@@ -20,6 +20,7 @@ import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
@@ -96,7 +97,7 @@ public final class Starts {
      * owner is proved gone. Valid only if the node's record is unchanged.
      */
     public static VmRecord ownedBy(VmRecord vm, Whereabouts.Runs where) {
-        return vm.assignedTo(where.node()).claimedBy(where.node(), where.incarnation());
+        return vm.foundOn(where.node(), where.incarnation());
     }
 
     private static void giveUp(Round round, VmRecord vm) {
@@ -235,7 +236,8 @@ public final class Starts {
                                     + adviceWithoutHost(round, vm, home.get()))
                     : new Answer.Place(new Choice.Chosen(home.get(), "it is never restarted elsewhere"));
         }
-        Optional<NodeId> intended = round.memoryKept(vm.id())
+        Optional<NodeId> intended = keeperAfterGiveBack(vm)
+                .or(() -> round.memoryKept(vm.id()))
                 .or(() -> ShutdownRules.firstChoice(round, vm))
                 .filter(node -> !vm.savedState().refusedBy().contains(node));
         Answer answer = round.unreserved(vm.id(), () -> place(round, vm, intended));
@@ -294,13 +296,34 @@ public final class Starts {
         return Destinations.toStart(round, vm, avoided, Optional.empty());
     }
 
+    /** Returns the record assigned to a node. That node does not wait for saved memory on a host that is gone. */
+    public static VmRecord assigned(ClusterView view, VmRecord vm, NodeId owner) {
+        boolean isKeeperGone = vm.savedState()
+                .keeper()
+                .filter(keeper -> view.node(keeper)
+                        .map(NodeView::record)
+                        .filter(Starts::mayHandOver)
+                        .isEmpty())
+                .isPresent();
+        return (isKeeperGone ? vm.withMemoryLost() : vm).assignedTo(owner);
+    }
+
+    private static boolean mayHandOver(NodeRecord host) {
+        return !NodeStates.isGone(host) || (host.expectedBack().isPresent() && host.mode() != NodeMode.LEAVING);
+    }
+
+    /** Returns the host that still has the saved memory of a VM which another host has given back. */
+    private static Optional<NodeId> keeperAfterGiveBack(VmRecord vm) {
+        return vm.savedState().keeper().filter(keeper -> !vm.phase().node().equals(Optional.of(keeper)));
+    }
+
     static void assign(Round round, VmRecord vm, Choice.Chosen chosen) {
         Reason reason = Reason.of(
                 Severity.INFO,
                 EventKind.VM_ASSIGNED,
                 vm.id(),
                 "is assigned to " + chosen.target() + " (" + chosen.why() + ")");
-        VmRecord assigned = vm.assignedTo(chosen.target());
+        VmRecord assigned = assigned(round.view(), vm, chosen.target());
         boolean isBack = vm.drainedFrom().equals(Optional.of(chosen.target()));
         round.put(isBack ? assigned.withDrainedFrom(Optional.empty()) : assigned, operationOn(round, vm, reason));
     }
@@ -363,7 +386,7 @@ public final class Starts {
         others.add(owner);
         if (Destinations.toStart(round, vm, others, Optional.empty()) instanceof Choice.Chosen chosen) {
             round.put(
-                    vm.assignedTo(chosen.target()),
+                    assigned(round.view(), vm, chosen.target()),
                     Reason.of(
                             Severity.INFO,
                             EventKind.VM_ASSIGNED,
