@@ -57,6 +57,7 @@ public final class ReportCodec {
         if (!orders.reading().equals(ReadingOrder.NONE)) {
             message.setWindowsReading(SignalCodec.toProto(orders.reading()));
         }
+        orders.roles().forEach(order -> message.addRoleOrders(WindowsCodec.toProto(order)));
         orders.trial().map(FencingCodec::toProto).ifPresent(message::setProbeTrial);
         orders.shares()
                 .forEach((share, disks) ->
@@ -97,6 +98,9 @@ public final class ReportCodec {
                 response.getSeparationsList().stream().map(VmId::new).toList(),
                 WindowsCodec.fromProto(response.getWindowsOrder()),
                 SignalCodec.fromProto(response.getWindowsReading()),
+                response.getRoleOrdersList().stream()
+                        .map(WindowsCodec::fromProto)
+                        .toList(),
                 response.getClearedList().stream().map(VmId::new).toList(),
                 response.getResetsList().stream().map(VmId::new).toList(),
                 response.getResumesList().stream().map(VmId::new).toList(),

@@ -2,6 +2,8 @@ package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
 import io.drover.model.OperationId;
+import io.drover.model.windows.RoleAnswer;
+import io.drover.model.windows.RoleOrder;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
@@ -23,6 +25,11 @@ final class WindowsCodec {
                 .setRefusal(membership.refusal());
         membership.cluster().otherRoles().forEach(role -> message.addOtherRoles(toProto(role)));
         membership.signals().forEach(signal -> message.addSignals(SignalCodec.toProto(signal)));
+        membership
+                .roleAnswers()
+                .ifPresent(answers -> message.getRoleAnswersBuilder()
+                        .addAllAnswers(
+                                answers.stream().map(WindowsCodec::toProto).toList()));
         membership.obeyed().map(WindowsCodec::toProto).ifPresent(message::setObeyed);
         return message.build();
     }
@@ -46,7 +53,42 @@ final class WindowsCodec {
                 message.getRefusal(),
                 message.getSignalsList().stream()
                         .flatMap(signal -> SignalCodec.fromProto(signal).stream())
-                        .toList());
+                        .toList(),
+                Optional.of(message.getRoleAnswers().getAnswersList().stream()
+                                .map(WindowsCodec::fromProto)
+                                .toList())
+                        .filter(unused -> message.hasRoleAnswers()));
+    }
+
+    private static io.drover.proto.v1.RoleAnswer toProto(RoleAnswer answer) {
+        io.drover.proto.v1.RoleAnswer.Builder message = io.drover.proto.v1.RoleAnswer.newBuilder()
+                .setGroup(answer.group())
+                .setCourse(answer.course().text())
+                .setError(answer.error());
+        answer.order().map(WindowsCodec::toProto).ifPresent(message::setOrder);
+        return message.build();
+    }
+
+    private static RoleAnswer fromProto(io.drover.proto.v1.RoleAnswer message) {
+        return new RoleAnswer(
+                message.getGroup(),
+                message.hasOrder() ? Optional.of(fromProto(message.getOrder())) : Optional.empty(),
+                WindowsState.parse(message.getCourse(), RoleAnswer.Course.OPEN),
+                message.getError());
+    }
+
+    static io.drover.proto.v1.RoleOrder toProto(RoleOrder order) {
+        return io.drover.proto.v1.RoleOrder.newBuilder()
+                .setOperation(order.operation().value())
+                .setGroup(order.group())
+                .setNode(order.node())
+                .setAttempt(order.attempt())
+                .build();
+    }
+
+    static RoleOrder fromProto(io.drover.proto.v1.RoleOrder message) {
+        return new RoleOrder(
+                new OperationId(message.getOperation()), message.getGroup(), message.getNode(), message.getAttempt());
     }
 
     static io.drover.proto.v1.WindowsCluster toProto(WindowsCluster cluster) {

@@ -6,12 +6,14 @@ import io.drover.model.operation.MigrationFigures;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
+import io.drover.model.operation.RoleStep;
 import io.drover.model.operation.StepPage;
 import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.Provenance;
 import io.drover.proto.v1.StepPageRecord;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,11 +25,26 @@ public final class OperationCodec {
 
     /** Encodes an operation for storage. */
     public static OperationRecord toProto(Operation operation, Provenance provenance) {
-        return toProto(operation).toBuilder().setProvenance(provenance).build();
+        OperationRecord.Builder message = withoutRoles(operation).setProvenance(provenance);
+        if (!operation.roles().isEmpty()) {
+            message.getRolesBuilder().addAllSteps(roles(operation));
+        }
+        return message.build();
     }
 
     /** Encodes an operation for the wire. */
     public static OperationRecord toProto(Operation operation) {
+        return withoutRoles(operation).addAllSteps(roles(operation)).build();
+    }
+
+    private static List<io.drover.proto.v1.OperationStep> roles(Operation operation) {
+        return operation.roles().stream()
+                .map(role ->
+                        toProto(role.step()).toBuilder().setRole(role.group()).build())
+                .toList();
+    }
+
+    private static OperationRecord.Builder withoutRoles(Operation operation) {
         OperationRecord.Builder message = DrainPolicyCodec.toRecord(operation.policy())
                 .setId(operation.id().value())
                 .setKind(Enums.OPERATION_KIND.toProto(operation.kind()))
@@ -49,10 +66,10 @@ public final class OperationCodec {
         operation.deadline().ifPresent(at -> message.setDeadline(Times.toProto(at)));
         operation.finishedAt().ifPresent(at -> message.setFinishedAt(Times.toProto(at)));
         operation.steps().forEach(step -> message.addSteps(toProto(step)));
-        return message.build();
+        return message;
     }
 
-    /** Decodes an operation from storage or the wire. */
+    /** Decodes an operation from storage. */
     public static Operation fromProto(OperationRecord message) {
         return new Operation(
                 new OperationId(message.getId()),
@@ -73,7 +90,10 @@ public final class OperationCodec {
                 message.getMessage(),
                 message.getRequestId(),
                 message.getStepPages(),
-                DrainPolicyCodec.fromRecord(message));
+                DrainPolicyCodec.fromRecord(message),
+                message.getRoles().getStepsList().stream()
+                        .map(step -> new RoleStep(step.getRole(), fromProto(step)))
+                        .toList());
     }
 
     /** Infers a purpose that an earlier version did not store, or that only a later version knows. */

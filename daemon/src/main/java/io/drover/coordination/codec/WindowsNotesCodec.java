@@ -16,7 +16,11 @@ final class WindowsNotesCodec {
         io.drover.proto.v1.WindowsNotes.Builder message = io.drover.proto.v1.WindowsNotes.newBuilder()
                 .setNode(notes.node())
                 .setIncarnation(notes.incarnation())
-                .addAllRoles(toProto(notes.roles()));
+                .addAllRoles(toProto(notes.roles()))
+                .setEmptied(notes.isEmptied());
+        notes.away()
+                .forEach(away ->
+                        message.addAwayBuilder().setRole(toProto(away.role())).setNode(away.node()));
         notes.loss()
                 .ifPresent(loss -> message.setLoss(RoleLoss.newBuilder()
                         .setAt(Times.toProto(loss.at()))
@@ -27,12 +31,14 @@ final class WindowsNotesCodec {
     }
 
     private static List<NotedRole> toProto(List<WindowsNotes.NotedRole> roles) {
-        return roles.stream()
-                .map(role -> NotedRole.newBuilder()
-                        .setName(role.vm().value())
-                        .setGroup(role.group())
-                        .build())
-                .toList();
+        return roles.stream().map(WindowsNotesCodec::toProto).toList();
+    }
+
+    private static NotedRole toProto(WindowsNotes.NotedRole role) {
+        return NotedRole.newBuilder()
+                .setName(role.vm().value())
+                .setGroup(role.group())
+                .build();
     }
 
     static WindowsNotes fromProto(io.drover.proto.v1.WindowsNotes message) {
@@ -47,12 +53,18 @@ final class WindowsNotesCodec {
                                 loss.getNodeOut(),
                                 fromProto(loss.getDownList()),
                                 fromProto(loss.getBackList())))
-                        : Optional.empty());
+                        : Optional.empty(),
+                message.getAwayList().stream()
+                        .map(away -> new WindowsNotes.AwayRole(fromProto(away.getRole()), away.getNode()))
+                        .toList(),
+                message.getEmptied());
     }
 
     private static List<WindowsNotes.NotedRole> fromProto(List<NotedRole> roles) {
-        return roles.stream()
-                .map(role -> new WindowsNotes.NotedRole(VmId.of(role.getName()), role.getGroup()))
-                .toList();
+        return roles.stream().map(WindowsNotesCodec::fromProto).toList();
+    }
+
+    private static WindowsNotes.NotedRole fromProto(NotedRole role) {
+        return new WindowsNotes.NotedRole(VmId.of(role.getName()), role.getGroup());
     }
 }

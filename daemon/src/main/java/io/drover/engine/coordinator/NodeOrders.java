@@ -7,6 +7,7 @@ import io.drover.model.report.ObservationOrder;
 import io.drover.model.report.ProbeTrial;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.windows.ReadingOrder;
+import io.drover.model.windows.RoleOrder;
 import io.drover.model.windows.WindowsOrder;
 import java.util.Collections;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.TreeSet;
  * @param separations the node's VMs whose definition another host has registered too
  * @param windows what its Windows failover cluster is to do
  * @param reading how it is to read that cluster's signals
+ * @param roles the roles that it is to have that cluster live migrate
  * @param cleared the node's VMs that have waited for their dependencies or for a check of other copies, and may start now
  * @param resets the node's guests that are to be reset, if they are still silent
  * @param resumes the node's paused guests that an operator has asked to start
@@ -46,6 +48,7 @@ public record NodeOrders(
         List<VmId> separations,
         Optional<WindowsOrder> windows,
         ReadingOrder reading,
+        List<RoleOrder> roles,
         List<VmId> cleared,
         List<VmId> resets,
         List<VmId> resumes,
@@ -65,6 +68,7 @@ public record NodeOrders(
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             Map.of(),
             List.of(),
             Optional.empty());
@@ -79,6 +83,7 @@ public record NodeOrders(
         closings = List.copyOf(closings);
         observations = List.copyOf(observations);
         separations = List.copyOf(separations);
+        roles = List.copyOf(roles);
         cleared = List.copyOf(cleared);
         resets = List.copyOf(resets);
         resumes = List.copyOf(resumes);

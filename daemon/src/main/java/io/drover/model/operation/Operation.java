@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * An operation requested by a user or by the cluster itself, with its steps and their outcomes.
@@ -30,6 +31,7 @@ import java.util.function.UnaryOperator;
  * @param requestId shared by retries of a request; empty if the request had none
  * @param stepPages how many {@link StepPage}s hold a stored record's steps; 0 once they are merged into it
  * @param policy what a drain or an evacuation does about the VMs that do not move live
+ * @param roles one per role of a Windows failover cluster that is to move
  */
 @RecordBuilder
 public record Operation(
@@ -51,7 +53,8 @@ public record Operation(
         String message,
         String requestId,
         int stepPages,
-        DrainPolicy policy) {
+        DrainPolicy policy,
+        List<RoleStep> roles) {
 
     /** The actor for the cluster's automatic actions. */
     public static final String SELF = "drover";
@@ -61,6 +64,7 @@ public record Operation(
 
     public Operation {
         steps = List.copyOf(steps);
+        roles = List.copyOf(roles);
     }
 
     /** Returns a builder for a new operation, with the cluster as its actor and no subject yet. */
@@ -76,6 +80,7 @@ public record Operation(
                 .failback(FailbackMode.NONE)
                 .policy(DrainPolicy.DEFAULT)
                 .steps(List.of())
+                .roles(List.of())
                 .message("")
                 .requestId("");
     }
@@ -156,6 +161,19 @@ public record Operation(
 
     public Operation withSteps(List<OperationStep> steps) {
         return OperationBuilder.builder(this).steps(steps).build();
+    }
+
+    public Operation withRoles(List<RoleStep> roles) {
+        return OperationBuilder.builder(this).roles(roles).build();
+    }
+
+    public boolean hasOpenRoles() {
+        return roles.stream().anyMatch(RoleStep::isOpen);
+    }
+
+    /** Returns the steps of its VMs, and then those of its roles. */
+    public List<OperationStep> shownSteps() {
+        return Stream.concat(steps.stream(), roles.stream().map(RoleStep::step)).toList();
     }
 
     /** Returns a finished copy. */

@@ -14,12 +14,27 @@ import java.util.stream.Stream;
  * @param incarnation that of the node when the roles were noted
  * @param roles those that run on the host, or did when that was last known
  * @param loss the last time that roles went down with the host
+ * @param away the roles that had to leave the host, and that a failback brings back
+ * @param isEmptied whether the node was paused there, and ran no role, when it last took part
  */
-public record WindowsNotes(String node, long incarnation, List<NotedRole> roles, Optional<RoleLoss> loss) {
-    public static final WindowsNotes NONE = new WindowsNotes("", 0, List.of(), Optional.empty());
+public record WindowsNotes(
+        String node,
+        long incarnation,
+        List<NotedRole> roles,
+        Optional<RoleLoss> loss,
+        List<AwayRole> away,
+        boolean isEmptied) {
+    public static final WindowsNotes NONE = new WindowsNotes("", 0, List.of(), Optional.empty(), List.of(), false);
 
     /** A role, by the name of its VM and by its own. */
     public record NotedRole(VmId vm, String group) {}
+
+    /**
+     * A role that had to leave the host.
+     *
+     * @param node the Windows node that it went to; empty until that is known
+     */
+    public record AwayRole(NotedRole role, String node) {}
 
     /**
      * Roles have gone down because their node left its Windows cluster.
@@ -42,6 +57,7 @@ public record WindowsNotes(String node, long incarnation, List<NotedRole> roles,
 
     public WindowsNotes {
         roles = List.copyOf(roles);
+        away = List.copyOf(away);
     }
 
     /** Returns the roles that the host has, and those that last went down with it. */

@@ -304,6 +304,7 @@ public final class CoordinatorSeat implements Election.Listener {
                 separations.due(node),
                 report.windows().flatMap(unused -> WindowsDrains.order(view.get(), node)),
                 report.windows().map(unused -> ReadingOrders.of(view.get())).orElse(ReadingOrder.NONE),
+                List.of(),
                 StartOrder.cleared(view, report),
                 GuestResets.due(view, report),
                 ResumeOrders.due(view, report),

@@ -286,7 +286,11 @@ class RecordCodecTest {
             boolean hasAlternative = field.getRealContainingOneof() != null
                     && message.hasOneof(field.getRealContainingOneof())
                     && !message.hasField(field);
-            if (hasAlternative || PHASES.contains(field.getName()) || OUTCOMES.contains(field.getName())) {
+            boolean isOfRolesOnly = field.getFullName().equals("drover.v1.OperationStep.role");
+            if (hasAlternative
+                    || isOfRolesOnly
+                    || PHASES.contains(field.getName())
+                    || OUTCOMES.contains(field.getName())) {
                 continue;
             }
             assertThat(message.getAllFields()).as(field.getFullName()).containsKey(field);

@@ -31,6 +31,7 @@ import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationState;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
+import io.drover.model.operation.RoleStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.BalanceMode;
@@ -293,8 +294,9 @@ final class Samples {
                         "HV1",
                         4,
                         List.of(role("sql1")),
-                        Optional.of(
-                                new WindowsNotes.RoleLoss(AT, true, List.of(role("sql2")), List.of(role("sql3"))))));
+                        Optional.of(new WindowsNotes.RoleLoss(AT, true, List.of(role("sql2")), List.of(role("sql3")))),
+                        List.of(new WindowsNotes.AwayRole(role("sql3"), "HV2")),
+                        true));
     }
 
     private static WindowsNotes.NotedRole role(String vm) {
@@ -451,7 +453,8 @@ final class Samples {
                 "1 VM is left",
                 "request-1",
                 2,
-                new DrainPolicy(true, true, Immovable.SAVE, true));
+                new DrainPolicy(true, true, Immovable.SAVE, true),
+                List.of(new RoleStep("SCVMM sql1 Resources", step())));
     }
 
     static Operation bareOperation() {
@@ -474,7 +477,8 @@ final class Samples {
                 "",
                 "",
                 0,
-                DrainPolicy.DEFAULT);
+                DrainPolicy.DEFAULT,
+                List.of());
     }
 
     private static OperationStep step() {

@@ -87,7 +87,9 @@ public final class RoleNotes {
                 WindowsClusters.nameOf(host),
                 answer.isPresent() ? host.record().incarnation() : before.incarnation(),
                 roles,
-                before.loss().map(loss -> followed(loss, false)));
+                before.loss().map(loss -> followed(loss, false)),
+                before.away(),
+                before.isEmptied());
     }
 
     private WindowsNotes whileOut() {
@@ -103,7 +105,9 @@ public final class RoleNotes {
                 WindowsClusters.nameOf(host),
                 before.incarnation(),
                 kept,
-                loss.map(known -> followed(known, known.isNodeOut())));
+                loss.map(known -> followed(known, known.isNodeOut())),
+                before.away(),
+                before.isEmptied());
     }
 
     private RoleLoss lose(List<NotedRole> lost) {

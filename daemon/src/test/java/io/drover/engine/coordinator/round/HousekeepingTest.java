@@ -51,7 +51,8 @@ class HousekeepingTest {
                 "1 of 1 moved",
                 "",
                 0,
-                DrainPolicy.DEFAULT);
+                DrainPolicy.DEFAULT,
+                List.of());
     }
 
     private static boolean touchesOperation(Proposal proposal) {
