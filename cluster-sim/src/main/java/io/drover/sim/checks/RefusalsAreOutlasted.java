@@ -44,7 +44,7 @@ final class RefusalsAreOutlasted extends Invariant {
         if (refused.remove(host)
                 && setback.isPresent()
                 && cluster.updates().firstFaultAt() > cluster.world().kernel().now()) {
-            long end = cluster.world().windows().repairEndsAt();
+            long end = cluster.world().windows().storage().repairEndsAt();
             if (end + NEXT_ATTEMPT
                     < begunAt + cluster.updates().terms().orElseThrow().limit().toNanos()) {
                 broken(host + " has failed, although the storage repair ends at " + Journal.seconds(end) + ": "

@@ -56,7 +56,7 @@ final class RolesAreEvacuated extends Invariant {
         return cluster.machine(node).health().compareTo(HealthLevel.CRITICAL) >= 0
                 && windows.pause(node).isEmpty()
                 && !windows.roles().on(node).isEmpty()
-                && windows.repairEndsAt() < lookedAt
+                && windows.pauseRefusal(node).isEmpty()
                 && isManaged(node)
                 && windows.nodes().stream().filter(other -> !other.equals(node)).allMatch(this::isWell)
                 && windows.nodes().stream().anyMatch(other -> !other.equals(node) && windows.takesRoles(other));

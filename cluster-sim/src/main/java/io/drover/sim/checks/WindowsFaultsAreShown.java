@@ -63,7 +63,7 @@ final class WindowsFaultsAreShown extends Invariant {
         windows.roles().all().stream()
                 .filter(role -> windows.roles().state(role) == RoleState.FAILED)
                 .forEach(role -> faults.add("the role " + role + " has failed"));
-        if (windows.volume() == VolumeState.NO_ACCESS) {
+        if (windows.parts().volume() == VolumeState.NO_ACCESS) {
             faults.add("a volume has no access");
         }
         return faults;

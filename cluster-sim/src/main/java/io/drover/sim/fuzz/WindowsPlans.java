@@ -7,6 +7,7 @@ import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.world.WindowsStorage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,7 @@ final class WindowsPlans {
                     new VmId("role" + (roles.size() + 1)), owner, GIB, dice.chance(monitored), List.of()));
         }
         Duration repair = Duration.ofSeconds(dice.chance(0.4) ? dice.between(20, 150) : 0);
-        return new ClusterPlan.Windows(nodes, dice.chance(0.85), repair, roles);
+        return new ClusterPlan.Windows(
+                nodes, dice.chance(0.85), Optional.of(WindowsStorage.Kind.S2D_2019), repair, roles);
     }
 }

@@ -13,6 +13,7 @@ import io.drover.sim.scenario.Scenario;
 import io.drover.sim.scenario.WindowsActs;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.world.Outsider;
+import io.drover.sim.world.WindowsStorage;
 import java.time.Duration;
 import java.util.List;
 
@@ -41,7 +42,7 @@ final class WindowsTroubles {
                         new WindowsActs.SharedVolume(VolumeState.NO_ACCESS),
                         new WindowsActs.SharedVolume(VolumeState.ONLINE));
             case 6 -> List.of(new WindowsActs.WindowsWitness(false), new WindowsActs.WindowsWitness(true));
-            case 7 -> List.of(new WindowsActs.StorageRepair(Duration.ofNanos(length)));
+            case 7 -> List.of(new WindowsActs.StorageRepair(Duration.ofNanos(length), WindowsStorage.Work.REPAIR));
             case 8 ->
                 List.of(new Act.Press(role, Outsider.Button.TURN_OFF), new Act.Press(role, Outsider.Button.START));
             default -> List.of(new Act.Probe(node, HealthLevel.CRITICAL), new Act.Probe(node, HealthLevel.HEALTHY));

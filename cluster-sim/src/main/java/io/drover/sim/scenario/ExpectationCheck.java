@@ -4,7 +4,10 @@ import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.Maintenance;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultKind;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.text.Words;
 import io.drover.model.windows.WindowsState;
 import io.drover.sim.world.World;
 import java.time.Duration;
@@ -17,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Compares a scenario's outcome with its expectations. */
 public final class ExpectationCheck {
@@ -72,6 +76,18 @@ public final class ExpectationCheck {
                 .forEach((vm, state) -> verdicts.state(
                         "role " + vm, state, world.windows().roles().state(vm)));
         return verdicts.broken;
+    }
+
+    /** Describes how the problems of the status differ from those expected. It is empty while nobody coordinates. */
+    static Optional<String> ofStatus(Set<FaultKind> expected, Optional<List<Fault>> problems) {
+        if (problems.map(all -> all.stream().map(Fault::kind).collect(Collectors.toSet()))
+                .equals(Optional.of(expected))) {
+            return Optional.empty();
+        }
+        return Optional.of("problems: "
+                + problems.map(all -> all.stream().map(Fault::key).toList().toString())
+                        .orElse("no status")
+                + " (expected: " + expected.stream().map(Words::of).toList() + ")");
     }
 
     private void state(String subject, WindowsState expected, WindowsState found) {

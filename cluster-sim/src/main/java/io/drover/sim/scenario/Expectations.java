@@ -2,6 +2,7 @@ package io.drover.sim.scenario;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.problem.FaultKind;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsNodeState;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.Set;
  * @param maxOutage the longest outage allowed for each VM
  * @param separate groups in which no two VMs share a node
  * @param together groups in which all VMs share one node
+ * @param problems exactly the kinds of the problems in the status; not checked if absent
  */
 public record Expectations(
         Map<VmId, OfVm> vms,
@@ -29,7 +31,8 @@ public record Expectations(
         List<List<VmId>> together,
         OfUpdate update,
         Map<NodeId, WindowsNodeState> windowsNodes,
-        Map<VmId, RoleState> roles) {
+        Map<VmId, RoleState> roles,
+        Optional<Set<FaultKind>> problems) {
 
     /**
      * Exactly the hosts that the last rolling update has reached in each way. Empty values are not checked.
@@ -69,5 +72,14 @@ public record Expectations(
 
     /** No expectations. */
     public static final Expectations NONE = new Expectations(
-            Map.of(), Map.of(), Optional.empty(), Map.of(), List.of(), List.of(), OfUpdate.ANY, Map.of(), Map.of());
+            Map.of(),
+            Map.of(),
+            Optional.empty(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            OfUpdate.ANY,
+            Map.of(),
+            Map.of(),
+            Optional.empty());
 }

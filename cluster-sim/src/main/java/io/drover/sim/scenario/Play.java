@@ -12,6 +12,7 @@ import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.operation.Operation;
+import io.drover.model.problem.Fault;
 import io.drover.model.text.Words;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.VmRecord;
@@ -26,12 +27,14 @@ import io.drover.sim.shell.Ledger;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Plays a scenario in virtual time. */
@@ -63,11 +66,15 @@ public final class Play {
         this.cluster = new SimCluster(scenario.plan(), scenario.seed(), defects, journalKept);
         this.kernel = cluster.world().kernel();
         this.checks = Checks.of(cluster);
-        checks.watch((view, since) -> Diagnosis.of(view, Validation.NONE, since).problems());
+        checks.watch(Play::problems);
         checks.compare(new SimAvailability(cluster));
         this.stage = new Stage(cluster);
         this.recovery = new RecoveryCheck(scenario, cluster, checks, stage, () -> storedAt);
         cluster.world().ensemble().writes().observe((writer, epoch, changed) -> changed.forEach(this::changed));
+    }
+
+    private static List<Fault> problems(ClusterView view, Function<VmId, Optional<Instant>> since) {
+        return Diagnosis.of(view, Validation.NONE, since).problems();
     }
 
     /** Plays a scenario, and compares its end with the expectations. */
@@ -178,6 +185,11 @@ public final class Play {
                 fenced,
                 view.map(this::workingUnseen).orElse(Set.of())));
         broken.addAll(ExpectationCheck.ofWorld(scenario.expectations(), cluster.world()));
+        scenario.expectations()
+                .problems()
+                .flatMap(kinds ->
+                        ExpectationCheck.ofStatus(kinds, view.map(known -> problems(known, vm -> Optional.empty()))))
+                .ifPresent(broken::add);
         for (Violation violation : violations) {
             broken.add("broken promise '" + violation.invariant() + "' at " + Journal.seconds(violation.atNanos())
                     + ": " + violation.text());

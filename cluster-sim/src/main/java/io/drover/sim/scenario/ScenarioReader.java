@@ -6,6 +6,7 @@ import io.drover.config.ValueKind;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.Immovable;
+import io.drover.model.problem.FaultKind;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
@@ -98,7 +99,10 @@ public final class ScenarioReader {
         Scenario scenario = new Scenario(
                 root.optional("name", ValueKind.TEXT, String.valueOf(file.getFileName())),
                 root.optional("seed", ScenarioValues.SEED, 1L),
-                plan(guests, settings(cluster, levelOf(guests, timeline, windows.isPresent())), windows),
+                plan(
+                        guests,
+                        settings(cluster, levelOf(guests, timeline, windows.isPresent())),
+                        windowsFields.cluster(root)),
                 root.section("faultRates").flatMap(FAULT_RATES::readWhole).orElse(FaultRates.FAIR),
                 faults(cluster.vm, cluster.node),
                 timeline,
@@ -327,28 +331,29 @@ public final class ScenarioReader {
         Expectations expectations = new Expectations(
                 ofVms,
                 ofNodes,
-                nodeSet(section, "fenced", node),
+                setOf(section, "fenced", node),
                 outages,
                 section.lists("separate", vm),
                 section.lists("together", vm),
                 section.section("update").map(update -> ofUpdate(update, node)).orElse(Expectations.OfUpdate.ANY),
                 states(section, "windowsNodes", windows.node, WindowsNodeState.values()),
-                states(section, "roles", windows.role, RoleState.values()));
+                states(section, "roles", windows.role, RoleState.values()),
+                setOf(section, "problems", ScenarioValues.constant(FaultKind.values())));
         section.finish();
         return expectations;
     }
 
     private static Expectations.OfUpdate ofUpdate(Section section, ValueKind<NodeId> node) {
         Expectations.OfUpdate update = new Expectations.OfUpdate(
-                nodeSet(section, "done", node), nodeSet(section, "failed", node), nodeSet(section, "patched", node));
+                setOf(section, "done", node), setOf(section, "failed", node), setOf(section, "patched", node));
         section.finish();
         return update;
     }
 
-    /** An empty list expects no node, and a missing one nothing. */
-    private static Optional<Set<NodeId>> nodeSet(Section section, String key, ValueKind<NodeId> node) {
+    /** An empty list expects none, and a missing one nothing. */
+    private static <T extends Comparable<T>> Optional<Set<T>> setOf(Section section, String key, ValueKind<T> kind) {
         return section.has(key) || section.isList(key)
-                ? Optional.of(new TreeSet<>(section.list(key, node)))
+                ? Optional.of(new TreeSet<>(section.list(key, kind)))
                 : Optional.empty();
     }
 

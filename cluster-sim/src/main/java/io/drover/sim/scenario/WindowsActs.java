@@ -2,10 +2,16 @@ package io.drover.sim.scenario;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.settings.Signal;
 import io.drover.model.windows.VolumeState;
 import io.drover.sim.world.SimWindowsCluster;
+import io.drover.sim.world.WindowsParts;
 import io.drover.sim.world.WindowsRoles;
+import io.drover.sim.world.WindowsSignals;
+import io.drover.sim.world.WindowsStorage;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** What can happen in a Windows cluster. {@link WindowsFields} has their names in a scenario file. */
 public final class WindowsActs {
@@ -55,11 +61,110 @@ public final class WindowsActs {
         }
     }
 
-    /** A storage repair begins, during which Windows pauses no node. */
-    public record StorageRepair(Duration length) implements Act.InWindows {
+    /** A person starts a node with a forced quorum, or that state ends. */
+    public record ForcedQuorum(NodeId node, boolean isOn) implements Act.InWindows {
         @Override
         public void happenIn(SimWindowsCluster windows) {
-            windows.repair(length.toNanos());
+            windows.forceQuorum(node, isOn);
+        }
+    }
+
+    /** A storage job begins. */
+    public record StorageRepair(Duration length, WindowsStorage.Work work) implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.storage().begin(work, length.toNanos());
+        }
+    }
+
+    /** A person puts a node's disks into storage maintenance mode, or takes them out. */
+    public record StorageMaintenance(NodeId node, boolean isOn) implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.storage().maintain(node, isOn);
+        }
+    }
+
+    /** A virtual disk that holds no role's files changes its state. */
+    public record VirtualDiskFault(WindowsStorage.VirtualDisk state) implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.storage().set(state);
+        }
+    }
+
+    /** The storage pool changes its state. */
+    public record PoolFault(WindowsStorage.Pool state) implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.storage().set(state);
+        }
+    }
+
+    /** One of a node's disks in the pool changes its state. */
+    public record PoolDiskFault(NodeId node, WindowsStorage.Disk state) implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.storage().set(node, state);
+        }
+    }
+
+    /** A Cluster Shared Volume fills up, or gets space again. */
+    public record VolumeSpace(int percentFull) implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.parts().fill(percentFull);
+        }
+    }
+
+    /** The backup of a Cluster Shared Volume begins or ends. */
+    public record VolumeBackup(boolean isOn) implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.parts().backUp(isOn);
+        }
+    }
+
+    /** The cluster's second network changes its state, or one that it does not use. */
+    public record NetworkFault(WindowsParts.Net state, boolean isUnused) implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.parts().network(state, isUnused);
+        }
+    }
+
+    /** A node's interface in the second network fails, or works again. */
+    public record InterfaceFault(NodeId node, boolean isUp) implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.parts().connect(node, isUp);
+        }
+    }
+
+    /** A group that is no VM changes its state. */
+    public record GroupFault(WindowsParts.Group state) implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.parts().group(state);
+        }
+    }
+
+    /** From now on, the queries of a signal end in this way, on one node or on all. */
+    public record QueryFault(Signal signal, WindowsSignals.Answer answer, Duration delay, Optional<NodeId> node)
+            implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            node.map(List::of)
+                    .orElseGet(windows::nodes)
+                    .forEach(each -> windows.signals().respond(each, signal, answer, delay.toNanos()));
+        }
+    }
+
+    /** A person limits a role to these nodes and its owner. An empty list allows all. */
+    public record PossibleOwners(VmId vm, List<NodeId> nodes) implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.roles().possibleOwners(vm, nodes);
         }
     }
 
@@ -83,7 +188,7 @@ public final class WindowsActs {
     public record SharedVolume(VolumeState state) implements Act.InWindows {
         @Override
         public void happenIn(SimWindowsCluster windows) {
-            windows.volume(state);
+            windows.parts().volume(state);
         }
     }
 }

@@ -11,6 +11,7 @@ import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
 import io.drover.sim.world.SimLocalDisks;
 import io.drover.sim.world.SimShares;
+import io.drover.sim.world.WindowsStorage;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -169,9 +170,15 @@ public record ClusterPlan(
      * A Windows failover cluster on some of the hosts.
      *
      * @param hasWitness whether a file share or disk witness votes in it
-     * @param storageRepair how long no node can be paused after one has returned
+     * @param storage empty for a SAN
+     * @param storageRepair how long the repair takes after a node's disks have returned
      */
-    public record Windows(List<NodeId> nodes, boolean hasWitness, Duration storageRepair, List<Role> roles) {
+    public record Windows(
+            List<NodeId> nodes,
+            boolean hasWitness,
+            Optional<WindowsStorage.Kind> storage,
+            Duration storageRepair,
+            List<Role> roles) {
         public Windows {
             nodes = List.copyOf(nodes);
             roles = List.copyOf(roles);

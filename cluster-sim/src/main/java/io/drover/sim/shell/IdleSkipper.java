@@ -70,7 +70,8 @@ final class IdleSkipper {
             stride = kernel.now() - leaptTo > CATCHING_UP ? FIRST : stride;
             return false;
         }
-        long length = quietLength(Math.min(isServerAway() ? FIRST : stride, latest - kernel.now()));
+        long length =
+                quietLength(Math.min(isServerAway() || hasWindowsCluster() ? FIRST : stride, latest - kernel.now()));
         if (length < SHORTEST) {
             stride = FIRST;
             return false;
@@ -98,6 +99,11 @@ final class IdleSkipper {
                         .anyMatch(host -> cluster.agent(host).isEmpty());
     }
 
+    /** Its nodes read its signals at times of their own, and count how long each fault has lasted. */
+    private boolean hasWindowsCluster() {
+        return !cluster.world().windows().nodes().isEmpty();
+    }
+
     private boolean isQuiet() {
         return cluster.world().ensemble().isSettled()
                 && cluster.world().eras().isSettled()
@@ -115,7 +121,7 @@ final class IdleSkipper {
     /** Windows acts by itself, and the agents learn of that only at their next polls. */
     private boolean isWindowsReported() {
         SimWindowsCluster windows = cluster.world().windows();
-        return windows.nodes().isEmpty()
+        return !hasWindowsCluster()
                 || kernel.now() - Math.max(windows.changedAt(), cluster.disturbedAt()) > WINDOWS_REPORTED;
     }
 

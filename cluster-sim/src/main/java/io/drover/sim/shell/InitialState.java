@@ -18,6 +18,7 @@ import io.drover.model.vm.VmSpec;
 import io.drover.node.port.Disk;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.SimShares;
+import io.drover.sim.world.WindowsStorage;
 import io.drover.sim.world.World;
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +80,7 @@ final class InitialState {
                 .form(
                         windows.nodes(),
                         windows.hasWitness(),
+                        windows.storage().orElse(WindowsStorage.Kind.SAN),
                         windows.storageRepair().toNanos());
         for (ClusterPlan.Role role : windows.roles()) {
             VmSpec spec = world.windows()

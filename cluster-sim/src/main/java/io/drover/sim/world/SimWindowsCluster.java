@@ -24,6 +24,8 @@ import java.util.TreeSet;
  * until it is {@linkplain #form formed}. Times are virtual, in nanoseconds.
  */
 public final class SimWindowsCluster {
+    static final String NAME = "WINDOWS";
+
     private static final long SECOND = 1_000_000_000L;
 
     /** How long Windows leaves an isolated node its roles by default. */
@@ -32,16 +34,14 @@ public final class SimWindowsCluster {
     private final World world;
     private final WindowsQuorum quorum;
     private final WindowsRoles roles;
+    private final WindowsStorage storage;
+    private final WindowsParts parts;
     private final WindowsSignals signals;
     private final Map<NodeId, Long> isolatedUntil = new TreeMap<>();
     private final Set<NodeId> quarantined = new TreeSet<>();
     private final Map<NodeId, Pause> pauses = new TreeMap<>();
     private final Map<NodeId, Long> outSince = new TreeMap<>();
     private final List<Listener> listeners = new ArrayList<>();
-    private VolumeState volume = VolumeState.ONLINE;
-    private boolean hasWitness;
-    private long repairTime;
-    private long repairEndsAt;
     private long changedAt;
 
     /**
@@ -67,19 +67,19 @@ public final class SimWindowsCluster {
         this.world = world;
         this.quorum = new WindowsQuorum(world);
         this.roles = new WindowsRoles(world, this, quorum, dice);
-        this.signals = new WindowsSignals(world, this);
+        this.signals = new WindowsSignals(this);
+        this.storage = new WindowsStorage(world, this);
+        this.parts = new WindowsParts(this);
     }
 
     /**
      * Creates the cluster.
      *
-     * @param repairTime how long its storage is repaired whenever a node has returned
+     * @param repairTime how long its storage is repaired whenever a node's disks have returned
      */
-    public void form(List<NodeId> nodes, boolean hasWitness, long repairTime) {
-        this.hasWitness = hasWitness;
-        this.repairTime = repairTime;
-        nodes.forEach(quorum::add);
-        quorum.witness(hasWitness);
+    public void form(List<NodeId> nodes, boolean hasWitness, WindowsStorage.Kind kind, long repairTime) {
+        storage.form(kind, repairTime);
+        quorum.form(nodes, hasWitness);
         var unused = world.kernel().every(0, SECOND, this::advance);
     }
 
@@ -99,12 +99,29 @@ public final class SimWindowsCluster {
         return signals;
     }
 
+    public WindowsStorage storage() {
+        return storage;
+    }
+
+    public WindowsParts parts() {
+        return parts;
+    }
+
     public boolean hasWitness() {
-        return hasWitness;
+        return quorum.hasWitness();
     }
 
     public boolean isWitnessOnline() {
-        return quorum.hasWitness();
+        return quorum.isWitnessOnline();
+    }
+
+    public boolean isQuorumForced() {
+        return quorum.isForced();
+    }
+
+    /** Returns whether the other nodes would keep their quorum if this one shut down in order. */
+    public boolean outlasts(NodeId node) {
+        return quorum.outlasts(node);
     }
 
     public void listen(Listener listener) {
@@ -157,16 +174,6 @@ public final class SimWindowsCluster {
         return quorum.isActive(node) && roles.canDrain(node);
     }
 
-    /** Returns when the latest storage repair ends or has ended. */
-    public long repairEndsAt() {
-        return repairEndsAt;
-    }
-
-    /** Returns the state of the volume that {@link #volume(VolumeState)} changes. */
-    public VolumeState volume() {
-        return volume;
-    }
-
     /** Returns when a node or role was last changing. */
     public long changedAt() {
         return changedAt;
@@ -179,14 +186,14 @@ public final class SimWindowsCluster {
         }
         return WindowsCluster.seenBy(
                 computer(self),
-                "WINDOWS",
+                NAME,
                 nodes().stream()
                         .map(node -> new WindowsCluster.Node(computer(node), state(node)))
                         .toList(),
                 roles.all().stream().map(vm -> described(vm, self)).toList(),
                 List.of(
                         new WindowsCluster.Volume("Volume1", VolumeState.ONLINE),
-                        new WindowsCluster.Volume("Volume2", volume)));
+                        new WindowsCluster.Volume("Volume2", parts.volume())));
     }
 
     private WindowsCluster.Role described(VmId vm, NodeId self) {
@@ -208,10 +215,10 @@ public final class SimWindowsCluster {
                 return SimHypervisor.failure(
                         HypervisorException.Kind.UNREACHABLE, "the cluster service is not running");
             }
-            boolean isRefused = order.failback().isEmpty() && refusesPause(node);
-            listeners.forEach(listener -> listener.ordered(node, order, isRefused));
-            if (isRefused) {
-                return SimHypervisor.failure(HypervisorException.Kind.FAILED, "a clustered space is degraded");
+            Optional<String> refusal = order.failback().isEmpty() ? pauseRefusal(node) : Optional.empty();
+            listeners.forEach(listener -> listener.ordered(node, order, refusal.isPresent()));
+            if (refusal.isPresent()) {
+                return SimHypervisor.failure(HypervisorException.Kind.FAILED, refusal.get());
             }
             order.failback()
                     .ifPresentOrElse(mode -> resume(node, mode == FailbackMode.IMMEDIATE), () -> drain(node, true));
@@ -246,7 +253,7 @@ public final class SimWindowsCluster {
 
     /** Pauses and drains a node as a person does, unless Windows refuses. */
     public void pauseByHand(NodeId node) {
-        if (answersOn(node) && !refusesPause(node)) {
+        if (answersOn(node) && pauseRefusal(node).isEmpty()) {
             drain(node, false);
         }
     }
@@ -258,16 +265,22 @@ public final class SimWindowsCluster {
         }
     }
 
-    private boolean refusesPause(NodeId node) {
-        return !pauses.containsKey(node) && world.kernel().now() < repairEndsAt;
+    /** Returns why Windows refuses to pause a node. It looks neither at the witness, nor at networks or memory. */
+    public Optional<String> pauseRefusal(NodeId node) {
+        if (pauses.containsKey(node)) {
+            return Optional.empty();
+        } else if (nodes().stream().noneMatch(other -> !other.equals(node) && state(other) == WindowsNodeState.UP)) {
+            return Optional.of("no other node is up");
+        }
+        return Optional.of("a clustered space is degraded").filter(unused -> storage.refusesPause());
     }
 
     private void drain(NodeId node, boolean isByDrover) {
         if (state(node) != WindowsNodeState.DRAINING) {
             Pause fresh = new Pause(isByDrover, world.kernel().now(), WindowsNodeState.PAUSED);
             pauses.put(node, pause(node).orElse(fresh).in(WindowsNodeState.DRAINING));
-
             note(node + " is draining");
+            storage.follow();
         }
     }
 
@@ -275,6 +288,7 @@ public final class SimWindowsCluster {
         if (pauses.remove(node) != null) {
             roles.resumed(node, failsBack);
             note(node + " is resumed" + (failsBack ? ", with failback" : ""));
+            storage.follow();
         }
     }
 
@@ -304,22 +318,12 @@ public final class SimWindowsCluster {
 
     /** Takes the witness away, or gives it back to a cluster that has one. */
     public void witness(boolean isUp) {
-        quorum.witness(hasWitness && isUp);
+        quorum.witness(isUp);
     }
 
-    /** Sets the state of a Cluster Shared Volume that holds no role's files. */
-    public void volume(VolumeState state) {
-        volume = state;
-    }
-
-    /** Begins a storage repair. No node can be paused while it lasts. */
-    public void repair(long length) {
-        long end = world.kernel().now() + length;
-        if (length > 0 && end > repairEndsAt) {
-            repairEndsAt = end;
-            note("a storage repair begins");
-            world.kernel().plan(end, () -> changedAt = world.kernel().now());
-        }
+    /** Starts a node with a forced quorum, or ends that state. */
+    public void forceQuorum(NodeId node, boolean isOn) {
+        quorum.force(node, isOn);
     }
 
     /** Ends every fault, and every repair. Pauses stay. */
@@ -329,9 +333,10 @@ public final class SimWindowsCluster {
         roles.all().forEach(vm -> roles.fail(vm, false));
         roles.all().forEach(vm -> roles.migrations(vm, WindowsRoles.Outcome.WORKS));
         witness(true);
-        volume = VolumeState.ONLINE;
-        repairTime = 0;
-        repairEndsAt = Math.min(repairEndsAt, world.kernel().now());
+        nodes().forEach(node -> quorum.force(node, false));
+        storage.mend();
+        parts.mend();
+        signals.mend();
     }
 
     /** Called when a host's operating system ends, or has started. */
@@ -348,8 +353,8 @@ public final class SimWindowsCluster {
         for (NodeId joined : quorum.advance()) {
             isolatedUntil.remove(joined);
             note(joined + " has joined");
-            repair(repairTime);
         }
+        storage.follow();
         isolatedUntil.values().removeIf(end -> end <= world.kernel().now());
         for (NodeId node : nodes()) {
             if (quarantined.contains(node) && !delaysShutdown(node)) {
@@ -373,7 +378,7 @@ public final class SimWindowsCluster {
         }
     }
 
-    private void note(String text) {
+    void note(String text) {
         changedAt = world.kernel().now();
         world.journal().note("Windows: " + text);
     }

@@ -13,7 +13,8 @@ import java.util.TreeSet;
 
 /**
  * Decides which nodes take part in a simulated Windows cluster. As with dynamic quorum, only the current members vote.
- * The witness breaks a tie; without it, the half with the first member wins. Times are in nanoseconds.
+ * The witness breaks a tie; without it, the half with the first member wins. A configured witness keeps the total at
+ * three or more, so that no node runs alone while it has failed. Times are in nanoseconds.
  */
 final class WindowsQuorum {
     /** How long heartbeats may be missing before a node is removed. */
@@ -32,25 +33,50 @@ final class WindowsQuorum {
     private final TreeSet<NodeId> voters = new TreeSet<>();
 
     private boolean hasWitness;
+    private boolean isWitnessUp = true;
+    private boolean isForced;
 
     WindowsQuorum(World world) {
         this.world = world;
     }
 
-    void add(NodeId node) {
-        nodes.add(node);
-        if (world.machine(node).isUp()) {
-            members.add(node);
-            voters.add(node);
-        }
+    void form(List<NodeId> all, boolean hasWitness) {
+        this.hasWitness = hasWitness;
+        nodes.addAll(all);
+        all.stream().filter(node -> world.machine(node).isUp()).forEach(members::add);
+        voters.addAll(members);
     }
 
     List<NodeId> nodes() {
         return Collections.unmodifiableList(nodes);
     }
 
-    void witness(boolean votes) {
-        hasWitness = votes;
+    void witness(boolean isUp) {
+        isWitnessUp = isUp;
+    }
+
+    boolean isWitnessOnline() {
+        return hasWitness && isWitnessUp;
+    }
+
+    /** Without a quorum, the node becomes the only voter. */
+    void force(NodeId node, boolean isOn) {
+        isForced = isOn;
+        if (isOn && members.isEmpty()) {
+            voters.clear();
+            voters.add(node);
+        }
+    }
+
+    boolean isForced() {
+        return isForced;
+    }
+
+    boolean outlasts(NodeId leaving) {
+        List<NodeId> others = nodes.stream()
+                .filter(node -> !node.equals(leaving) && isActive(node))
+                .toList();
+        return !others.isEmpty() && !needsFailedWitness(others);
     }
 
     boolean hasWitness() {
@@ -135,8 +161,13 @@ final class WindowsQuorum {
 
     private boolean hasQuorum(List<NodeId> group) {
         long twice = 2 * group.stream().filter(voters::contains).count();
-        boolean winsTie = hasWitness ? isAttached(group.get(0)) : voters.isEmpty() || group.contains(voters.first());
-        return twice > voters.size() || (twice == voters.size() && winsTie);
+        boolean winsTie =
+                isWitnessOnline() ? isAttached(group.get(0)) : voters.isEmpty() || group.contains(voters.first());
+        return !needsFailedWitness(group) && (twice > voters.size() || (twice == voters.size() && winsTie));
+    }
+
+    private boolean needsFailedWitness(List<NodeId> group) {
+        return hasWitness && !isWitnessUp && !isForced && group.size() == 1;
     }
 
     private boolean runsService(NodeId node) {

@@ -49,7 +49,7 @@ public final class WindowsRoles {
 
     private static final class Role {
         private final VmId vm;
-        private final List<NodeId> possibleOwners;
+        private List<NodeId> possibleOwners;
 
         /** The nodes on which its current start or move has failed. */
         private final Set<NodeId> tried = new HashSet<>();
@@ -136,6 +136,13 @@ public final class WindowsRoles {
 
     public List<NodeId> possibleOwners(VmId vm) {
         return role(vm).possibleOwners;
+    }
+
+    /** Limits where a role may go from now on. Its owner stays a possible one. Empty for all nodes. */
+    public void possibleOwners(VmId vm, List<NodeId> nodes) {
+        role(vm).possibleOwners = quorum.nodes().stream()
+                .filter(node -> nodes.isEmpty() || nodes.contains(node) || node.equals(owner(vm)))
+                .toList();
     }
 
     /** Returns the memory of a role's guest in bytes, which is 0 while it is off or saved. */

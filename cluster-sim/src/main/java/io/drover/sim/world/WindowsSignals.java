@@ -6,41 +6,87 @@ import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
 import io.drover.model.windows.SignalReading;
 import io.drover.sim.kernel.Program;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** What agents read of a simulated Windows cluster, apart from its nodes and roles. Times are in nanoseconds. */
 public final class WindowsSignals {
-    private static final long QUERIES = 300_000_000L;
-    private static final long TIB = 1L << 40;
+    /** A round of all signals fits between two skips of idle time. */
+    private static final long QUERIES = 50_000_000L;
 
-    private final World world;
+    private static final Response USUAL = new Response(Answer.COMPLETE, 0);
+
     private final SimWindowsCluster cluster;
+    private final Map<Query, Response> responses = new HashMap<>();
 
-    WindowsSignals(World world, SimWindowsCluster cluster) {
-        this.world = world;
+    /** How a signal's queries end. */
+    public enum Answer {
+        COMPLETE,
+        REFUSED,
+        /** They list nothing, although that cannot be. */
+        EMPTY
+    }
+
+    private record Query(NodeId node, Signal signal) {}
+
+    private record Response(Answer answer, long delay) {}
+
+    WindowsSignals(SimWindowsCluster cluster) {
         this.cluster = cluster;
+    }
+
+    /** Decides how a node's queries of a signal end from now on, and how much longer they take. */
+    public void respond(NodeId node, Signal signal, Answer answer, long delay) {
+        responses.put(new Query(node, signal), new Response(answer, delay));
+    }
+
+    public Answer answer(NodeId node, Signal signal) {
+        return response(node, signal).answer();
+    }
+
+    public long delay(NodeId node, Signal signal) {
+        return response(node, signal).delay();
+    }
+
+    /** No storage query is sent without Storage Spaces Direct. */
+    private Response response(NodeId node, Signal signal) {
+        return signal.isSlow() && !cluster.storage().isSpacesDirect()
+                ? USUAL
+                : responses.getOrDefault(new Query(node, signal), USUAL);
+    }
+
+    void mend() {
+        responses.clear();
     }
 
     /** Answers with what was true when the reading began, which is the oldest that a real one can be. */
     public void read(NodeId node, Program caller, Signal signal, Consumer<SignalReading> done) {
-        SignalReading reading = cluster.answersOn(node)
-                ? SignalReading.of(signal, parts(node, signal))
-                : SignalReading.unknown(signal, "the cluster service is not running");
-        caller.softly(QUERIES, () -> done.accept(reading));
+        SignalReading reading = reading(node, signal);
+        caller.softly(QUERIES + delay(node, signal), () -> done.accept(reading));
+    }
+
+    private SignalReading reading(NodeId node, Signal signal) {
+        if (!cluster.answersOn(node)) {
+            return SignalReading.unknown(signal, "the cluster service is not running");
+        }
+        return switch (answer(node, signal)) {
+            case COMPLETE -> SignalReading.of(signal, parts(node, signal));
+            case REFUSED -> SignalReading.unknown(signal, "access is denied");
+            case EMPTY -> SignalReading.unknown(signal, "Windows lists nothing");
+        };
     }
 
     private List<ObservedPart> parts(NodeId self, Signal signal) {
         return switch (signal) {
-            case STORAGE -> storage();
-            case POOL ->
-                List.of(ObservedPart.of(PartState.POOL_HEALTHY, "S2D on WINDOWS")
-                        .withBytes(4 * TIB, 8 * TIB));
-            case WITNESS -> List.of(witness());
-            case VOLUMES -> List.of(space("Volume1"), space("Volume2"));
-            case NETWORKS -> List.of(ObservedPart.of(PartState.NETWORK_UP, "Cluster Network 1"));
-            case GROUPS ->
-                List.of(ObservedPart.of(PartState.GROUP_ONLINE, "Cluster Group", SimWindowsCluster.computer(self)));
+            case STORAGE -> cluster.storage().virtualDisks();
+            case POOL -> cluster.storage().poolAndDisks();
+            case WITNESS -> votes();
+            case VOLUMES -> cluster.parts().volumes();
+            case NETWORKS -> cluster.parts().networks();
+            case GROUPS -> cluster.parts().groups(SimWindowsCluster.computer(firstActiveNode()));
             case OWNERS ->
                 cluster.roles().on(self).stream()
                         .map(vm -> new ObservedPart(
@@ -53,25 +99,21 @@ public final class WindowsSignals {
         };
     }
 
-    private List<ObservedPart> storage() {
-        ObservedPart kind = ObservedPart.of(PartState.SPACES_DIRECT_BEFORE_2022, "");
-        return world.kernel().now() < cluster.repairEndsAt()
-                ? List.of(
-                        kind,
-                        ObservedPart.of(PartState.VIRTUAL_DISK_DEGRADED, "Volume1"),
-                        ObservedPart.of(PartState.REPAIR_RUNNING, "Volume1-Repair"))
-                : List.of(kind, ObservedPart.of(PartState.VIRTUAL_DISK_HEALTHY, "Volume1"));
+    private NodeId firstActiveNode() {
+        return cluster.nodes().stream().filter(cluster::answersOn).findFirst().orElseThrow();
     }
 
-    private ObservedPart witness() {
+    private List<ObservedPart> votes() {
         PartState state = cluster.isWitnessOnline() ? PartState.WITNESS_ONLINE : PartState.WITNESS_NOT_ONLINE;
-        return cluster.hasWitness()
-                ? new ObservedPart(state, "File Share Witness", computers(cluster.nodes()), 0, 0)
-                : new ObservedPart(PartState.NO_WITNESS, "", computers(cluster.nodes()), 0, 0);
-    }
-
-    private static ObservedPart space(String volume) {
-        return ObservedPart.of(PartState.VOLUME_SPACE, volume).withBytes(TIB / 2, TIB);
+        List<ObservedPart> parts = new ArrayList<>();
+        parts.add(
+                cluster.hasWitness()
+                        ? new ObservedPart(state, "File Share Witness", computers(cluster.nodes()), 0, 0)
+                        : new ObservedPart(PartState.NO_WITNESS, "", computers(cluster.nodes()), 0, 0));
+        if (cluster.isQuorumForced()) {
+            parts.add(ObservedPart.of(PartState.QUORUM_FORCED, SimWindowsCluster.NAME));
+        }
+        return parts;
     }
 
     private static List<String> computers(List<NodeId> nodes) {
