@@ -50,11 +50,11 @@ public final class SignalHistory {
 
     /** Adds a reading, and returns what the host reports from now on. */
     public SignalReport add(SignalReading reading, Instant begunAt, String occasion, Absences absences) {
-        followStates(reading, begunAt, isRecent(absences.awayAt(), begunAt));
-        unknownSince = reading.isComplete() ? Optional.empty() : unknownSince.or(() -> Optional.of(begunAt));
         if (reading.signal() == Signal.STORAGE) {
             followStorage(reading, begunAt, occasion, isRecent(absences.pausedAt(), begunAt));
         }
+        followStates(reading, begunAt, isRecent(absences.awayAt(), begunAt));
+        unknownSince = reading.isComplete() ? Optional.empty() : unknownSince.or(() -> Optional.of(begunAt));
         return new SignalReport(reading, occasion, lasting, course(begunAt));
     }
 
@@ -95,7 +95,11 @@ public final class SignalHistory {
         if (!damaged.isEmpty()) {
             long bytes = damaged.stream().mapToLong(ObservedPart::usedBytes).sum();
             Damage before = damage.orElse(new Damage(isNodePaused, bytes, now));
-            damage = Optional.of(before.bytes() == bytes ? before : new Damage(before.isAfterPause(), bytes, now));
+            // The first reading may be ahead of the poll that shows the pause.
+            boolean wasConfirmed = lasting.stream().anyMatch(PartState::lacksRedundancy);
+            boolean isAfterPause = before.isAfterPause() || (isNodePaused && !wasConfirmed);
+            Instant advancedAt = before.bytes() == bytes ? before.advancedAt() : now;
+            damage = Optional.of(new Damage(isAfterPause, bytes, advancedAt));
         } else if (reading.isComplete()) {
             damage = Optional.empty();
         }

@@ -30,6 +30,15 @@ public record SignalReport(SignalReading reading, String occasion, Set<PartState
         lasting = Collections.unmodifiableSet(new TreeSet<>(lasting));
     }
 
+    /** Returns it as it counts at an occasion. One from before is incomplete, because anything may have happened since. */
+    SignalReport at(String current) {
+        if (occasion.equals(current) || !reading.isComplete()) {
+            return this;
+        }
+        SignalReading earlier = new SignalReading(signal(), reading.parts(), "it is being read again");
+        return new SignalReport(earlier, occasion, lasting, course == Course.SETTLED ? Course.CHANGING : course);
+    }
+
     public Signal signal() {
         return reading.signal();
     }

@@ -99,9 +99,18 @@ class SignalHistoryTest {
     @Test
     void aLaterPauseDoesNotExplainEarlierDamage() {
         read(0, VIRTUAL_DISK_DEGRADED);
-        see(10, WindowsNodeState.PAUSED);
+        read(10, VIRTUAL_DISK_DEGRADED);
+        see(15, WindowsNodeState.PAUSED);
 
         assertThat(read(20, VIRTUAL_DISK_DEGRADED).course()).isEqualTo(Course.CHANGING);
+    }
+
+    @Test
+    void aPauseExplainsDamageThatWasReadJustBeforeThePollShowedIt() {
+        read(0, VIRTUAL_DISK_DEGRADED);
+        see(2, WindowsNodeState.PAUSED);
+
+        assertThat(read(10, VIRTUAL_DISK_DEGRADED).course()).isEqualTo(Course.AFTER_PAUSE);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.view;
 import io.drover.model.VmId;
 import io.drover.model.report.NodeReport;
 import io.drover.model.text.NameOrder;
+import io.drover.model.windows.Clearance;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
@@ -11,6 +12,7 @@ import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsNotes;
 import io.drover.model.windows.WindowsNotes.NotedRole;
+import io.drover.model.windows.WindowsPicture;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -94,6 +96,31 @@ public final class WindowsClusters {
                 .filter(cluster ->
                         cluster.nodes().stream().anyMatch(node -> node.name().equalsIgnoreCase(name)))
                 .findFirst();
+    }
+
+    /** Returns one of {@link #all} with what the agents of its members have read. */
+    public WindowsPicture picture(WindowsCluster cluster) {
+        List<WindowsPicture.Member> members = new ArrayList<>();
+        List<String> paused = new ArrayList<>();
+        for (WindowsCluster.Node node : cluster.nodes()) {
+            host(node.name()).ifPresent(host -> {
+                host.record().windowsPause().ifPresent(unused -> paused.add(node.name()));
+                host.report()
+                        .filter(unused ->
+                                !node.state().isOut() && answerOf(host, view).isPresent())
+                        .ifPresent(report -> members.add(new WindowsPicture.Member(
+                                node.name(),
+                                report.resources().memoryAvailable(),
+                                report.windows().orElseThrow().signals())));
+            });
+        }
+        return new WindowsPicture(
+                cluster, members, paused, view.settings().health().ignoredSignals());
+    }
+
+    /** Returns what speaks against a host's drain or reboot; empty if no Windows cluster that answers lists it. */
+    public Optional<Clearance> clearance(NodeView host) {
+        return of(host).map(cluster -> Clearance.of(picture(cluster), nameOf(host)));
     }
 
     /** Returns a host's state in its Windows cluster; empty if none that answers lists it. */

@@ -1,0 +1,99 @@
+package io.drover.model.windows;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Says whether a node of a Windows failover cluster can be emptied, whether it may go down now, and whether its roles
+ * would fail over. The status, the previews and the operations all ask here; {@link ConcernKind} has the rules. Pure.
+ *
+ * @param concerns those of the whole cluster that apply to the node
+ * @param roles the node's own
+ */
+public record Clearance(List<Concern> concerns, List<RoleFit> roles) {
+
+    /** An answer, from the best to the worst. */
+    public enum Grade implements WindowsState {
+        YES,
+        NOT_CHECKED,
+        NO
+    }
+
+    /** An answer with its reasons, which are empty for a yes. */
+    public record Ruling(Grade grade, List<Concern> reasons) {
+        public Ruling {
+            reasons = List.copyOf(reasons);
+        }
+
+        /** Returns the first reason, worded to follow "because"; empty for a yes. */
+        public Optional<String> why() {
+            return reasons.stream().map(Concern::why).findFirst();
+        }
+    }
+
+    public Clearance {
+        concerns = List.copyOf(concerns);
+        roles = List.copyOf(roles);
+    }
+
+    /** Judges the node that has this computer name. */
+    public static Clearance of(WindowsPicture picture, String node) {
+        List<Concern> concerns = new ClusterConcerns(picture)
+                .all().stream()
+                        .filter(concern -> !concern.exempt().equalsIgnoreCase(node))
+                        .toList();
+        return new Clearance(concerns, RoleFit.of(picture, node));
+    }
+
+    /** Returns whether a drain is safe, and would move all roles. */
+    public Ruling canBeEmptied() {
+        Stream<Concern> ofRoles = roles.stream()
+                .flatMap(fit -> fit.concern().stream()
+                        .map(concern -> new Concern(
+                                concern.kind(),
+                                concern.part(),
+                                "role " + fit.role().name()
+                                        + (concern.kind().onDrain() == ConcernKind.Effect.UNCHECKED
+                                                ? " may stay: "
+                                                : " would stay: ")
+                                        + concern.why(),
+                                concern.isLasting())));
+        return ruling(Stream.concat(concerns.stream(), ofRoles), ConcernKind::onDrain);
+    }
+
+    /** Returns whether the cluster keeps its quorum and its data if the node shuts down now, once it is empty. */
+    public Ruling mayGoDown() {
+        return ruling(concerns.stream(), ConcernKind::onReboot);
+    }
+
+    /** Returns whether Windows could start one of the node's roles elsewhere if the node failed now. */
+    public Ruling failsOver(RoleFit role) {
+        return ruling(Stream.concat(role.concern().stream(), concerns.stream()), ConcernKind::onFailover);
+    }
+
+    /** Returns the concerns of the whole cluster that have one of these effects on a drain. */
+    public List<Concern> onDrain(ConcernKind.Effect... effects) {
+        return concerns.stream()
+                .filter(concern -> List.of(effects).contains(concern.kind().onDrain()))
+                .toList();
+    }
+
+    private static Ruling ruling(Stream<Concern> concerns, Function<ConcernKind, ConcernKind.Effect> effect) {
+        TreeMap<Grade, List<Concern>> byGrade = concerns.collect(Collectors.groupingBy(
+                concern -> grade(effect.apply(concern.kind())), TreeMap::new, Collectors.toList()));
+        byGrade.put(Grade.YES, List.of());
+        return new Ruling(byGrade.lastKey(), byGrade.lastEntry().getValue());
+    }
+
+    private static Grade grade(ConcernKind.Effect effect) {
+        return switch (effect) {
+            case NONE, WARNS -> Grade.YES;
+            case UNCHECKED -> Grade.NOT_CHECKED;
+            case DEFEATS, BLOCKS -> Grade.NO;
+        };
+    }
+}

@@ -1,0 +1,92 @@
+package io.drover.model.windows;
+
+import static io.drover.model.windows.ConcernKind.Effect.BLOCKS;
+import static io.drover.model.windows.ConcernKind.Effect.DEFEATS;
+import static io.drover.model.windows.ConcernKind.Effect.NONE;
+import static io.drover.model.windows.ConcernKind.Effect.UNCHECKED;
+import static io.drover.model.windows.ConcernKind.Effect.WARNS;
+
+/**
+ * The rules of a Windows failover cluster: what each observation means for a node's drain, for its reboot, and for the
+ * failover of its roles. Nothing here holds up an evacuation, a host's shutdown or a resume.
+ */
+public enum ConcernKind {
+    /** A virtual disk is inaccessible, or the pool is read-only. */
+    STORAGE_INACCESSIBLE(BLOCKS, BLOCKS, DEFEATS),
+    /** The storage lacks a copy of some data, and no node's absence explains that. */
+    REDUNDANCY_LOST(BLOCKS, BLOCKS, UNCHECKED),
+    /** The same, while a node is paused or out, or in the repair after a pause. */
+    REDUNDANCY_REDUCED(BLOCKS, BLOCKS, UNCHECKED),
+    /** The same, and no repair has advanced for an hour. */
+    REPAIR_STALLED(BLOCKS, BLOCKS, UNCHECKED),
+    POOL_DISK_LOST(WARNS, BLOCKS, NONE),
+    /** Disks are in storage maintenance mode, although all nodes are up. */
+    DISKS_LEFT_IN_MAINTENANCE(BLOCKS, BLOCKS, NONE),
+    POOL_WARNING(NONE, NONE, NONE),
+    /** The witness is not online, and only two nodes vote. */
+    NEEDED_WITNESS_FAILED(WARNS, BLOCKS, DEFEATS),
+    WITNESS_FAILED(WARNS, NONE, NONE),
+    /** Two nodes have no witness. An orderly shutdown hands the vote over, but a crash does not. */
+    NO_WITNESS(WARNS, NONE, DEFEATS),
+    QUORUM_FORCED(WARNS, BLOCKS, NONE),
+    VOLUME_WITHOUT_ACCESS(WARNS, BLOCKS, NONE),
+    VOLUME_FULL(NONE, NONE, NONE),
+    /** A network that the cluster uses, or an interface in it, is not up. */
+    NETWORK_FAULT(WARNS, BLOCKS, NONE),
+    UNUSED_NETWORK_DOWN(WARNS, NONE, NONE),
+    /** A group that is no VM has failed. */
+    GROUP_FAILED(WARNS, NONE, NONE),
+    /** Requiring all nodes is stricter than Windows' dynamic quorum, and needs no calculation of it. */
+    NODE_OUT(WARNS, BLOCKS, NONE),
+    /** It may be Cluster-Aware Updating that is about to reboot that node. */
+    NODE_PAUSED(WARNS, BLOCKS, NONE),
+    /** The storage, the pool, or the witness of two nodes is unknown. */
+    NEEDED_SIGNAL_UNKNOWN(UNCHECKED, UNCHECKED, UNCHECKED),
+    /** Another signal is unknown, or one is ignored. */
+    SIGNAL_UNKNOWN(WARNS, NONE, NONE),
+    /** None of a role's other possible owners is up. */
+    ROLE_PINNED(DEFEATS, NONE, DEFEATS),
+    ROLE_WITHOUT_MEMORY(DEFEATS, NONE, DEFEATS),
+    /** A role's possible owners are unknown, or the memory of one that it needs. */
+    ROLE_UNKNOWN(UNCHECKED, NONE, UNCHECKED);
+
+    /** What a concern does to an action. */
+    public enum Effect {
+        NONE,
+        /** A person is told, and may go on. */
+        WARNS,
+        /** Nobody can tell whether the action is safe, or would work. */
+        UNCHECKED,
+        /** It would not work, but a try does no harm. */
+        DEFEATS,
+        /** It could cost quorum or data. An update waits, and a person must insist. */
+        BLOCKS
+    }
+
+    private final Effect onDrain;
+    private final Effect onReboot;
+    private final Effect onFailover;
+
+    ConcernKind(Effect onDrain, Effect onReboot, Effect onFailover) {
+        this.onDrain = onDrain;
+        this.onReboot = onReboot;
+        this.onFailover = onFailover;
+    }
+
+    public Effect onDrain() {
+        return onDrain;
+    }
+
+    public Effect onReboot() {
+        return onReboot;
+    }
+
+    public Effect onFailover() {
+        return onFailover;
+    }
+
+    /** Returns whether a repair has yet to end. */
+    public boolean lacksRedundancy() {
+        return this == REDUNDANCY_LOST || this == REDUNDANCY_REDUCED || this == REPAIR_STALLED;
+    }
+}

@@ -1,0 +1,117 @@
+package io.drover.model.windows;
+
+import io.drover.model.settings.IgnoredSignals;
+import io.drover.model.settings.Signal;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * All that is known of one Windows failover cluster. Of its members' readings, the worst counts. Immutable.
+ *
+ * @param cluster has the roles of all its nodes
+ * @param members the nodes that take part in it and answer
+ * @param pausedByDrover the nodes whose pause Drover has asked for
+ */
+public record WindowsPicture(
+        WindowsCluster cluster, List<Member> members, List<String> pausedByDrover, IgnoredSignals ignored) {
+
+    /** What one node has read, and how many bytes of memory it has left for more guests. */
+    public record Member(String node, long freeBytes, List<SignalReport> signals) {
+        public Member {
+            signals = List.copyOf(signals);
+        }
+    }
+
+    public WindowsPicture {
+        members = List.copyOf(members);
+        pausedByDrover = List.copyOf(pausedByDrover);
+    }
+
+    /** Returns the parts that any member has found, each once for each of its states. */
+    public List<ObservedPart> parts(Signal signal) {
+        Map<List<Object>, ObservedPart> parts = new LinkedHashMap<>();
+        reports(signal)
+                .flatMap(report -> report.reading().parts().stream())
+                .forEach(part -> parts.merge(
+                        List.of(part.state(), part.name()),
+                        part,
+                        BinaryOperator.maxBy(Comparator.comparingLong(ObservedPart::usedBytes))));
+        return List.copyOf(parts.values());
+    }
+
+    /** Returns the parts that any member has found in a state. */
+    public List<ObservedPart> parts(PartState state) {
+        return parts(state.signal()).stream()
+                .filter(part -> part.state() == state)
+                .toList();
+    }
+
+    public boolean has(PartState state) {
+        return !parts(state).isEmpty();
+    }
+
+    public boolean hasSpacesDirect() {
+        return has(PartState.SPACES_DIRECT) || has(PartState.SPACES_DIRECT_BEFORE_2022);
+    }
+
+    /** Returns why a signal is unknown; empty if a member has read all of it, or if it is ignored. */
+    public Optional<String> trouble(Signal signal) {
+        if (ignored.has(signal)
+                || reports(signal).anyMatch(report -> report.reading().isComplete())) {
+            return Optional.empty();
+        }
+        return reports(signal)
+                .map(report -> report.reading().trouble())
+                .findFirst()
+                .or(() -> Optional.of("no agent has read it yet"));
+    }
+
+    /** Returns whether a signal is ignored, or has a reading that began at this {@linkplain ReadingOrder occasion}. */
+    public boolean isRead(Signal signal, String occasion) {
+        return ignored.has(signal)
+                || reports(signal).anyMatch(report -> report.occasion().equals(occasion));
+    }
+
+    /** Returns the picture in which earlier readings still show faults, but no longer that all is well. */
+    public WindowsPicture at(String occasion) {
+        List<Member> current = members.stream()
+                .map(member -> new Member(
+                        member.node(),
+                        member.freeBytes(),
+                        member.signals().stream()
+                                .map(report -> report.at(occasion))
+                                .toList()))
+                .toList();
+        return new WindowsPicture(cluster, current, pausedByDrover, ignored);
+    }
+
+    /** Returns whether no repair can still be about to begin, because the storage has been whole for a while. */
+    public boolean isSettled() {
+        return !hasSpacesDirect() || courses(Signal.STORAGE).anyMatch(SignalReport.Course.SETTLED::equals);
+    }
+
+    Stream<SignalReport.Course> courses(Signal signal) {
+        return reports(signal).map(SignalReport::course);
+    }
+
+    boolean isLasting(PartState state) {
+        return reports(state.signal()).anyMatch(report -> report.lasting().contains(state));
+    }
+
+    Optional<Member> member(String node) {
+        return members.stream()
+                .filter(each -> each.node().equalsIgnoreCase(node))
+                .findFirst();
+    }
+
+    Stream<SignalReport> reports(Signal signal) {
+        return members.stream()
+                .flatMap(member -> member.signals().stream())
+                .filter(report -> report.signal() == signal && !ignored.has(signal));
+    }
+}

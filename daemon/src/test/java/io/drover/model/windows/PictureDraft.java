@@ -1,0 +1,97 @@
+package io.drover.model.windows;
+
+import io.drover.model.settings.IgnoredSignals;
+import io.drover.model.settings.Signal;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds the picture of a Windows cluster named CL, which is sound until told otherwise. Each node has 64 GiB free. */
+public final class PictureDraft {
+    private final Map<String, WindowsNodeState> nodes = new TreeMap<>();
+    private final List<WindowsCluster.Role> roles = new ArrayList<>();
+    private final List<ObservedPart> parts = new ArrayList<>();
+    private final Map<Signal, String> troubles = new EnumMap<>(Signal.class);
+    private final Set<String> withoutAgent = new HashSet<>();
+    private SignalReport.Course course = SignalReport.Course.CHANGING;
+    private IgnoredSignals ignored = IgnoredSignals.NONE;
+
+    public PictureDraft(String... names) {
+        Stream.of(names).forEach(name -> nodes.put(name, WindowsNodeState.UP));
+    }
+
+    /** A paused node counts as paused by Drover. */
+    public PictureDraft node(String name, WindowsNodeState state) {
+        nodes.put(name, state);
+        return this;
+    }
+
+    public PictureDraft withoutAgent(String node) {
+        withoutAgent.add(node);
+        return this;
+    }
+
+    public PictureDraft role(String name, String owner, long memoryBytes, String... possibleOwners) {
+        roles.add(new WindowsCluster.Role(name, name, owner, RoleState.ONLINE));
+        return with(ObservedPart.of(PartState.ROLE_OWNERS, name, possibleOwners).withBytes(memoryBytes, 0));
+    }
+
+    public PictureDraft with(PartState state, String name) {
+        return with(ObservedPart.of(state, name));
+    }
+
+    /** Adds a part, whose state has lasted. */
+    public PictureDraft with(ObservedPart part) {
+        parts.add(part);
+        return this;
+    }
+
+    public PictureDraft course(SignalReport.Course ofAllSignals) {
+        course = ofAllSignals;
+        return this;
+    }
+
+    public PictureDraft unreadable(Signal signal, String trouble) {
+        troubles.put(signal, trouble);
+        return this;
+    }
+
+    public PictureDraft ignoring(Signal signal) {
+        ignored = new IgnoredSignals(Set.of(signal));
+        return this;
+    }
+
+    /** Returns what each agent has read. */
+    public List<SignalReport> reports() {
+        return Stream.of(Signal.values()).map(this::report).toList();
+    }
+
+    private SignalReport report(Signal signal) {
+        String trouble = troubles.getOrDefault(signal, "");
+        List<ObservedPart> found = parts.stream()
+                .filter(part -> part.state().signal() == signal && trouble.isEmpty())
+                .toList();
+        Set<PartState> lasting = found.stream().map(ObservedPart::state).collect(Collectors.toSet());
+        return new SignalReport(new SignalReading(signal, found, trouble), "", lasting, course);
+    }
+
+    public WindowsPicture picture() {
+        List<WindowsCluster.Node> states = nodes.entrySet().stream()
+                .map(node -> new WindowsCluster.Node(node.getKey(), node.getValue()))
+                .toList();
+        return new WindowsPicture(
+                new WindowsCluster("", "CL", states, roles, List.of(), List.of(), ""),
+                states.stream()
+                        .filter(node -> !node.state().isOut() && !withoutAgent.contains(node.name()))
+                        .map(node -> new WindowsPicture.Member(node.name(), 64L << 30, reports()))
+                        .toList(),
+                List.copyOf(nodes.keySet()),
+                ignored);
+    }
+}
