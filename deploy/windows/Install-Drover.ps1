@@ -6,7 +6,7 @@ Makes this machine a node of a new cluster (-Cluster) or of an existing one (-Jo
 Safe to run again, also after a failure. An option that you omit keeps its value from the existing installation. Run
 from the folder of a newer package, the script upgrades this node while its VMs run. In order, it:
 
- 1  checks the system, the Hyper-V role, the account, the certificate, Java and the ports
+ 1  checks the system, this folder, the Hyper-V role, the account, the certificate, Java and the ports
  2  lists the planned changes, and asks for confirmation
  3  sets WinRM to start automatically, and creates an HTTPS listener
  4  lets the account log on as a service and adds it to the local group given by -Group
@@ -83,7 +83,8 @@ Does not ask for confirmation, and upgrades although another node is away. This 
 
 .PARAMETER ServiceAccount
 The account the agent runs as: a group managed service account (CORP\drover$), or a domain user with -ServicePassword.
-In a workgroup, it is a local user (HV1\drover). Default: the account from Initialize-DroverDomain.ps1.
+In a workgroup, it is a local user (HV1\drover). Default: the account from Initialize-DroverDomain.ps1. A host refuses
+LocalService and NetworkService, which other services share.
 
 .PARAMETER ConfigPath
 The agent's configuration file; see conf\agent.example.yaml. Default: ProgramData\Drover\agent.yaml.
@@ -182,6 +183,7 @@ $ErrorActionPreference = 'Stop'
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\CertificateLogin.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Delegation.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\FileServerRights.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\LocalGroups.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Checks.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Existing.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Network.ps1')
@@ -217,6 +219,7 @@ if (-not $ConfigPath) {
 }
 $ConfigPath = $PSCmdlet.GetUnresolvedProviderPathFromPSPath($ConfigPath)
 Assert-System
+Assert-PackageFolder
 $computer = Get-CimInstance -ClassName 'Win32_ComputerSystem'
 $makesLogin = $Workgroup -and -not $Witness
 $keepsLogin = $installed -and -not $makesLogin -and -not $ClientCertificateIssuer -and (Test-ConfigurationLine -Pattern "authentication: *['""]?certificate")
@@ -243,6 +246,7 @@ if (-not $Witness) {
 $accountSid = $null
 if (-not $makesLogin) {
     $accountSid = Get-AccountSid
+    Assert-OwnAccount -Sid $accountSid
     Assert-Password -Sid $accountSid
 } elseif ($null -eq $ServicePassword) {
     $ServicePassword = ConvertTo-SecureString -String (New-RandomPassword) -AsPlainText -Force
@@ -356,6 +360,9 @@ try {
     }
     Register-EventSource
     Install-AgentService -Sid $accountSid
+    if ($installed -and $installed.SharedSid) {
+        Remove-FromGroup -Member $installed.SharedSid
+    }
     if ($makesLogin) {
         Set-LoginConfiguration
     }

@@ -8,8 +8,9 @@ First drain the host (drover node drain), or suspend automatic failover (drover 
 which continues after the service stops, would pause the highly available VMs on this host. If the watchdog process is
 still active, the script restarts the service and removes nothing.
 
-The WinRM listener and its certificate, the live migration, log and power settings, and most permissions are kept,
-because other programs may rely on them.
+The account drover$, or drover in a workgroup, leaves the host's administrator groups. The WinRM listener and its
+certificate, the live migration, log and power settings, and other permissions are kept, because other programs may rely
+on them.
 
 Safe to run again. The script asks for confirmation before each step, unless you specify -Confirm:$false.
 
@@ -33,6 +34,7 @@ $ErrorActionPreference = 'Stop'
 
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Layout.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\FileServerRights.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\LocalGroups.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\SearchPaths.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\ServiceTasks.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\ShutdownOrder.ps1')
@@ -97,9 +99,14 @@ if ($null -ne $service -and $PSCmdlet.ShouldProcess("service $serviceName", 'sto
         }
         throw "Nothing was removed: the watchdog process is still active, and would pause the highly available VMs on this host. While the service is running, drain the host (drover node drain NODE --wait), or suspend automatic failover to keep the VMs running here (drover failover suspend --reason TEXT). If the cluster is unreachable, turn the VMs off. Then run this script again."
     }
+    $account = (Get-CimInstance -ClassName 'Win32_Service' -Filter "Name = '$serviceName'").StartName
     & $procrun "//DS//$serviceName"
     if ($LASTEXITCODE -ne 0) {
         throw "The service $serviceName could not be removed (prunsrv.exe exited with $LASTEXITCODE). Close the Services console, then run this script again."
+    }
+    # The other hosts could otherwise still control this one. An account of another name may serve other programs.
+    if ($account -match '\\drover\$?$') {
+        Remove-FromGroup -Member ($account -replace '^\.\\', "$env:COMPUTERNAME\")
     }
 } elseif ($null -ne $service -and -not $WhatIfPreference) {
     # Without its firewall rules, an agent that stays would lose its lease.

@@ -265,7 +265,7 @@ Test-Case 'on a Windows node, two installations and the removal leave live migra
     Assert-Equal (Install @{ Start = $true }) ''
     Assert-Equal (Read-Change) 'set rule Drover-WinRM-HTTPS; set rule Drover-WebUI; set rule Drover-Agent; set access; install service; set logon'
     Uninstall @{ RevokeFileServerRights = $true }
-    Assert-Equal (Read-Change) 'stop drover-agent; delete service; remove rule Drover-Agent; remove rule Drover-WebUI; remove rule Drover-WinRM-HTTPS; update policy; set PreshutdownOrder'
+    Assert-Equal (Read-Change) 'stop drover-agent; delete service; remove member; remove rule Drover-Agent; remove rule Drover-WebUI; remove rule Drover-WinRM-HTTPS; update policy; set PreshutdownOrder'
     Assert-Equal (Get-MigrationSetting) $before
 }
 
@@ -562,8 +562,53 @@ Test-Case 'the right to close handles needs a yes, and is not granted on a domai
 }
 
 Test-Case 'a built-in account gets an empty password' {
-    Install @{ ServiceAccount = 'NT AUTHORITY\NetworkService' }
-    Assert-Equal ($machine.Logon.StartPassword -ceq '') 'True'
+    $machine.Accounts['NT AUTHORITY\SYSTEM'] = 'S-1-5-18'
+    Install @{ ServiceAccount = 'NT AUTHORITY\SYSTEM' }
+    Invoke-Script 'Install-Drover' @{}
+    Assert-Equal ($machine.Logon.StartName, ($machine.Logon.StartPassword -ceq '')) 'NT AUTHORITY\SYSTEM; True'
+}
+
+Test-Case 'an account that others share is not made an administrator' {
+    $machine.Accounts['BUILTIN\Users'] = 'S-1-5-32-545'
+    foreach ($account in 'NT AUTHORITY\NetworkService', 'NT AUTHORITY\LocalService', 'BUILTIN\Users') {
+        Assert-Failure { Install @{ ServiceAccount = $account; Force = $true } } '*is shared*'
+    }
+    Assert-Equal (Read-Change) ''
+}
+
+Test-Case 'a package that every user can change is refused' {
+    $machine.FolderRights = @{ 'S-1-5-11' = 0x1301BF }
+    Assert-Failure { Install @{ Force = $true } } '*Every user can change*Program Files*'
+    Assert-Equal (Read-Change) ''
+}
+
+Test-Case "the uninstaller takes the host's rights from Drover's account, and from no other" {
+    Install
+    Uninstall
+    Assert-Equal $machine.Members ''
+    Install @{ ServiceAccount = 'CORP\user'; ServicePassword = $password }
+    Uninstall
+    Assert-Equal $machine.Members 'S-1-5-32-544 S-1-5-21-1-2-3-5'
+}
+
+Test-Case 'a failed installation that is repeated gets the default account' {
+    $machine.ChangeResult = 22
+    Assert-Failure { Invoke-Script 'Install-Drover' @{} } '*Change returned 22*'
+    $machine.ChangeResult = 0
+    Invoke-Script 'Install-Drover' @{}
+    Assert-Equal (@($machine.Logon.StartName) + $machine.Members) 'CORP\drover$; S-1-5-32-544 S-1-5-21-1-2-3-4'
+}
+
+Test-Case 'an upgrade takes back what an earlier release gave to a shared account' {
+    foreach ($case in @('LocalService', 'S-1-5-19', @{}), @('NetworkService', 'S-1-5-20', @{ ServiceAccount = 'CORP\drover$' })) {
+        $name, $sid, $options = $case
+        Reset-Machine
+        Install
+        $machine.Logon.StartName = "NT AUTHORITY\$name"
+        $machine.Members += "S-1-5-32-544 $sid"
+        Invoke-Script 'Install-Drover' $options
+        Assert-Equal (@($machine.Logon.StartName) + $machine.Members) 'CORP\drover$; S-1-5-32-544 S-1-5-21-1-2-3-4'
+    }
 }
 
 Test-Case 'it checks the version of -JavaHome' {
@@ -670,7 +715,7 @@ Test-Case 'the uninstaller removes service and rules, and data only with -Remove
     Install @{ Start = $true }
     Read-Change
     Assert-Like (Uninstall) 'Data and logs were left in *'
-    Assert-Equal (Read-Change) 'stop drover-agent; delete service; remove rule Drover-Agent; remove rule Drover-WebUI; remove rule Drover-WinRM-HTTPS; remove rule Drover-Migration; update policy; set PreshutdownOrder'
+    Assert-Equal (Read-Change) 'stop drover-agent; delete service; remove member; remove rule Drover-Agent; remove rule Drover-WebUI; remove rule Drover-WinRM-HTTPS; remove rule Drover-Migration; update policy; set PreshutdownOrder'
     Assert-Equal (Test-Path "$data/agent.yaml") 'True'
     Uninstall @{ RemoveData = $true }
     Uninstall @{ RemoveData = $true }
@@ -874,7 +919,7 @@ Test-Case "other programs' changes to the shutdown order are kept" {
 }
 
 Test-Case 'an upgrade adds the tasks and the shutdown order, and replaces the update script' {
-    Set-Content "$env:MACHINE/service" $package, "$data/agent.yaml", "$package/runtime"
+    & "$package/bin/drover.cmd" service install --config "$data/agent.yaml"
     Set-Content "$data/Update-DroverHost.ps1" 'of 0.4.0'
     Install
     Assert-Like (Get-Content "$data/Update-DroverHost.ps1") '*Microsoft.Update.Session*'
@@ -889,8 +934,8 @@ function Get-Setup {
 }
 
 # Returns the folder of another package: that of release 0.6.0, or of this code.
-function Get-OtherPackage([switch] $Released) {
-    $folder = "$env:STAND_IN/Program Files/drover-$($Released ? '0.6.0' : 'next')"
+function Get-OtherPackage([switch] $Released, [string] $Name = 'next') {
+    $folder = "$env:STAND_IN/Program Files/drover-$($Released ? '0.6.0' : $Name)"
     if (-not $Released) {
         Expand-Package $folder
     } elseif (-not (Test-Path $folder)) {
@@ -932,6 +977,7 @@ Test-Case 'a later run adds a host to the firewall, and keeps the others' {
 
 Test-Case 'a witness is still one after a run without options' {
     $machine.Services.Remove('vmms')
+    Set-Content "$data/agent.yaml" 'role: witness'
     Invoke-Script 'Install-Drover' @{ Witness = $true }
     Invoke-Script 'Install-Drover' @{} (Get-OtherPackage)
     Assert-Equal (@($machine.Logon.StartName) + ($machine.Rules.Keys | Sort-Object)) 'NT AUTHORITY\LocalService; Drover-Agent; Drover-WebUI'
@@ -955,13 +1001,31 @@ Test-Case 'release 0.6.0 with a witness in another subnet is upgraded without op
     Assert-Equal (@(Get-Setup) + (@(Read-Change) -like 'st* drover-agent')) $before
 }
 
+Test-Case 'the service starts after two upgrades, when the earlier folders are deleted' {
+    $folders = 'first', 'second', 'third' | ForEach-Object { Get-OtherPackage -Name $_ }
+    $folders | ForEach-Object { Invoke-Script 'Install-Drover' @{ Start = $true } $_ }
+    Stop-Service 'drover-agent'
+    $folders[0, 1] | ForEach-Object { Remove-Item -LiteralPath $_ -Recurse -Force }
+    Start-Service 'drover-agent'
+    Assert-Equal (Get-ServiceDefinition)['Wrapper', 'Root', 'JavaHome'] "$($folders[2])/bin/prunsrv.exe; $($folders[2]); $($folders[2])/runtime"
+}
+
+Test-Case 'an upgrade mends a service that earlier ones have left in three folders' {
+    $first, $second, $third = 'first', 'second', 'third' | ForEach-Object { Get-OtherPackage -Name $_ }
+    Invoke-Script 'Install-Drover' @{ Start = $true } $first
+    & "$third/bin/drover.cmd" service install --config "$data/agent.yaml" --java-home "$second/runtime"
+    $machine.Variables.DROVER_HOME = $third
+    Invoke-Script 'Install-Drover' @{}
+    Assert-Equal (Get-ServiceDefinition)['Wrapper', 'Root', 'JavaHome'] "$package/bin/prunsrv.exe; $package; $package/runtime"
+}
+
 Test-Case 'an upgrade whose agent does not start goes back, and can be repeated' {
     Install @{ Start = $true }
     $next = $machine.BrokenPackage = Get-OtherPackage
     $null = Read-Change
     Assert-Failure { Invoke-Script 'Install-Drover' @{} $next } '*the previous one runs again*run the same command again*'
     Assert-Like (Read-Change) '*stop drover-agent; crash drover-agent; install service; start drover-agent'
-    Assert-Equal ((Get-ServiceDefinition).Root, $machine.Variables.DROVER_HOME) "$package; $package"
+    Assert-Equal ((Get-ServiceDefinition)['Wrapper', 'Root'] + $machine.Variables.DROVER_HOME) "$package/bin/prunsrv.exe; $package; $package"
     $machine.BrokenPackage = ''
     Assert-Like (Invoke-Script 'Install-Drover' @{} $next) '*This node is upgraded*'
     Assert-Equal ((Get-ServiceDefinition)['Root', 'JavaHome'] + $machine.Variables.Path) "$next; $next/runtime; %SystemRoot%;C:\Tools;$next/bin"

@@ -88,7 +88,7 @@ function Start-Emulator {
     }
     $env:EMULATED_HOSTS = $hostsFile
     $script:emulated = Get-Content $hostsFile -Raw | ConvertFrom-Json
-    Set-Content "$env:STAND_IN/password" 'drover-test'
+    Set-Content "$env:STAND_IN/password" 'drover'
     $emulated.mounts.hv1 | Add-Member '\\localhost\drover-self-test' "$($emulated.storage)/hosts/HV1/C/ClusterStorage/drover-self-test/share"
     $keys = @{
         address = $emulated.hosts.hv1; mounts = $emulated.mounts.hv1; folders = @('C:\ClusterStorage\drover-self-test')

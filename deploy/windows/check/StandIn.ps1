@@ -111,8 +111,9 @@ function Get-Service {
 
 # Returns what "drover service install" was given.
 function Get-ServiceDefinition {
-    $folder, $config, $java = [System.IO.File]::ReadAllLines("$env:MACHINE/service")
-    @{ Root = $folder; Config = $config; JavaHome = $java }
+    $folder, $config, $java, $role = [System.IO.File]::ReadAllLines("$env:MACHINE/service")
+    $command = [System.IO.File]::ReadAllText("$env:MACHINE/service-command").Trim()
+    @{ Root = $folder; Config = $config; JavaHome = $java; Role = $role; Command = $command; Wrapper = $command.Split('"')[1] }
 }
 
 function Set-Service {
@@ -124,6 +125,7 @@ function Set-Service {
 function Start-Service([Parameter(Mandatory)] [string] $Name) {
     if ((Get-Service -Name $Name).Status -ne 'Running') {
         if ($Name -eq 'drover-agent') { Assert-ServiceLogon }
+        if ($Name -eq 'drover-agent' -and -not (Test-Path (Get-ServiceDefinition).Wrapper)) { throw 'The system cannot find the file specified.' }
         if ($Name -eq 'drover-agent' -and (Get-ServiceDefinition).Root -eq $machine['BrokenPackage']) { return Add-Change "crash $Name" }
         $machine.Services[$Name].Status = 'Running'
         $machine.Services[$Name].ExitCode = 0
@@ -192,6 +194,15 @@ function Add-LocalGroupMember([Parameter(Mandatory)] [string] $SID, [Parameter(M
     Add-Change 'add member'
 }
 
+function Remove-LocalGroupMember([Parameter(Mandatory)] [string] $SID, [Parameter(Mandatory)] [string] $Member) {
+    $Member = $machine.Accounts[$Member] ?? $Member
+    if ("$SID $Member" -notin $machine.Members) {
+        return Write-Error 'The account is no member.' -ErrorId 'MemberNotFound'
+    }
+    $machine.Members = @($machine.Members -ne "$SID $Member")
+    Add-Change 'remove member'
+}
+
 function Get-LocalGroupMember([Parameter(Mandatory)] [string] $SID) { @($machine.Members) -like "$SID *" | ForEach-Object { @{ SID = $_.Split(' ')[1] } } }
 
 function Get-Acl([Parameter(Mandatory)] [string] $LiteralPath) {
@@ -199,6 +210,10 @@ function Get-Acl([Parameter(Mandatory)] [string] $LiteralPath) {
     [pscustomobject] @{ Sddl = ''; AreAccessRulesProtected = $machine.Acls[$LiteralPath] -like '*D:P*' } | Add-Member -PassThru -MemberType ScriptMethod -Name SetSecurityDescriptorSddlForm -Value {
         param([string] $sddl, [System.Security.AccessControl.AccessControlSections] $sections)
         $this.Sddl = "${sections}: $sddl"
+    } | Add-Member -PassThru -MemberType ScriptMethod -Name GetAccessRules -Value {
+        # As in Program Files, administrators have full control, and users may read and run.
+        $rights = @{ 'S-1-5-32-544' = 0x1F01FF; 'S-1-5-32-545' = 0x1200A9 } + ($global:machine['FolderRights'] ?? @{})
+        $rights.Keys | ForEach-Object { @{ IdentityReference = $_; FileSystemRights = $rights[$_]; AccessControlType = 'Allow' } }
     }
 }
 
@@ -351,8 +366,7 @@ function Get-ItemProperty {
     [CmdletBinding()] param([string] $Path, [string] $Name)
     if ($Path -like '*\Procrun 2.0\drover-agent\Parameters\*') {
         $service = Get-ServiceDefinition
-        $isWitness = $machine.Logon -and $machine.Logon.StartName -like '*\LocalService'
-        return [pscustomobject] @{ Params = ($isWitness ? 'witness' : 'agent'), '--config', $service.Config; JavaHome = $service.JavaHome }
+        return [pscustomobject] @{ Params = $service.Role, '--config', $service.Config; JavaHome = $service.JavaHome }
     }
     $machine.Registry.ContainsKey($Name) ? [pscustomobject] $machine.Registry : (Write-Error "There is no value $Name.")
 }
@@ -503,8 +517,9 @@ function Get-CimInstance {
             Get-Service -Name $Filter.Split("'")[1] -ErrorAction SilentlyContinue |
                 ForEach-Object {
                     @{
-                        State = $_.Status; ExitCode = $_.ExitCode; PathName = """$((Get-ServiceDefinition).Root)/bin/prunsrv.exe"" //RS//drover-agent"
-                        StartName = $machine.Logon ? $machine.Logon.StartName -replace "^$env:COMPUTERNAME\\", '.\' : 'LocalSystem'
+                        State = $_.Status; ExitCode = $_.ExitCode; PathName = (Get-ServiceDefinition).Command
+                        # Procrun creates a service with that account.
+                        StartName = $machine.Logon ? $machine.Logon.StartName -replace "^$env:COMPUTERNAME\\", '.\' -replace '^NT AUTHORITY\\SYSTEM$', 'LocalSystem' : 'NT Authority\LocalService'
                     }
                 }
         }
@@ -528,9 +543,13 @@ function Invoke-CimMethod {
     $answer = @{ ReturnValue = 0; SummaryInformation = @(); CompatibilityInfo = [byte[]] (1, 2) }
     switch ("$($InputObject.CimSystemProperties.ClassName).$MethodName") {
         'Win32_Service.Change' {
-            $machine.Logon = $Arguments
             $answer.ReturnValue = $machine.ChangeResult
-            Add-Change 'set logon'
+            if ($machine.ChangeResult -ne 0) { break }
+            if ($Arguments['PathName']) { [System.IO.File]::WriteAllText("$env:MACHINE/service-command", $Arguments.PathName) }
+            if ($Arguments['StartName']) {
+                $machine.Logon = $Arguments
+                Add-Change 'set logon'
+            }
         }
         'Msvm_MigrationJob.RequestStateChange' { Add-Change "cancel $($InputObject.VirtualSystemName)" }
         'Msvm_ComputerSystem.RequestStateChange' {

@@ -16,7 +16,10 @@ case $name$line in
     'drover.cmd service install '*)
         echo "${line# } with JAVA_HOME=${JAVA_HOME:-}" >>"$STAND_IN/drover"
         [[ $line == *' --dry-run' ]] && exit 0
-        printf '%s\n' "${0%/bin/*}" "${4//\"/}" "$([[ ${5:-} == --java-home ]] && echo "${6//\"/}" || echo "${0%/bin/*}/runtime")" >"$MACHINE/service"
+        # As in releases up to 0.7.0, to which the installer may go back, only a new service gets this folder's wrapper.
+        [[ -e $MACHINE/service ]] || echo "\"${0%/bin/*}/bin/prunsrv.exe\" //RS//drover-agent" >"$MACHINE/service-command"
+        java=$([[ ${5:-} == --java-home ]] && echo "${6//\"/}" || echo "${0%/bin/*}/runtime")
+        printf '%s\n' "${0%/bin/*}" "${4//\"/}" "$java" "$(grep -qs '^role: *"\?witness' "${4//\"/}" && echo witness || echo agent)" >"$MACHINE/service"
         echo 'install service' >>"$STAND_IN/changes"
         ;;
     'drover.cmd service status '*)
@@ -36,7 +39,7 @@ case $name$line in
     'powershell.exe '*'/Update-DroverHost.ps1 -Here -Reboot') touch "${6%/Drover/*}/reboot-requested" ;;
     'gpupdate.exe /target:computer') echo 'update policy' >>"$STAND_IN/changes" ;;
     'icacls.exe D:\vms /grant '*) printf '%s\n' "${@:3}" >>"$STAND_IN/folder-rights" ;;
-    'prunsrv.exe //DS//drover-agent') rm "$MACHINE/service" && echo 'delete service' >>"$STAND_IN/changes" ;;
+    'prunsrv.exe //DS//drover-agent') rm "$MACHINE/service" "$MACHINE/service-command" && echo 'delete service' >>"$STAND_IN/changes" ;;
     'secedit.exe /export /cfg '*' /areas USER_RIGHTS') cp "$MACHINE/rights.inf" "$3" ;;
     'secedit.exe /configure /db '*' /cfg '*' /areas USER_RIGHTS')
         cp "$5" "$MACHINE/rights.inf" && echo 'set rights' >>"$STAND_IN/changes"

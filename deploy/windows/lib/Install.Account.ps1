@@ -1,8 +1,5 @@
 # Part of Install-Drover.ps1: grants the service account's rights and protects the data folder.
 
-# Use well-known SIDs because Windows localizes group names.
-$groupSids = @{ Administrators = 'S-1-5-32-544'; HyperVAdministrators = 'S-1-5-32-578' }
-
 # Calls secedit with a folder for its files. Returns what the script block returns.
 function Use-Secedit {
     param([scriptblock] $Action)

@@ -1,6 +1,8 @@
 # Part of Install-Drover.ps1: read-only checks of the host, account, addresses, certificate, Java and delegation.
 
 $localService = 'NT AUTHORITY\LocalService'
+# Services know these names in every language, but the lookup of accounts may not.
+$sharedAccounts = @{ $localService = 'S-1-5-19'; 'NT AUTHORITY\NetworkService' = 'S-1-5-20' }
 
 function Get-FullName {
     param([string] $Name)
@@ -66,9 +68,8 @@ function Get-DefaultAccount {
 }
 
 function Get-AccountSid {
-    # Services know this name in every language, but the lookup of accounts may not.
-    if ($ServiceAccount -eq $localService) {
-        return 'S-1-5-19'
+    if ($sharedAccounts.ContainsKey($ServiceAccount)) {
+        return $sharedAccounts[$ServiceAccount]
     }
     try {
         $account = [System.Security.Principal.NTAccount]::new($ServiceAccount)
@@ -76,6 +77,29 @@ function Get-AccountSid {
     } catch {
         $option = if ($isForRolesOnly) { ' with -NoDelegation' }
         throw "The account $ServiceAccount was not found. Have a domain administrator run Initialize-DroverDomain.ps1$option, or check the name (DOMAIN\name; a group managed service account ends in `$), and that a domain controller can be reached. $_"
+    }
+}
+
+# Whoever can change the programs gets the rights of the service and of the shutdown script. A new folder in C:\ lets
+# every user do that.
+function Assert-PackageFolder {
+    # Everyone, Interactive, Authenticated Users, Users and Domain Users.
+    $everybody = '^S-1-(1-0|5-4|5-11|5-32-545|5-21-.*-513)$'
+    # Write, append, delete a child, delete, change permissions, take ownership, and the generic rights that include them.
+    $changes = 0x2 -bor 0x4 -bor 0x40 -bor 0x10000 -bor 0x40000 -bor 0x80000 -bor 0x10000000 -bor 0x40000000
+    foreach ($rule in (Get-Acl -LiteralPath $root).GetAccessRules($true, $true, [System.Security.Principal.SecurityIdentifier])) {
+        if ("$($rule.AccessControlType)" -eq 'Allow' -and "$($rule.IdentityReference)" -match $everybody -and ([int] $rule.FileSystemRights -band $changes)) {
+            throw "Every user can change the files in $root, and could take control of this machine through them. Unpack the zip in C:\Program Files, and run the installer from there."
+        }
+    }
+}
+
+# Only SYSTEM, which is an administrator anyway, a user and a single service may get a host's rights.
+function Assert-OwnAccount {
+    param([string] $Sid)
+
+    if (-not $Witness -and $Sid -notmatch '^S-1-5-(18$|21-|80-\d+-)') {
+        throw "$ServiceAccount is shared, so other programs would get control of this host too. Specify another account with -ServiceAccount: the one from Initialize-DroverDomain.ps1, or 'NT AUTHORITY\SYSTEM', which is the computer's account on the network."
     }
 }
 

@@ -22,6 +22,21 @@ function Get-FirewallScope {
     }
 }
 
+# Returns the account of a service as -ServiceAccount takes it.
+function Get-ServiceAccount {
+    param($Service)
+
+    $Service.StartName -replace '^\.\\', "$env:COMPUTERNAME\" -replace '^LocalSystem$', 'NT AUTHORITY\SYSTEM'
+}
+
+# The package may be any earlier one, and may have been deleted.
+function Test-PackagedJava {
+    param([string] $Folder)
+
+    $wrapper = "$(Split-Path -Path $Folder -Parent)\bin\prunsrv.exe"
+    (Split-Path -Path $Folder -Leaf) -eq 'runtime' -and ((Test-Path -LiteralPath $wrapper) -or -not (Test-Path -LiteralPath "$Folder\release"))
+}
+
 # Returns nothing if the service is not installed.
 function Get-Installation {
     $service = Get-CimInstance -ClassName 'Win32_Service' -Filter "Name = '$serviceName'"
@@ -33,15 +48,19 @@ function Get-Installation {
     $java = Get-ServiceParameter -Key 'Java' -Name 'JavaHome'
     # An upgrade sets this variable last, so an unfinished one is recognized.
     $lastRoot = [System.Environment]::GetEnvironmentVariable('DROVER_HOME', 'Machine')
+    $account = Get-ServiceAccount -Service $service
+    # A first run that failed has left the account of a new service: LocalService, or LocalSystem with an old wrapper.
+    $isLeftOver = $account -eq $localService -or ($service.StartName -eq 'LocalSystem' -and -not $lastRoot)
     @{
         Root       = if ($lastRoot) { $lastRoot } else { $serviceRoot }
-        # A first run that failed has left the default.
-        Account    = if ($service.StartName -ne 'LocalSystem' -or $lastRoot) { $service.StartName -replace '^\.\\', "$env:COMPUTERNAME\" -replace '^LocalSystem$', 'NT AUTHORITY\SYSTEM' }
+        Account    = if (-not $isLeftOver) { $account }
+        # Releases up to 0.7.0 added such an account to a local group.
+        SharedSid  = if ($lastRoot -and $command -ne 'witness') { $sharedAccounts[$account] }
         StartType  = "$((Get-Service -Name $serviceName).StartType)"
         IsWitness  = $command -eq 'witness'
         ConfigPath = $config
         # The runtime of a package is replaced with the package.
-        JavaHome   = if ($java -and (Split-Path -Path $java -Parent) -ne $serviceRoot) { $java }
+        JavaHome   = if ($java -and -not (Test-PackagedJava -Folder $java)) { $java }
     }
 }
 

@@ -55,7 +55,8 @@ function Get-NodeChange {
         'drover-shutdown.cmd is a shutdown script'            = [bool] (Get-ShutdownScript | Where-Object { $_.Command -like '*drover-shutdown.cmd' })
         'sleep is off'                                        = -not $makesNode -or (Test-Awake)
         'the event source Drover is registered'               = [System.Diagnostics.EventLog]::SourceExists('Drover')
-        "the service $serviceName runs as $ServiceAccount"    = $null -ne $service -and $service.StartName -ne 'LocalSystem' -or $accountSid -eq 'S-1-5-18'
+        "the service $serviceName runs as $ServiceAccount"    = $null -ne $service -and (Get-ServiceAccount -Service $service) -in $ServiceAccount, $(if ($accountSid -eq 'S-1-5-18') { 'NT AUTHORITY\SYSTEM' })
+        "the service $serviceName runs from $root"            = $null -ne $service -and $service.PathName -eq (Get-ServiceCommand)
         'the scheduled tasks for the service are enabled'     = -not ($serviceTasks.Values | Where-Object { (Get-TaskState -Name $_) -in '', 'Disabled' })
         'drover is on the PATH'                               = [System.Environment]::GetEnvironmentVariable('DROVER_HOME', 'Machine') -eq $root
     }

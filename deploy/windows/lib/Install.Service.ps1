@@ -12,6 +12,25 @@ function Invoke-ServiceInstall {
     Invoke-Drover -Argument ($arguments + $Option) -JavaHome $JavaHome -Package $Package -Failure 'The service cannot be installed' | Out-Null
 }
 
+function Get-ServiceCommand {
+    param([string] $Package = $root)
+
+    """$(Join-Path -Path $Package -ChildPath 'bin\prunsrv.exe')"" //RS//$serviceName"
+}
+
+# Has the service run from a package, and returns the result of Win32_Service.Change. The program of a release up to
+# 0.7.0 leaves the wrapper in its former folder, and resets the start type.
+function Set-ServicePackage {
+    param([string] $Package, [hashtable] $Change = @{})
+
+    Invoke-ServiceInstall -Package $Package
+    if ($installed -and $installed.StartType -in 'Manual', 'Disabled') {
+        Set-Service -Name $serviceName -StartupType $installed.StartType
+    }
+    $service = Get-CimInstance -ClassName 'Win32_Service' -Filter "Name = '$serviceName'"
+    (Invoke-CimMethod -InputObject $service -MethodName 'Change' -Arguments ($Change + @{ PathName = [string] (Get-ServiceCommand -Package $Package) })).ReturnValue
+}
+
 function Install-AgentService {
     [CmdletBinding(SupportsShouldProcess)]
     param([string] $Sid)
@@ -21,23 +40,15 @@ function Install-AgentService {
     }
     # Commands work without their class archive, only more slowly.
     Invoke-Drover -Argument '--make-archive' -JavaHome $JavaHome | Out-Null
-    Invoke-ServiceInstall
-    if ($installed -and $installed.StartType -in 'Manual', 'Disabled') {
-        Set-Service -Name $serviceName -StartupType $installed.StartType
-    }
     # Pass the password through CIM because other users can read command lines.
     # A managed account needs null, and SYSTEM, LocalService and NetworkService need an empty string.
     $password = if ($Sid -in @('S-1-5-18', 'S-1-5-19', 'S-1-5-20')) { '' } else { $null }
     if ($null -ne $ServicePassword) {
         $password = [System.Net.NetworkCredential]::new('', $ServicePassword).Password
     }
-    $service = Get-CimInstance -ClassName 'Win32_Service' -Filter "Name = '$serviceName'"
-    $result = Invoke-CimMethod -InputObject $service -MethodName 'Change' -Arguments @{
-        StartName     = $ServiceAccount
-        StartPassword = $password
-    }
-    if ($result.ReturnValue -ne 0) {
-        throw "Could not set service $serviceName to run as $ServiceAccount (Win32_Service.Change returned $($result.ReturnValue)). Check the password, or, for a managed account, that this host may retrieve it (Test-ADServiceAccount)."
+    $result = Set-ServicePackage -Package $root -Change @{ StartName = $ServiceAccount; StartPassword = $password }
+    if ($result -ne 0) {
+        throw "Could not set service $serviceName to run as $ServiceAccount (Win32_Service.Change returned $result). Check the password, or, for a managed account, that this host may retrieve it (Test-ADServiceAccount)."
     }
 }
 

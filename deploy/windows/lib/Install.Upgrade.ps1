@@ -37,7 +37,10 @@ function Restore-PreviousAgent {
     param([string] $Cause)
 
     try {
-        Invoke-ServiceInstall -Package $installed.Root
+        $result = Set-ServicePackage -Package $installed.Root
+        if ($result -ne 0) {
+            Write-Warning "The service still needs $procrun (Win32_Service.Change returned $result)."
+        }
         Start-Service -Name $serviceName
     } catch {
         throw "Neither the new agent nor the previous one starts, so this host will pause its highly available VMs. See $dataFolder\logs. $Cause $_"

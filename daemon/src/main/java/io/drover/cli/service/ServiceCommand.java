@@ -7,7 +7,9 @@ import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.RequiredPath;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.StatusView;
+import io.drover.cli.setup.ServiceRegistration;
 import io.drover.cli.setup.WindowsService;
+import io.drover.cli.setup.WindowsService.ProcrunValue;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.config.ConfigFile;
@@ -64,9 +66,15 @@ public final class ServiceCommand {
                 boolean exists =
                         execute(List.of("sc.exe", "query", WindowsService.NAME)).isEmpty();
                 List<List<String>> commands = service.commands(exists);
+                List<ProcrunValue> values = service.values();
                 if (dryRun) {
                     Stream.concat(commands.stream(), Stream.of(WindowsService.RESTART_AFTER_EXIT))
                             .forEach(command -> program().surroundings().out().println(String.join(" ", command)));
+                    program().surroundings().out().println("Command line: " + service.commandLine());
+                    values.forEach(value -> program()
+                            .surroundings()
+                            .out()
+                            .println((value.key() + " " + value.name()).strip() + ": " + value.value()));
                     return ExitCode.DONE;
                 }
                 Files.createDirectories(service.logs());
@@ -77,10 +85,10 @@ public final class ServiceCommand {
                                 ExitCode.FAILED,
                                 "the service is not fully installed",
                                 failure.get(),
-                                "run this as an administrator",
-                                "read the log in " + service.logs());
+                                "run this as an administrator");
                     }
                 }
+                ServiceRegistration.store(service.commandLine(), values);
                 execute(WindowsService.RESTART_AFTER_EXIT)
                         .ifPresent(why -> program().note("warning: the service restarts only after a crash: " + why));
                 program().note("the service " + WindowsService.NAME + " is " + (exists ? "updated" : "installed"));
