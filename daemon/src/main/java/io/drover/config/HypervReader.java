@@ -81,12 +81,20 @@ final class HypervReader {
                 new HypervisorConfig.Hyperv.Login.Basic(
                         section.required("user", ValueKind.TEXT),
                         section.required("passwordFile", ValueKind.path(folder)));
-            case "certificate" ->
-                new HypervisorConfig.Hyperv.Login.Certificate(
-                        section.required("keyStore", ValueKind.path(folder)),
-                        section.optional("passwordFile", ValueKind.path(folder)));
-            default -> kerberos(section.optional("keytab", ValueKind.path(folder)));
+            case "certificate" -> certificate();
+            default -> {
+                HypervisorConfig.Hyperv.Login kerberos = kerberos(section.optional("keytab", ValueKind.path(folder)));
+                yield section.has("keyStore")
+                        ? new HypervisorConfig.Hyperv.Login.KerberosOrCertificate(kerberos, certificate())
+                        : kerberos;
+            }
         };
+    }
+
+    private HypervisorConfig.Hyperv.Login.Certificate certificate() {
+        return new HypervisorConfig.Hyperv.Login.Certificate(
+                section.required("keyStore", ValueKind.path(folder)),
+                section.optional("passwordFile", ValueKind.path(folder)));
     }
 
     private HypervisorConfig.Hyperv.Login kerberos(Optional<Path> keytab) {

@@ -91,7 +91,9 @@ public sealed interface HypervisorConfig {
         public Hyperv at(URI other) {
             return new Hyperv(
                     other,
-                    login,
+                    login instanceof Login.KerberosOrCertificate both && !other.equals(address)
+                            ? both.kerberos()
+                            : login,
                     trustedCertificates,
                     Optional.empty(),
                     folders,
@@ -120,6 +122,9 @@ public sealed interface HypervisorConfig {
 
             /** A certificate and its key, as PKCS12. */
             record Certificate(Path keyStore, Optional<Path> passwordFile) implements Login {}
+
+            /** Kerberos and, while that gives no ticket, a certificate that only the configured host accepts. */
+            record KerberosOrCertificate(Login kerberos, Certificate local) implements Login {}
 
             /** User and password; for tests. */
             record Basic(String user, Path passwordFile) implements Login {}

@@ -27,7 +27,7 @@ import javax.net.ssl.TrustManagerFactory;
 final class Certificates {
 
     /** Not a secret. */
-    static final String PASSWORD = "drover-test";
+    static final String PASSWORD = EmulatedHosts.USER;
 
     private final Path folder;
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class EncryptedHostsTest {
     /** That of all files which the emulated hosts make for callers. */
-    private static final String STORE_PASSWORD = "drover-test";
+    private static final String STORE_PASSWORD = EmulatedHosts.USER;
 
     @TempDir
     static Path folder;

@@ -73,7 +73,12 @@ class HypervInDomainTest {
         cluster.run("config set failover.quarantineAfter=0 lease.killTime=" + KILL_TIME.toSeconds() + "s --yes");
         for (String node : HOSTS) {
             assertThat(cluster.configOf(node)).content().contains("kerberos", "https://", "require", "smbServers");
-            // The agents read this when they restart, which both do before the update.
+            // The agents read these changes when they restart, which both do in the cold start. Without a local
+            // login, they are like hosts whose policy forbids it.
+            Files.writeString(
+                    cluster.configOf(node),
+                    Files.readString(cluster.configOf(node))
+                            .replaceAll("(?m)^ *(keyStore:|passwordFile:.*hyperv-password).*\\R", ""));
             Files.writeString(cluster.configOf(node), """
 
             maintenance:

@@ -39,8 +39,8 @@ final class HypervHosts {
         }
     }
 
-    /** The files that an agent needs to log in with Kerberos. */
-    record KerberosFiles(Path keytab, String trustedCertificates) {}
+    /** The files that an agent needs to log in with Kerberos, and with a certificate while it has no ticket. */
+    record KerberosFiles(Path keytab, String trustedCertificates, String keyStore) {}
 
     private HypervHosts() {}
 
@@ -113,8 +113,10 @@ final class HypervHosts {
     }
 
     private static Map<String, Host> read(JsonNode told, Optional<Path> keytab) {
-        Optional<KerberosFiles> kerberos =
-                keytab.map(file -> new KerberosFiles(file, told.path("trust").asText()));
+        Optional<KerberosFiles> kerberos = keytab.map(file -> new KerberosFiles(
+                file,
+                told.path("trust").asText(),
+                told.path("clientCertificate").asText()));
         Map<String, Host> hosts = new LinkedHashMap<>();
         told.path("hosts")
                 .properties()

@@ -194,9 +194,10 @@ record LocalPlan(
         if (host.kerberos().isPresent()) {
             hypervisor.put("keytab", host.kerberos().get().keytab().toString());
             hypervisor.put("trustedCertificates", host.kerberos().get().trustedCertificates());
-        } else {
-            hypervisor.put("passwordFile", directory.resolve("hyperv-password").toString());
+            // Only Windows has a local login of its own.
+            hypervisor.put("keyStore", host.kerberos().get().keyStore());
         }
+        hypervisor.put("passwordFile", directory.resolve("hyperv-password").toString());
         hypervisor.put("migrationHost", name + ".drover.test");
         hypervisor.putArray("folders").add("\\\\fs\\vms");
         // Match the emulated hosts' defaults, so that any change there shows as drift.

@@ -167,6 +167,10 @@ public enum Assumption {
             Coverage.DOMAIN,
             "WinRM accepts a gMSA's Kerberos tickets from SSPI, and Drover accepts its answers and faults.",
             "Drover cannot manage hosts in a domain."),
+    LOCAL_LOGIN(
+            Coverage.DOMAIN,
+            "WinRM accepts the service's NTLM login from its own host while no domain controller answers.",
+            "Without a ticket, self-fencing turns VMs off instead of pausing them. Set hypervisor.keyStore."),
     LATE_DOMAIN_CONTROLLER(
             Coverage.DOMAIN,
             "The service starts after a boot during which no domain controller answered.",

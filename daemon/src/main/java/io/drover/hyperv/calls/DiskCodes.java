@@ -35,6 +35,7 @@ public final class DiskCodes {
             entry(0x800704CFL, DiskAccess.MISSING), // network unreachable
             entry(0x800704D0L, DiskAccess.MISSING), // host unreachable
             entry(0x800704D4L, DiskAccess.MISSING), // connection aborted
+            entry(0x8007051FL, DiskAccess.MISSING), // no domain controller for the login to the share
             entry(0x80048054L, DiskAccess.MISSING), // Hyper-V's own code for files out of reach
             entry(0xC03A0014L, DiskAccess.MISSING), // no provider can open the file
             entry(32772L, DiskAccess.HUNG), // timeout

@@ -67,6 +67,7 @@ public final class ErrorCodes {
             entry(0xC03A0014L, HypervProblem.ATTACHMENT),
             entry(0xC000A002L, HypervProblem.KEY_MISSING),
             entry(0xC0370027L, HypervProblem.SAVED_STATE),
+            entry(0x8007051FL, HypervProblem.STORAGE), // no domain controller for the login to the share
             entry(0x80048054L, HypervProblem.STORAGE),
             entry(0x80070002L, HypervProblem.STORAGE),
             entry(0x80070003L, HypervProblem.STORAGE),

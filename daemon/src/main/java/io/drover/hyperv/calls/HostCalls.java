@@ -123,6 +123,11 @@ public final class HostCalls {
         }
     }
 
+    /** Returns why Kerberos gives no ticket, while calls use a local login instead. */
+    public Optional<String> kerberosOutage() {
+        return session.kerberosOutage();
+    }
+
     /** Returns when the Kerberos tickets expire, if their renewal is overdue. */
     public Optional<Instant> unrenewedTicketEnd() {
         return session.unrenewedTicketEnd();

@@ -13,12 +13,12 @@ import io.drover.hyperv.wsman.WsmanSettings;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.platform.files.SecretText;
+import io.drover.platform.files.SmallFiles;
 import io.drover.tls.ReloadingTrust;
 import io.drover.tls.ServerTrust;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -38,6 +38,8 @@ public final class HypervConnection {
     private static final String PKCS12 = "PKCS12";
     private static final char[] NO_PASSWORD = {};
 
+    private static final int KEYTAB_BYTES_MAX = 1 << 20;
+
     private HypervConnection() {}
 
     public static CimSession open(HypervisorConfig.Hyperv config) {
@@ -48,12 +50,12 @@ public final class HypervConnection {
     public static CimSession open(HypervisorConfig.Hyperv config, Consumer<? super WsmanExchange> listener) {
         try {
             boolean isPlain = config.address().getScheme().equals("http");
-            Optional<SSLContext> tls = isPlain ? Optional.empty() : Optional.of(tls(config));
+            Optional<SSLContext> tls = isPlain ? Optional.empty() : Optional.of(tls(config, config.login()));
             WsmanLimits limits = WsmanLimits.USUAL.withConnections(CONNECTIONS);
             return WsmanSession.of(
                     new WsmanSettings(
                             config.address(),
-                            authentication(config.login()),
+                            authentication(config, config.login()),
                             tls,
                             isPlain,
                             limits,
@@ -68,17 +70,29 @@ public final class HypervConnection {
         }
     }
 
-    private static WsmanAuthentication authentication(Login login) {
-        if (login instanceof Login.Basic basic) {
+    private static WsmanAuthentication authentication(HypervisorConfig.Hyperv config, Login login)
+            throws IOException, GeneralSecurityException {
+        if (login instanceof Login.KerberosOrCertificate both) {
+            return new WsmanAuthentication.Kerberos(
+                    ticket(both.kerberos()), true, Optional.of(tls(config, both.local())));
+        } else if (login instanceof Login.Basic basic) {
             return new WsmanAuthentication.Basic(basic.user(), () -> password(basic.passwordFile()));
         } else if (login instanceof Login.Certificate) {
             return new WsmanAuthentication.ClientCertificate();
-        } else if (login instanceof Login.Keytab keytab) {
-            return WsmanAuthentication.Kerberos.with(
-                    new WsmanAuthentication.Ticket.Keytab(keytab.principal(), keytab.file()));
         }
-        boolean isWindows = System.getProperty("os.name").startsWith("Windows");
-        return WsmanAuthentication.Kerberos.with(WsmanAuthentication.Ticket.ofProcess(isWindows));
+        return WsmanAuthentication.Kerberos.with(ticket(login));
+    }
+
+    private static WsmanAuthentication.Ticket ticket(Login login) throws IOException {
+        if (login instanceof Login.Keytab keytab) {
+            // The JDK would read any file whole. A missing one may still arrive.
+            if (keytab.file().toFile().length() > KEYTAB_BYTES_MAX) {
+                throw new IOException("keytab " + keytab.file() + " is larger than 1 MiB");
+            }
+            return new WsmanAuthentication.Ticket.Keytab(keytab.principal(), keytab.file());
+        }
+        return WsmanAuthentication.Ticket.ofProcess(
+                System.getProperty("os.name").startsWith("Windows"));
     }
 
     /** The password is read per request so that it can change. The file may therefore be missing at run time. */
@@ -119,10 +133,11 @@ public final class HypervConnection {
                 : String.valueOf(cause.getMessage());
     }
 
-    private static SSLContext tls(HypervisorConfig.Hyperv config) throws IOException, GeneralSecurityException {
+    private static SSLContext tls(HypervisorConfig.Hyperv config, Login login)
+            throws IOException, GeneralSecurityException {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(
-                keys(config.login()),
+                keys(login),
                 new TrustManager[] {new ReloadingTrust(new ServerTrust(config.trustedCertificates())::managers)},
                 null);
         return tls;
@@ -136,8 +151,8 @@ public final class HypervConnection {
                 ? secret(certificate.passwordFile().get())
                 : NO_PASSWORD;
         KeyStore store = KeyStore.getInstance(PKCS12);
-        try (InputStream in = Files.newInputStream(certificate.keyStore())) {
-            store.load(in, password);
+        try {
+            store.load(new ByteArrayInputStream(SmallFiles.bytes(certificate.keyStore(), 1)), password);
         } catch (IOException e) {
             throw unreadable("key store", certificate.keyStore(), e);
         }

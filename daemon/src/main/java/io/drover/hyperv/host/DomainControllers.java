@@ -22,7 +22,7 @@ public final class DomainControllers {
 
     /** Returns their host names, sorted; empty if the login needs none, or the host's name servers do not say. */
     public static List<String> neededFor(HypervisorConfig.Hyperv config) {
-        boolean isKerberos = config.login() instanceof Login.OwnTickets || config.login() instanceof Login.Keytab;
+        boolean isKerberos = !(config.login() instanceof Login.Basic || config.login() instanceof Login.Certificate);
         String[] name = config.address().getHost().split("\\.", 2);
         return isKerberos && name.length == 2 ? of(name[1]) : List.of();
     }

@@ -65,7 +65,10 @@ public final class HostInspection {
         calls.certificateEnd()
                 .flatMap(end -> ofCertificate(end, clock.instant()))
                 .ifPresent(findings::add);
-        calls.unrenewedTicketEnd().map(HostInspection::ofUnrenewedTicket).ifPresent(findings::add);
+        calls.kerberosOutage()
+                .map(HostInspection::ofLocalLogin)
+                .or(() -> calls.unrenewedTicketEnd().map(HostInspection::ofUnrenewedTicket))
+                .ifPresent(findings::add);
         // A lower health level would make placement avoid the host.
         calls.features().warnings().forEach(text -> findings.add(new HostFinding(HealthLevel.HEALTHY, text)));
         return findings;
@@ -77,10 +80,16 @@ public final class HostInspection {
                 .toList();
     }
 
+    private static HostFinding ofLocalLogin(String why) {
+        return new HostFinding(
+                HealthLevel.WARNING,
+                "Drover reaches this host only with a local login, so migrations and shares may fail: " + why);
+    }
+
     private static HostFinding ofUnrenewedTicket(Instant end) {
         return new HostFinding(
                 HealthLevel.WARNING,
-                "the Kerberos ticket cannot be renewed, and Drover cannot reach Hyper-V after " + end
+                "the Kerberos ticket cannot be renewed, and expires at " + end
                         + "; check the domain controllers, and the keytab or ticket cache");
     }
 

@@ -70,6 +70,11 @@ public interface CimSession extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns why Kerberos gives no ticket, while the session uses a local login instead. */
+    default Optional<String> kerberosOutage() {
+        return Optional.empty();
+    }
+
     /** Cancels calls in progress and releases the connections. */
     @Override
     void close();

@@ -9,14 +9,18 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,7 +44,11 @@ final class HttpExchanges implements AutoCloseable {
     private final WsmanSettings settings;
     private final Prover prover;
     private final ExecutorService threads = Executors.newCachedThreadPool(HttpExchanges::thread);
-    private final HttpClient client;
+    private final Optional<HttpClient> shared;
+
+    /** A client has no way to choose a connection, so a login with a challenge gets a client to itself. */
+    private final Queue<HttpClient> idle = new ConcurrentLinkedQueue<>();
+
     private final Semaphore connections;
     private final Map<NotedBody, Future<?>> underWay = new ConcurrentHashMap<>();
     private volatile boolean closed;
@@ -53,6 +61,11 @@ final class HttpExchanges implements AutoCloseable {
         this.settings = settings;
         this.prover = prover;
         this.connections = new Semaphore(settings.limits().connections(), true);
+        this.isOnLoopback = settings.isOwnHost();
+        this.shared = prover.needsChallenge() ? Optional.empty() : Optional.of(client(settings, threads));
+    }
+
+    private static HttpClient client(WsmanSettings settings, ExecutorService threads) {
         HttpClient.Builder builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
@@ -60,8 +73,7 @@ final class HttpExchanges implements AutoCloseable {
                 .connectTimeout(settings.limits().connectTimeout())
                 .executor(threads);
         settings.tls().ifPresent(builder::sslContext);
-        this.isOnLoopback = settings.isOwnHost();
-        this.client = builder.sslParameters(tlsParameters(settings)).build();
+        return builder.sslParameters(tlsParameters(settings)).build();
     }
 
     private static SSLParameters tlsParameters(WsmanSettings settings) {
@@ -102,9 +114,9 @@ final class HttpExchanges implements AutoCloseable {
         private final int status;
         private final byte[] body;
 
-        private Answer(HttpResponse<byte[]> response) {
-            this.status = response.statusCode();
-            this.body = response.body();
+        private Answer(int status, byte[] body) {
+            this.status = status;
+            this.body = body;
         }
 
         int status() {
@@ -132,13 +144,14 @@ final class HttpExchanges implements AutoCloseable {
      * request is idempotent.
      *
      * @param repeatable whether the request is idempotent
+     * @param forProof until when to wait for a ticket
      * @throws CimException if there is no answer
      */
-    Answer send(Envelopes.Request request, boolean repeatable, Deadline deadline) {
+    Answer send(Envelopes.Request request, boolean repeatable, Deadline deadline, Deadline forProof) {
         for (boolean again = false; ; again = true) {
             boolean wasOnLoopback = isOnLoopback;
             try {
-                return sendOnce(request, deadline);
+                return sendOnce(request, deadline, forProof);
             } catch (Broken e) {
                 if (closed) {
                     // A cancelled exchange may end as a broken one.
@@ -161,7 +174,13 @@ final class HttpExchanges implements AutoCloseable {
         }
     }
 
-    private Answer sendOnce(Envelopes.Request request, Deadline deadline) throws Broken, InterruptedException {
+    /** Makes a proof without sending it, and throws a {@link CimException} if there are no credentials. */
+    void tryToProve(Deadline deadline) throws InterruptedException {
+        prover.begin(certificate, deadline).close();
+    }
+
+    private Answer sendOnce(Envelopes.Request request, Deadline deadline, Deadline forProof)
+            throws Broken, InterruptedException {
         if (closed) {
             throw cancelled(request, false, "the session is closed");
         }
@@ -173,11 +192,11 @@ final class HttpExchanges implements AutoCloseable {
                     .build();
         }
         try {
-            Optional<Answer> answer = sendProven(request, deadline, true);
+            Optional<Answer> answer = sendProven(request, deadline, forProof, true);
             // A request that failed authentication did not run, so it is always safe to resend.
             return answer.isPresent()
                     ? answer.get()
-                    : sendProven(request, deadline, false).orElseThrow();
+                    : sendProven(request, deadline, forProof, false).orElseThrow();
         } finally {
             connections.release();
         }
@@ -189,20 +208,41 @@ final class HttpExchanges implements AutoCloseable {
      * @param mayRenew whether another attempt is possible
      * @return empty if the credential was rejected and a fresh one may be available
      */
-    private Optional<Answer> sendProven(Envelopes.Request request, Deadline deadline, boolean mayRenew)
+    private Optional<Answer> sendProven(
+            Envelopes.Request request, Deadline deadline, Deadline forProof, boolean mayRenew)
             throws Broken, InterruptedException {
         Optional<X509Certificate> assumed = certificate;
-        try (Prover.Proof proof = prover.begin(assumed, deadline)) {
+        HttpClient client =
+                shared.or(() -> Optional.ofNullable(idle.poll())).orElseGet(() -> client(settings, threads));
+        try (Prover.Proof proof = prover.begin(assumed, forProof)) {
+            if (prover.needsChallenge()) {
+                HttpResponse<byte[]> challenge = challenge(client, request, proof, deadline);
+                Optional<byte[]> token = Prover.token(challenge.headers());
+                if (token.isEmpty()) {
+                    return Optional.of(new Answer(UNAUTHORIZED, new byte[0]));
+                }
+                proof.answer(token.get(), challenge.sslSession().flatMap(HttpExchanges::certificateOf));
+            }
             NotedBody body = new NotedBody(request.document());
-            HttpResponse<byte[]> response = await(request, http(proof, body), body, deadline);
+            HttpResponse<byte[]> response = await(client, request, http(proof, body), body, deadline);
             Optional<X509Certificate> shown = response.sslSession().flatMap(HttpExchanges::certificateOf);
             certificate = shown;
             if (response.statusCode() == UNAUTHORIZED && proof.isOutdated(shown) && mayRenew && !deadline.isOver()) {
                 return Optional.empty();
             }
             proof.check(response.statusCode(), response.headers());
-            return Optional.of(new Answer(response));
+            return Optional.of(new Answer(response.statusCode(), response.body()));
+        } finally {
+            if (shared.isEmpty()) {
+                idle.add(client);
+            }
         }
+    }
+
+    /** Asks without a body, so the request itself is still unsent if this fails. */
+    private HttpResponse<byte[]> challenge(
+            HttpClient client, Envelopes.Request request, Prover.Proof proof, Deadline deadline) throws Broken {
+        return await(client, request, http(proof, BodyPublishers.noBody()), new NotedBody(""), deadline);
     }
 
     private URI loopback() {
@@ -210,7 +250,7 @@ final class HttpExchanges implements AutoCloseable {
         return URI.create(named.getScheme() + "://127.0.0.1:" + named.getPort() + named.getRawPath());
     }
 
-    private HttpRequest http(Prover.Proof proof, NotedBody body) {
+    private HttpRequest http(Prover.Proof proof, BodyPublisher body) {
         return HttpRequest.newBuilder(isOnLoopback ? loopback() : settings.endpoint())
                 .header("Content-Type", WsmanNames.CONTENT_TYPE)
                 .header("Authorization", proof.authorization())
@@ -218,9 +258,10 @@ final class HttpExchanges implements AutoCloseable {
                 .build();
     }
 
-    private HttpResponse<byte[]> await(Envelopes.Request request, HttpRequest http, NotedBody body, Deadline deadline)
+    private HttpResponse<byte[]> await(
+            HttpClient client, Envelopes.Request request, HttpRequest http, NotedBody body, Deadline deadline)
             throws Broken {
-        Future<HttpResponse<byte[]>> answer = threads.submit(() -> exchange(http));
+        Future<HttpResponse<byte[]>> answer = threads.submit(() -> exchange(client, http));
         underWay.put(body, answer);
         try {
             if (closed) {
@@ -250,7 +291,7 @@ final class HttpExchanges implements AutoCloseable {
      * Blocks until it is interrupted, which cancels the exchange. {@code sendAsync} would answer through the common pool,
      * which other work can block, and which starts a thread for each task on two processors.
      */
-    private HttpResponse<byte[]> exchange(HttpRequest http) throws Exception {
+    private HttpResponse<byte[]> exchange(HttpClient client, HttpRequest http) throws Exception {
         try {
             return client.send(
                     http, headers -> new BoundedBody(settings.limits().answerBytes()));

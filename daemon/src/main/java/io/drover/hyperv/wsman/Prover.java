@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Authenticates each request separately, so it does not matter which connection a request uses. */
+/** Authenticates each request separately, so no request depends on an earlier one. */
 interface Prover {
     /**
      * Prepares the proof for one request. May block, but not past the deadline.
@@ -16,6 +16,11 @@ interface Prover {
      * @throws CimException if no credentials are available
      */
     Proof begin(Optional<X509Certificate> certificate, Deadline deadline) throws InterruptedException;
+
+    /** Returns whether each proof must first {@link Proof#answer} a challenge, on the connection of its request. */
+    default boolean needsChallenge() {
+        return false;
+    }
 
     /** Returns when the Kerberos tickets expire, if their renewal is overdue. Empty for tickets that Windows keeps. */
     default Optional<Instant> unrenewedTicketEnd() {
@@ -29,6 +34,9 @@ interface Prover {
     interface Proof extends AutoCloseable {
         /** Returns the value of the {@code Authorization} header. */
         String authorization();
+
+        /** Takes the host's challenge, which changes the authorization. */
+        default void answer(byte[] challenge, Optional<X509Certificate> shown) {}
 
         /**
          * Called when the host has rejected the proof. Has the credentials replaced, and returns whether they predate the

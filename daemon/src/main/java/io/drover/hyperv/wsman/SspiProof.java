@@ -16,13 +16,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request's Kerberos token from Windows, for the account of this process. Unlike the JDK's bridge to Windows, it
+ * One request's token from Windows, for the account of this process. Unlike the JDK's bridge to Windows, it
  * carries a channel binding and keeps Windows' reason for a failure. Used by one thread at a time.
  */
 final class SspiProof implements Prover.Proof {
-    /** Not Negotiate, which would choose NTLM for the host's own name. */
-    private static final String PACKAGE = "Kerberos";
-
     private static final int CHANNEL_BINDINGS = 14;
     private static final int ISC_REQ_MUTUAL_AUTH = 2;
     private static final int DONE = 0;
@@ -41,9 +38,9 @@ final class SspiProof implements Prover.Proof {
     private final SecurityLibrary library;
     private final String service;
     private final boolean isMutual;
-    private final Optional<X509Certificate> certificate;
     private final Sspi.CredHandle credentials = new Sspi.CredHandle();
     private final Sspi.CtxtHandle context = new Sspi.CtxtHandle();
+    private Optional<X509Certificate> certificate;
     private String token = "";
     private boolean isEstablished;
 
@@ -56,7 +53,7 @@ final class SspiProof implements Prover.Proof {
     }
 
     /**
-     * Asks Windows for a token. Blocks while Windows asks a domain controller.
+     * Asks Windows for a Kerberos token. Blocks while Windows asks a domain controller.
      *
      * @param service such as {@code HTTP/hv1.corp.example}
      * @param certificate the host's, if it is known yet
@@ -64,10 +61,19 @@ final class SspiProof implements Prover.Proof {
      */
     static SspiProof of(
             SecurityLibrary library, String service, boolean isMutual, Optional<X509Certificate> certificate) {
-        SspiProof proof = new SspiProof(library, service, isMutual, certificate);
-        int status = library.AcquireCredentialsHandle(
+        // Not Negotiate, which would choose NTLM for the host's own name.
+        return begin(new SspiProof(library, service, isMutual, certificate), "Kerberos");
+    }
+
+    /** Returns the first message of NTLM. Only for this host itself, because another could relay the login. */
+    static SspiProof ofNtlm(SecurityLibrary library, String service) {
+        return begin(new SspiProof(library, service, false, Optional.empty()), "NTLM");
+    }
+
+    private static SspiProof begin(SspiProof proof, String securityPackage) {
+        int status = proof.library.AcquireCredentialsHandle(
                 null,
-                PACKAGE,
+                securityPackage,
                 Sspi.SECPKG_CRED_OUTBOUND,
                 null,
                 null,
@@ -142,6 +148,12 @@ final class SspiProof implements Prover.Proof {
     @Override
     public String authorization() {
         return "Negotiate " + token;
+    }
+
+    @Override
+    public void answer(byte[] challenge, Optional<X509Certificate> shown) {
+        certificate = shown;
+        token = Base64.getEncoder().encodeToString(step(Optional.of(challenge)));
     }
 
     @Override

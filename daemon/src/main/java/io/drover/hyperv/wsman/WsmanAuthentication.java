@@ -3,6 +3,7 @@ package io.drover.hyperv.wsman;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
 /** How a session authenticates. */
 public sealed interface WsmanAuthentication {
@@ -12,8 +13,15 @@ public sealed interface WsmanAuthentication {
      * @param ticket the ticket source
      * @param mutual whether each successful response must prove that the host knows the service key. TLS has already
      *     authenticated the host, so turning this off loses only the second proof
+     * @param localCertificate has a client certificate, with which to log in while there is no ticket. Without one,
+     *     a session with its own host uses Windows' local login then
      */
-    record Kerberos(Ticket ticket, boolean mutual) implements WsmanAuthentication {
+    record Kerberos(Ticket ticket, boolean mutual, Optional<SSLContext> localCertificate)
+            implements WsmanAuthentication {
+        public Kerberos(Ticket ticket, boolean mutual) {
+            this(ticket, mutual, Optional.empty());
+        }
+
         /** Returns Kerberos with mutual authentication. */
         public static Kerberos with(Ticket ticket) {
             return new Kerberos(ticket, true);

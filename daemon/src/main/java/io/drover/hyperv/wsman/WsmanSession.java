@@ -10,24 +10,57 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * A thread-safe WS-Management session. It keeps a few connections to one host and connects lazily, so it can be created
  * while the host is unreachable.
  */
 public final class WsmanSession implements CimSession {
+    private static final Duration ASK_FOR_TICKET_EVERY = Duration.ofSeconds(5);
+
     private final WsmanSettings settings;
     private final Envelopes envelopes;
-    private final HttpExchanges exchanges;
+    private final Logins logins;
     private final Prover prover;
     private final Consumer<? super WsmanExchange> listener;
 
     WsmanSession(WsmanSettings settings, Prover prover, Consumer<? super WsmanExchange> listener) {
+        this(settings, prover, localLogin(settings, SecurityLibrary::ofSystem), ASK_FOR_TICKET_EVERY, listener);
+    }
+
+    WsmanSession(
+            WsmanSettings settings,
+            Prover prover,
+            Optional<HttpExchanges> local,
+            Duration askEvery,
+            Consumer<? super WsmanExchange> listener) {
         this.listener = listener;
         this.settings = settings;
         this.prover = prover;
         this.envelopes = new Envelopes(settings.endpoint().toString(), settings.limits());
-        this.exchanges = new HttpExchanges(settings, prover);
+        this.logins = new Logins(new HttpExchanges(settings, prover), local, askEvery);
+    }
+
+    /** Returns the way to log in while Kerberos gives no ticket, if there is one. */
+    static Optional<HttpExchanges> localLogin(WsmanSettings settings, Supplier<Optional<SecurityLibrary>> sspi) {
+        if (!(settings.authentication() instanceof WsmanAuthentication.Kerberos kerberos)) {
+            return Optional.empty();
+        } else if (kerberos.localCertificate().isPresent()) {
+            WsmanSettings local = new WsmanSettings(
+                    settings.endpoint(),
+                    new WsmanAuthentication.ClientCertificate(),
+                    kerberos.localCertificate(),
+                    false,
+                    settings.limits(),
+                    settings.isOwnHost());
+            return Optional.of(new HttpExchanges(local, Prover.of(local)));
+        } else if (!settings.isOwnHost()) {
+            return Optional.empty();
+        }
+        return sspi.get()
+                .map(library -> new HttpExchanges(
+                        settings, new OwnHostProver(library, settings.endpoint().getHost())));
     }
 
     /** Creates a session without sending anything. */
@@ -103,7 +136,7 @@ public final class WsmanSession implements CimSession {
     /** Sends a request and returns the single element in the response body. */
     XmlElement call(Envelopes.Request request, boolean repeatable, Deadline deadline) {
         long begun = System.nanoTime();
-        HttpExchanges.Answer answer = exchanges.send(request, repeatable, deadline);
+        HttpExchanges.Answer answer = logins.send(request, repeatable, deadline);
         listener.accept(new WsmanExchange(
                 request.what(),
                 request.document(),
@@ -180,7 +213,7 @@ public final class WsmanSession implements CimSession {
 
     @Override
     public void close() {
-        exchanges.close();
+        logins.close();
     }
 
     private String bindingHint() {
@@ -192,7 +225,12 @@ public final class WsmanSession implements CimSession {
 
     @Override
     public Optional<X509Certificate> certificate() {
-        return exchanges.certificate();
+        return logins.certificate();
+    }
+
+    @Override
+    public Optional<String> kerberosOutage() {
+        return logins.kerberosOutage();
     }
 
     @Override
