@@ -48,7 +48,8 @@ public final class CodeInMemory {
     }
 
     /**
-     * Loads everything a guard needs, including libraries. TLS, {@link LocalAgentHost} and this class are not followed: they lead to gRPC, which is large, and which the guard does not need to stop guests. Nor are Windows' bindings, which it loads by using them at its start.
+     * Loads everything a guard needs to stop guests, including libraries, and Drover's own classes for renewing the
+     * lease. gRPC, TLS and Windows' bindings are too large to load whole, so the guard uses them once at its start.
      */
     static void ofGuard(Restraint restraint) {
         load(
@@ -57,6 +58,7 @@ public final class CodeInMemory {
                         && !name.startsWith("com.sun.jna.")
                         && !name.equals(LocalAgentHost.class.getName())
                         && !name.equals(CodeInMemory.class.getName()));
+        load(List.of(LocalAgentHost.class), name -> name.startsWith("io.drover."));
     }
 
     /**

@@ -16,6 +16,7 @@ import io.drover.hypervisor.Mounts;
 import io.drover.hypervisor.Restraint;
 import io.drover.hypervisor.qemu.guests.QemuRestraint;
 import io.drover.hypervisor.simulated.SimulatedHypervisor;
+import io.drover.model.TimeOrder;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
@@ -25,7 +26,6 @@ import io.drover.node.guard.GuardList;
 import io.drover.node.guard.GuardPage;
 import io.drover.node.guard.Watchdog;
 import io.drover.node.lease.StandIn;
-import io.drover.node.port.AgentHost;
 import io.drover.platform.files.LogFile;
 import io.drover.platform.supervision.ProcessPriority;
 import io.drover.platform.supervision.Supervisor;
@@ -66,6 +66,9 @@ public final class GuardProcess {
 
     /** How often to look for the worker processes of VMs that have started. */
     private static final Duration SELF_TEST_EVERY = Duration.ofSeconds(5);
+
+    /** The longest wait before a rehearsal that nobody answered is repeated. */
+    private static final Duration REHEARSE_EVERY = Duration.ofSeconds(30);
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean isTold;
@@ -145,13 +148,14 @@ public final class GuardProcess {
                     new Reasons(reason -> {}));
             Runtime.getRuntime().addShutdownHook(new Thread(this::end, "drover-stop"));
             guard.start(LOOK_EVERY);
-            AgentHost host = new LocalAgentHost(latest, memory, new BootMark(page.boot()), restraint);
+            LocalAgentHost host = new LocalAgentHost(latest, memory, new BootMark(page.boot()), restraint);
             renewals.every(
                     ASK_EVERY, new StandIn(config.node(), renewals, page, host, new Reasons(reason -> {}))::poll);
             // Loading takes seconds on a busy host, and a stop that waited for it would leave the watchdog armed.
             threads.execute(() -> {
                 CodeInMemory.ofGuard(restraint);
                 LOG.info("watches the guests of {}", config.node());
+                rehearseRenewal(host);
             });
             threads.execute(() -> watchFolder(memory, folder));
             if (config.hypervisor() instanceof HypervisorConfig.Hyperv
@@ -180,6 +184,20 @@ public final class GuardProcess {
             threads.shutdownNow();
             LogSetup.flush();
             ended.countDown();
+        }
+    }
+
+    /** The agent opens its port only after it has started this process. */
+    private static void rehearseRenewal(LocalAgentHost host) {
+        try {
+            for (Duration wait = ASK_EVERY;
+                    !host.rehearseRenewal();
+                    wait = TimeOrder.shorter(wait.multipliedBy(2), REHEARSE_EVERY)) {
+                LockSupport.parkNanos(wait.toNanos());
+            }
+            LOG.info("is ready to renew the lease in place of the agent");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

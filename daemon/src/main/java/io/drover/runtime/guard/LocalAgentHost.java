@@ -18,11 +18,12 @@ import io.drover.transport.lease.LeaseClient;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives the guard its agent's process, files and keys. It loads gRPC only when the agent is absent. */
+/** Gives the guard its agent's process, files and keys. */
 final class LocalAgentHost implements AgentHost {
     private static final Logger LOG = LoggerFactory.getLogger(LocalAgentHost.class);
 
@@ -83,6 +84,25 @@ final class LocalAgentHost implements AgentHost {
         } catch (IOException | LinkageError e) {
             LOG.error("cannot renew the lease in place of the agent: {}", e.toString());
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Takes the way of a renewal as far as this host's agent, so that none of its code is loaded while a lease runs out.
+     *
+     * @return whether the agent has answered
+     */
+    boolean rehearseRenewal() throws InterruptedException {
+        try {
+            AgentConfig now = config.get();
+            try (LeaseClient client = new LeaseClient(channels(now), now.cluster(), HostNetworks.find()::isNeighbour)) {
+                return client.rehearse(now.localGrpc().toString(), now.node())
+                        .toCompletableFuture()
+                        .get();
+            }
+        } catch (IOException | ExecutionException e) {
+            // A new agent may not have written its keys yet.
+            return false;
         }
     }
 

@@ -16,6 +16,7 @@ import io.drover.proto.v1.RenewResponse;
 import io.drover.proto.v1.RevokeRequest;
 import io.drover.proto.v1.RevokeResponse;
 import io.drover.transport.Channels;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,8 @@ public final class LeaseClient implements VoterCalls, AutoCloseable {
     // How many renewals to one voter may wait for their answers. With the default terms, the most span one lease.
     private static final int PENDING_MIN = 8;
     private static final int PENDING_MAX = 24;
+
+    private static final Duration REHEARSAL_LIMIT = Duration.ofSeconds(20);
 
     private final Channels main;
     private final Channels spare;
@@ -78,6 +81,18 @@ public final class LeaseClient implements VoterCalls, AutoCloseable {
                         response.getReason(),
                         response.hasClock() ? Optional.of(Times.fromProto(response.getClock())) : Optional.empty(),
                         sender(response)));
+    }
+
+    /** Sends a renewal that every voter refuses, because it names no possible cluster. Returns whether one did. */
+    public CompletionStage<Boolean> rehearse(String address, NodeId node) {
+        RenewRequest request = RenewRequest.newBuilder()
+                .setNode(node.value())
+                .setCluster("(a rehearsal)")
+                .build();
+        return link(address)
+                .<RenewResponse>call(REHEARSAL_LIMIT, REHEARSAL_LIMIT, (stub, out) -> stub.renew(request, out))
+                .handle((response, failure) ->
+                        failure != null && Status.fromThrowable(failure).getCode() == Status.Code.FAILED_PRECONDITION);
     }
 
     private Optional<Sender> sender(RenewResponse response) {

@@ -139,6 +139,18 @@ class LeaseServiceTest {
     }
 
     @Test
+    void rehearsalReachesAVoterAndIsPromisedNothing() throws Exception {
+        get(client.announce(address(), FIRST, Map.of(), 1, DEADLINE));
+
+        assertThat(get(client.rehearse(address(), B))).isTrue();
+        assertThat(localVoter.renewals()).isEmpty();
+
+        String address = address();
+        server.shutdownNow().awaitTermination();
+        assertThat(get(client.rehearse(address, B))).isFalse();
+    }
+
+    @Test
     void voterThatHasLostItsDiskSaysSo() throws Exception {
         VoterSet later = FIRST.nowKnown().with(B);
         assertThat(get(client.announce(address(), later, Map.of(), 1, DEADLINE)).refusal())
