@@ -139,8 +139,9 @@ test("the command adds a BMC, and a backup restores it to a node that has lost i
   await remove();
   const refusalOf = (...more) => set(...more).then(JSON.stringify, String);
   assert.match(await refusalOf("password=visible"), /others can read a command line/);
-  assert.match(await refusalOf(`passwordFile=${password}`), new RegExp(`add fingerprint=${bmcs[victim].fingerprint}`));
-  answers.push(JSON.stringify(await set(`passwordFile=${password}`, "--yes")));
+  const trust = `fingerprint=${bmcs[victim].fingerprint}`;
+  assert.match(await refusalOf(`passwordFile=${password}`, "--yes"), new RegExp(`add ${trust}`));
+  answers.push(JSON.stringify(await set(`passwordFile=${password}`, trust, "--yes")));
   rmSync(password);
   await drover("backup", backup);
   await remove();

@@ -110,7 +110,7 @@ public final class IntegrationCommand {
             name = "set",
             description = {
                 "Tests an integration, and adds or changes it if the test passes. A new address requires the secrets again.",
-                "A BMC without 'fingerprint' or 'caFile' shows its certificate's fingerprint for confirmation."
+                "A BMC without 'fingerprint' or 'caFile' shows its certificate's fingerprint for confirmation; --yes does not confirm it."
             })
     static final class SetUp extends OfOne {
         @Parameters(
@@ -141,13 +141,12 @@ public final class IntegrationCommand {
                         "secrets need a secured cluster and an administrator's credentials",
                         "secure the cluster as SECURITY.md describes, or use agent.yaml");
             }
-            if (!isDryRun() && program().isAnsweredFor()) {
+            // Only a person who has seen a fingerprint can trust it. Without one, the cluster refuses and names it.
+            if (!isDryRun() && program().asks()) {
                 SetIntegrationResponse preview = send(client, request, true);
-                if (program().asks()) {
-                    preview.getEffectsList().forEach(program()::note);
-                    if (!confirmed()) {
-                        return ExitCode.FAILED;
-                    }
+                preview.getEffectsList().forEach(program()::note);
+                if (!confirmed()) {
+                    return ExitCode.FAILED;
                 }
                 if (!preview.getFingerprint().isEmpty()) {
                     request.putValues("fingerprint", preview.getFingerprint());
