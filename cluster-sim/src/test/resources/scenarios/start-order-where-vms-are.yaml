@@ -2,7 +2,7 @@
 name: the start order holds after crashes and a power cut
 nodes: {count: 3}
 featureLevel: newest
-settings: {lease.blip: 60s}
+settings: {lease.toleratedInterruption: 60s}
 vms:
   - {name: slow, owner: node1, readyAfter: 30m}
   - {name: after-slow, owner: node2, startAfter: slow}

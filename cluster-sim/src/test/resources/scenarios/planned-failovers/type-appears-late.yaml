@@ -3,7 +3,7 @@ nodes: {count: 2}
 registrations: true
 featureLevel: newest
 vms:
-  - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
+  - {name: db, owner: node1, replica: node2, protection: moved, plannedFailover: true}
 timeline:
   - {at: 30s, replicationFault: {vm: db, kind: type-late, on: true}}
   - {at: 60s, drain: {node: node1}}

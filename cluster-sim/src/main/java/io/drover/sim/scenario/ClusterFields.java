@@ -193,17 +193,18 @@ final class ClusterFields {
     private SortedMap<String, String> vmSettings(Section section) {
         SortedMap<String, String> texts = new TreeMap<>();
         for (SettingDefinition setting : VmSpec.SETTINGS.all()) {
-            String key = setting.name();
+            String key = section.has(setting.term()) ? setting.term() : setting.name();
             if (setting.isList() && section.has(key)) {
                 texts.put(
-                        key,
+                        setting.name(),
                         setting.format(
                                 setting.type() == NodeId.class ? names(section, key, node) : names(section, key, vm)));
             } else if (setting.type() == long.class) {
                 // A GB is what it is for the nodes.
-                section.optional(key, ScenarioValues.MEMORY).ifPresent(bytes -> texts.put(key, setting.format(bytes)));
+                section.optional(key, ScenarioValues.MEMORY)
+                        .ifPresent(bytes -> texts.put(setting.name(), setting.format(bytes)));
             } else {
-                section.optional(key, ValueKind.of(setting)).ifPresent(text -> texts.put(key, text));
+                section.optional(key, ValueKind.of(setting)).ifPresent(text -> texts.put(setting.name(), text));
             }
         }
         return texts;
@@ -232,16 +233,18 @@ final class ClusterFields {
         SortedMap<String, String> texts = new TreeMap<>();
         for (SettingDefinition setting : ClusterSettings.SETTINGS.all()) {
             ValueKind<String> kind = ValueKind.of(setting);
-            String[] path = setting.name().split("\\.", 2);
-            Consumer<String> take = text -> texts.put(setting.name(), text);
-            if (path[0].equals("failover")) {
-                ofFailover(root, failover, path[1], kind).ifPresent(take);
-            } else {
-                root.optional(setting.name(), kind).ifPresent(take);
-                if (path.length > 1) {
-                    groups.computeIfAbsent(path[0], root::section)
-                            .flatMap(group -> group.optional(path[1], kind))
-                            .ifPresent(take);
+            for (String name : List.of(setting.name(), setting.term())) {
+                String[] path = name.split("\\.", 2);
+                Consumer<String> take = text -> texts.put(setting.name(), text);
+                if (path[0].equals("failover")) {
+                    ofFailover(root, failover, path[1], kind).ifPresent(take);
+                } else {
+                    root.optional(name, kind).ifPresent(take);
+                    if (path.length > 1) {
+                        groups.computeIfAbsent(path[0], root::section)
+                                .flatMap(group -> group.optional(path[1], kind))
+                                .ifPresent(take);
+                    }
                 }
             }
         }
