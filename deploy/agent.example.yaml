@@ -18,8 +18,8 @@ role: node
 dataDirectory: /var/lib/drover
 
 # Listen address for operators and other agents: host:port or [v6 address]:port. Port 0 picks any free port.
-# Default: 0.0.0.0:7443
-grpc: 0.0.0.0:7443
+# Without tls, anybody who can reach it controls the cluster. Default: 0.0.0.0:7443 with tls, otherwise 127.0.0.1:7443
+# grpc: 0.0.0.0:7443
 
 # The gRPC address others connect to. Default: the value of grpc, with the machine's name in place of a wildcard.
 advertisedGrpc: hv1.example:7443
@@ -38,12 +38,13 @@ http: 127.0.0.1:7480
 # The HTTP address others connect to. Default: derived from http, as advertisedGrpc is from grpc.
 advertisedHttp: 127.0.0.1:7480
 
-# Mutual TLS on all ports; see SECURITY.md. Without TLS, anyone who can reach this node controls the cluster.
-# tls:
-#   # require, allow or prefer. Use the last two only while securing an unauthenticated cluster. Default: require
-#   mode: require
-#   # The folder of the keys. The agent writes to it. Default: tls in dataDirectory
-#   directory: /var/lib/drover/tls
+# Mutual TLS on all ports; see SECURITY.md. Default: none, and the node listens only on loopback
+tls:
+  # require, allow or prefer. Use the last two only while securing an unauthenticated cluster. Default: require
+  mode: require
+  # The folder of the keys. Put the file from "drover certs init CLUSTER" there; the agent writes the others.
+  # Default: tls in dataDirectory
+  # directory: /var/lib/drover/tls
 
 # Web UI logins in a secured cluster; see SECURITY.md. Default: only links from "drover web-ui" and client certificates
 # page:
@@ -120,7 +121,8 @@ hypervisor:
   #                      domain that it has in advertisedGrpc, and port 5986.
   #                      Plain http is allowed only to the local machine, with basic authentication
   # authentication       kerberos (default; the agent's account, or user and keytab), certificate (keyStore, PKCS12,
-  #                      and passwordFile) or basic (user and passwordFile; for tests)
+  #                      and passwordFile) or basic (user and passwordFile; for tests). With kerberos, a keyStore
+  #                      logs in while there is no ticket; default: Windows' local login
   # trustedCertificates  PEM file of the CAs trusted for the host's certificate; default: the system's CAs
   # migrationHost        name by which other hosts reach this one; default: its own full name
   # folders              list of folders to search for the VMs of a failed host, such as '\\fs\vms'

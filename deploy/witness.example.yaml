@@ -22,9 +22,12 @@ role: witness
 # does not vote until it has been admitted again.
 dataDirectory: /var/lib/drover
 
-grpc: 0.0.0.0:7443
 advertisedGrpc: witness1.example:7443
 http: 127.0.0.1:7480
+
+# Put the same authority.pem as on the hosts into the folder tls in dataDirectory.
+tls:
+  mode: require
 
 zookeeper:
   embedded:

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 /** Reads the file's keys into {@link AgentConfig}: the top level and the hypervisor. */
 final class AgentReader {
     static final HostPort DEFAULT_GRPC = new HostPort("0.0.0.0", 7443);
+    static final HostPort DEFAULT_GRPC_WITHOUT_TLS = new HostPort("127.0.0.1", 7443);
     static final HostPort DEFAULT_HTTP = new HostPort("127.0.0.1", 7480);
     static final long DEFAULT_MEMORY_RESERVE = 512L << 20;
     static final String DEFAULT_BINARY = "qemu-system-x86_64";
@@ -72,12 +73,17 @@ final class AgentReader {
         String cluster = root.required("cluster", ValueKind.NAME_TEXT);
         NodeId node = root.required("node", ValueKind.NODE);
         Path dataDirectory = root.required("dataDirectory", ValueKind.path(folder));
-        HostPort grpc = root.optional("grpc", ValueKind.HOST_PORT, DEFAULT_GRPC);
+        HostPort grpc =
+                root.optional("grpc", ValueKind.HOST_PORT, root.has("tls") ? DEFAULT_GRPC : DEFAULT_GRPC_WITHOUT_TLS);
         HostPort advertisedGrpc = advertised("advertisedGrpc", grpc);
         HostPort http = root.optional("http", ValueKind.HOST_PORT, DEFAULT_HTTP);
         HostPort advertisedHttp = advertised("advertisedHttp", http);
         ZooKeeperConfig zookeeper = new ZooKeeperReader(root.requiredSection("zookeeper")).read();
-        checkAnnounced(advertisedGrpc, zookeeper);
+        if (root.has("tls") || root.has("grpc")) {
+            checkAnnounced(advertisedGrpc, zookeeper);
+        } else {
+            checkAlone(advertisedGrpc, zookeeper);
+        }
         Optional<String> role = root.optional("role", ROLE);
         boolean isWitness = role.equals(Optional.of("witness"));
         Host host = host(role, advertisedGrpc.host());
@@ -229,6 +235,21 @@ final class AgentReader {
                     key, "missing, and the machine's own name cannot be determined", ValueKind.HOST_PORT.expected());
         }
         return new HostPort(name.orElse("localhost"), listening.port());
+    }
+
+    /** On loopback, a node with peers would lose its lease, and its ZooKeeper server would still be open to anybody. */
+    private void checkAlone(HostPort advertisedGrpc, ZooKeeperConfig zookeeper) {
+        Stream.concat(
+                        Stream.of(advertisedGrpc.toString()),
+                        Stream.of(zookeeper.connect().split(",", -1)))
+                .map(address -> address.strip().replaceAll(":\\d+$|[\\[\\]]", ""))
+                .filter(host -> !host.isEmpty() && !AgentConfig.WILDCARDS.contains(host) && !OwnName.isLoopback(host))
+                .findFirst()
+                .ifPresent(host -> root.reject(
+                        "tls",
+                        "missing, so this node would listen only on loopback, but its cluster uses " + host,
+                        "the section tls, as in SECURITY.md; or the line 'grpc: " + DEFAULT_GRPC
+                                + "', with which anybody who can reach this node controls the cluster"));
     }
 
     /** Agents on a single machine may advertise its loopback address. */

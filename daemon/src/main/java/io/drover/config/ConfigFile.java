@@ -1,6 +1,6 @@
 package io.drover.config;
 
-import io.drover.model.text.SizeText;
+import io.drover.platform.files.SmallFiles;
 import io.drover.platform.files.YamlText;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * found in one pass and reported with their line, column and key path.
  */
 public final class ConfigFile {
-    /** Far larger than any real configuration. Rejects a wrong file (a disk image, a log) without reading it. */
-    static final long BYTES_MAX = 1 << 20;
+    /** Far larger than any real configuration. Rejects a wrong file (a disk image, a log). */
+    private static final int MEBIBYTES_MAX = 1;
 
     /** Linux. */
     private static final Path KERNEL_NAME = Path.of("/proc/sys/kernel/hostname");
@@ -113,10 +113,9 @@ public final class ConfigFile {
      */
     public static String text(Path file, String kind) {
         try {
-            if (Files.size(file) > BYTES_MAX) {
-                throw ConfigException.of(file, "is larger than " + SizeText.format(BYTES_MAX), kind);
-            }
-            return YamlText.read(file);
+            return YamlText.read(file, MEBIBYTES_MAX);
+        } catch (SmallFiles.TooLargeException e) {
+            throw ConfigException.of(file, "is larger than " + MEBIBYTES_MAX + "MiB", kind);
         } catch (NoSuchFileException e) {
             throw ConfigException.of(file, "there is no such file", kind);
         } catch (YamlText.EncodingException e) {

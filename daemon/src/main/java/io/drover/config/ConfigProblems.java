@@ -12,6 +12,9 @@ import java.util.Set;
 
 /** Collects a file's errors, so that they can be reported together. */
 public final class ConfigProblems {
+    private static final int PROBLEMS_MAX = 100;
+    private static final int TEXT_MAX = 400;
+
     private final Path file;
     // A reader may come by the same key twice.
     private final Set<ConfigProblem> found = new LinkedHashSet<>();
@@ -52,8 +55,25 @@ public final class ConfigProblems {
         return List.copyOf(warnings);
     }
 
+    /**
+     * Notes an error.
+     *
+     * @throws ConfigException once there are so many that this is rather another kind of file
+     */
     public void add(Place place, String key, String what, String expected) {
-        found.add(new ConfigProblem(file, place.line(), place.column(), key, what, expected));
+        if (found.size() == PROBLEMS_MAX) {
+            found.add(new ConfigProblem(
+                    file, place.line(), place.column(), "", "the rest was not checked", "fewer errors"));
+            throwIfAny();
+        }
+        found.add(new ConfigProblem(file, place.line(), place.column(), shortened(key), shortened(what), expected));
+    }
+
+    /** A message quotes a value at its beginning, and says at its end what is wrong. */
+    private static String shortened(String text) {
+        return text.length() <= TEXT_MAX
+                ? text
+                : text.substring(0, TEXT_MAX / 2) + "..." + text.substring(text.length() - TEXT_MAX / 2);
     }
 
     /**

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /** Reads a table as spreadsheets and Export-Csv save it. Its first row has the keys, and each other becomes a mapping. */
 final class TableReader {
     /** What Excel and Windows PowerShell may put before the keys. */
-    private static final Pattern PREAMBLE = Pattern.compile("(?i)\\A(?:(?:\"?sep=.\"?|#.*|[ \\t,;]*)\\n)*");
+    private static final Pattern PREAMBLE = Pattern.compile("(?i)\\A(?:(?:\"?sep=.\"?|#.*|[ \\t,;]*)\\n)*+");
 
     private static final String SEPARATORS = ",;\t|";
 

@@ -4,6 +4,7 @@ import io.drover.model.VmId;
 import io.drover.model.vm.ProtectedGuests;
 import io.drover.model.vm.ProtectedGuests.Entry;
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +86,7 @@ public final class ClusteredFile {
     private static Optional<List<String>> lines(Path file, String first) throws IOException {
         List<String> lines;
         try {
-            lines = SharedFiles.retrying(() -> Files.readAllLines(file, StandardCharsets.UTF_8));
+            lines = SharedFiles.retrying(() -> SmallFiles.lines(file, StandardCharsets.UTF_8));
         } catch (NoSuchFileException | CharacterCodingException e) {
             return Optional.empty();
         }

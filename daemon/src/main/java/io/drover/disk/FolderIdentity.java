@@ -2,6 +2,7 @@ package io.drover.disk;
 
 import io.drover.model.NodeId;
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ public record FolderIdentity(String id, String cluster, NodeId node, String dire
             return Optional.empty();
         }
         Map<String, String> values = new TreeMap<>();
-        for (String line : Files.readAllLines(file(directory), StandardCharsets.UTF_8)) {
+        for (String line : SmallFiles.lines(file(directory), StandardCharsets.UTF_8)) {
             int colon = line.indexOf(':');
             if (colon > 0 && !line.startsWith("#")) {
                 values.put(

@@ -2,6 +2,7 @@ package io.drover.disk;
 
 import io.drover.node.guard.GuardPage;
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +55,7 @@ public record GuardMemory(Path folder, boolean hasMoved) {
         Path file = folder.resolve("boot-id");
         try {
             String prefix = Long.toHexString(DeadlineFile.map(deadlines()).boot()) + "-";
-            String id = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+            String id = Files.exists(file) ? SmallFiles.text(file, StandardCharsets.ISO_8859_1) : "";
             if (!id.startsWith(prefix)) {
                 id = prefix + Long.toHexString(BootMark.fresh().value());
                 SharedFiles.keep(file, id.getBytes(StandardCharsets.ISO_8859_1));
@@ -69,7 +70,7 @@ public record GuardMemory(Path folder, boolean hasMoved) {
     /** Returns the place that the agent has chosen, for its guard. */
     public static GuardMemory find(Path guardFolder) throws IOException {
         Path file = guardFolder.resolve(DEADLINES);
-        String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        String text = Files.exists(file) ? SmallFiles.text(file, StandardCharsets.ISO_8859_1) : "";
         return new GuardMemory(
                 text.startsWith(MOVED_TO)
                         ? Path.of(text.substring(MOVED_TO.length()).strip())
@@ -87,7 +88,7 @@ public record GuardMemory(Path folder, boolean hasMoved) {
             return false;
         }
         try {
-            byte[] bytes = Files.readAllBytes(guardFolder.resolve(DEADLINES));
+            byte[] bytes = SmallFiles.bytes(guardFolder.resolve(DEADLINES));
             GuardPage page = new GuardPage(ByteBuffer.wrap(bytes));
             return bytes.length == GuardPage.BYTES
                     && page.boot() != 0

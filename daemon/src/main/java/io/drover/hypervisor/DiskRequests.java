@@ -4,7 +4,9 @@ import io.drover.model.VmId;
 import io.drover.model.vm.ProtectedGuests;
 import io.drover.model.vm.VmSpec;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.function.Function;
  */
 public final class DiskRequests {
     private static final String ENDING = ".drover-wanted";
+    private static final int TOKEN_BYTES_MAX = 256;
 
     private final Function<String, Optional<Path>> localPath;
 
@@ -50,8 +53,11 @@ public final class DiskRequests {
      */
     public String read(VmId vm, String disk) {
         Optional<Path> file = file(vm, disk);
-        try {
-            return file.isPresent() ? Files.readString(file.get()) : "";
+        if (file.isEmpty()) {
+            return "";
+        }
+        try (InputStream in = Files.newInputStream(file.get())) {
+            return new String(in.readNBytes(TOKEN_BYTES_MAX), StandardCharsets.UTF_8);
         } catch (NoSuchFileException e) {
             // On a share that is lost and returns, an old token would otherwise look like a new request.
             if (!Files.isDirectory(file.orElseThrow().resolveSibling(""))) {

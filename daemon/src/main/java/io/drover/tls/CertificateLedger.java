@@ -1,10 +1,10 @@
 package io.drover.tls;
 
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -211,7 +211,7 @@ public final class CertificateLedger {
     /** Reads a file; a missing one is empty. A damaged one fails, because it may hide a revocation. */
     public static CertificateLedger read(Path file) throws IOException {
         try {
-            return parse(SharedFiles.retrying(() -> Files.readString(file)));
+            return parse(SharedFiles.retrying(() -> SmallFiles.text(file)));
         } catch (NoSuchFileException e) {
             return EMPTY;
         } catch (IllegalArgumentException | CharacterCodingException e) {

@@ -1,9 +1,10 @@
 package io.drover.tls;
 
-import io.drover.platform.files.YamlText;
+import io.drover.platform.files.SecretText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
@@ -25,7 +26,6 @@ import java.util.stream.Stream;
  * @param passwordFile has the password of PKCS #12 as its only line
  */
 public record PageCertificate(Path file, Optional<Path> keyFile, Optional<Path> passwordFile) {
-    private static final int PASSWORD_BYTES_MAX = 4096;
 
     /** Reads the files. The message of a failure names the file and the cause. */
     public CertifiedKey read() throws IOException {
@@ -78,13 +78,13 @@ public record PageCertificate(Path file, Optional<Path> keyFile, Optional<Path> 
     private char[] password() throws IOException {
         if (passwordFile.isEmpty()) {
             return new char[0];
-        } else if (!Files.isRegularFile(passwordFile.get()) || Files.size(passwordFile.get()) > PASSWORD_BYTES_MAX) {
-            throw new IOException(passwordFile.get() + " is missing or too large (expected: a password in one line)");
         }
-        return YamlText.decode(Files.readAllBytes(passwordFile.get()))
-                .lines()
-                .findFirst()
-                .orElse("")
-                .toCharArray();
+        try {
+            return SecretText.read(passwordFile.get()).toCharArray();
+        } catch (SecretText.NoSecretException e) {
+            throw new IOException(passwordFile.get() + " " + e.getMessage(), e);
+        } catch (NoSuchFileException e) {
+            throw new IOException(passwordFile.get() + " is missing (expected: a password in one line)", e);
+        }
     }
 }

@@ -1,13 +1,13 @@
 package io.drover.tls;
 
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import io.grpc.util.CertificateUtils;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -26,7 +26,6 @@ import java.util.stream.Collectors;
 public final class Pem {
     private static final String CERTIFICATE = "CERTIFICATE";
     private static final String KEY = "PRIVATE KEY";
-    private static final int BYTES_MAX = 1 << 20;
     private static final int LINE = 64;
 
     private Pem() {}
@@ -41,12 +40,8 @@ public final class Pem {
     }
 
     static byte[] readBytes(Path file) throws IOException {
-        try (InputStream in = SharedFiles.retrying(() -> Files.newInputStream(file))) {
-            byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-            if (bytes.length > BYTES_MAX) {
-                throw new IOException(file + " is larger than 1 MiB (expected: PEM text)");
-            }
-            return bytes;
+        try {
+            return SharedFiles.retrying(() -> SmallFiles.bytes(file, 1));
         } catch (NoSuchFileException e) {
             throw new IOException(file + " does not exist", e);
         } catch (AccessDeniedException e) {

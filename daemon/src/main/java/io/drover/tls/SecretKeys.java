@@ -1,9 +1,9 @@
 package io.drover.tls;
 
 import io.drover.platform.files.PrivateFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -105,7 +105,7 @@ public final class SecretKeys {
     /** Skips damaged lines, whose keys then come from another node again. */
     private Set<String> read() throws IOException {
         try {
-            return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+            return SmallFiles.lines(file, StandardCharsets.ISO_8859_1).stream()
                     .filter(KEY.asMatchPredicate())
                     .collect(Collectors.toCollection(TreeSet::new));
         } catch (NoSuchFileException e) {

@@ -23,7 +23,7 @@ class SupportBundleTest {
             cluster: prod
             node: node1
             dataDirectory: data
-            zookeeper: {connect: "zk1:2181"}
+            zookeeper: {connect: "localhost:2181"}
             """;
     private static final String SIMULATED = "hypervisor: {type: simulated, directory: guests, memory: 1GiB}\n";
     private static final String WITH_SECRETS = NODE + SIMULATED + """

@@ -29,7 +29,7 @@ class ConfigFileTest {
         cluster: prod-a
         node: node1
         dataDirectory: /var/lib/drover
-        zookeeper: {connect: 'zk1:2181,zk2:2181'}
+        zookeeper: {connect: 'localhost:2181,localhost:2182'}
         hypervisor: {type: qemu, directory: /qemu}
         """;
 
@@ -45,13 +45,13 @@ class ConfigFileTest {
                         "prod-a",
                         new NodeId("node1"),
                         path("/var/lib/drover"),
-                        new HostPort("0.0.0.0", 7443),
-                        new HostPort("thismachine", 7443),
+                        new HostPort("127.0.0.1", 7443),
+                        new HostPort("127.0.0.1", 7443),
                         new HostPort("127.0.0.1", 7480),
                         new HostPort("127.0.0.1", 7480),
-                        new ZooKeeperConfig("zk1:2181,zk2:2181", Duration.ofSeconds(5), Optional.empty()),
+                        new ZooKeeperConfig("localhost:2181,localhost:2182", Duration.ofSeconds(5), Optional.empty()),
                         new HypervisorConfig.Qemu(
-                                "qemu-system-x86_64", path("/qemu"), "tcg", "thismachine", Optional.empty()),
+                                "qemu-system-x86_64", path("/qemu"), "tcg", "127.0.0.1", Optional.empty()),
                         512L << 20,
                         List.of(
                                 probe("hypervisor", new Check.HypervisorAnswers()),
@@ -83,7 +83,7 @@ class ConfigFileTest {
                         PageConfig.DEFAULTS,
                         Optional.empty(),
                         ClusterSettings.DEFAULTS,
-                        Optional.empty(),
+                        Optional.of(List.of()),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty()));
@@ -230,7 +230,9 @@ class ConfigFileTest {
         assertThat(((HypervisorConfig.Qemu) config.hypervisor()).accelerator()).isEqualTo("auto");
         assertThat(config.probes())
                 .extracting(ProbeConfig::name)
-                .containsExactly("hypervisor", "memory", "disk", "switches", "hardware", "disks", "pressure");
+                .containsExactly(
+                        "hypervisor", "memory", "disk", "switches", "hardware", "disks", "pressure", "redfish");
+        assertThat(config.tls()).isPresent();
         assertThat(config.fencing().nodes()).isEmpty();
     }
 
@@ -247,7 +249,16 @@ class ConfigFileTest {
         assertThat(config.probes())
                 .extracting(ProbeConfig::name)
                 .containsExactly(
-                        "hypervisor", "memory", "disk", "switches", "hardware", "disks", "pressure", "raid", "data");
+                        "hypervisor",
+                        "memory",
+                        "disk",
+                        "switches",
+                        "hardware",
+                        "disks",
+                        "pressure",
+                        "redfish",
+                        "raid",
+                        "data");
         assertThat(config.fencing().nodes().get(new NodeId("node2")))
                 .extracting(FencingConfig.Device::level)
                 .containsExactly(1, 2);

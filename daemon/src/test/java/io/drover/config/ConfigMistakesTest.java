@@ -1,6 +1,7 @@
 package io.drover.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
@@ -10,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +22,7 @@ class ConfigMistakesTest {
             cluster: prod-a
             node: node1
             dataDirectory: /var/lib/drover
-            zookeeper: {connect: 'zk1:2181'}
+            zookeeper: {connect: '127.1:21'}
             hypervisor: {type: simulated, directory: /sim, memory: 8GiB}
             """;
 
@@ -78,13 +81,13 @@ class ConfigMistakesTest {
                     cluster: prod-a                    | cluster: a/b                 | 1:10: cluster: 'a/b' is not a legal name
                     node: node1                        |                              | 1:1: node: missing (expected: 1 to 63
                     node: node1                        | node: {a: b}                 | 2:7: node: is a mapping (expected: 1 to 63
-                    zookeeper: {connect: 'zk1:2181'}   |                              | 1:1: zookeeper: missing (expected: a mapping
-                    zookeeper: {connect: 'zk1:2181'}   | zookeeper: zk1:2181          | 4:12: zookeeper: is a single value (expected: a mapping
-                    zookeeper: {connect: 'zk1:2181'}   | zookeeper: {sessionTimeout: 6s} | 4:12: zookeeper.connect: missing (expected: either connect or embedded)
-                    connect: 'zk1:2181'                | connect: 'zk1'               | 4:22: zookeeper.connect: 'zk1' has no port
-                    connect: 'zk1:2181'                | connect: 'zk1:2181,'         | 4:22: zookeeper.connect: '' has no port
-                    connect: 'zk1:2181'                | connect: 'zk1:0'             | 4:22: zookeeper.connect: 'zk1:0' has no port between 1 and 65535
-                    connect: 'zk1:2181'                | connect: 'zk1:2181', sessionTimeout: 1s | 4:50: zookeeper.sessionTimeout: '1s' is out of range (expected: 2s to 1m;
+                    zookeeper: {connect: '127.1:21'}   |                              | 1:1: zookeeper: missing (expected: a mapping
+                    zookeeper: {connect: '127.1:21'}   | zookeeper: zk1:2181          | 4:12: zookeeper: is a single value (expected: a mapping
+                    zookeeper: {connect: '127.1:21'}   | zookeeper: {sessionTimeout: 6s} | 4:12: zookeeper.connect: missing (expected: either connect or embedded)
+                    connect: '127.1:21'                | connect: 'zk1'               | 4:22: zookeeper.connect: 'zk1' has no port
+                    connect: '127.1:21'                | connect: 'zk1:2181,'         | 4:22: zookeeper.connect: '' has no port
+                    connect: '127.1:21'                | connect: 'zk1:0'             | 4:22: zookeeper.connect: 'zk1:0' has no port between 1 and 65535
+                    connect: '127.1:21'                | connect: '127.1:21', sessionTimeout: 1s | 4:50: zookeeper.sessionTimeout: '1s' is out of range (expected: 2s to 1m;
                     type: simulated                    | type: xen                    | 5:20: hypervisor.type: 'xen' is unknown (expected: one of qemu, simulated, hyperv)
                     type: simulated                    | type: qemu, cpus: 3          | 5:26: hypervisor.cpus: unknown key (expected: one of accelerator,
                     memory: 8GiB                       | cpus: 1                      | 5:13: hypervisor.memory: missing (expected: at least 1MiB;
@@ -102,12 +105,12 @@ class ConfigMistakesTest {
 
     @Test
     void embeddedServersAreChecked() throws IOException {
-        String text = GOOD.replace("{connect: 'zk1:2181'}", """
-                {connect: 'zk1:2181', embedded: {id: 7, servers: {
+        String text = GOOD.replace("{connect: '127.1:21'}", """
+                {connect: '127.1:21', embedded: {id: 7, servers: {
                   1: {host: a, quorumPort: 1, electionPort: 2, clientPort: 3},
                   2: {host: a, quorumPort: 4, electionPort: 2, clientPort: 5},
                   3: {host: b, quorumPort: 1, electionPort: 1, clientPort: 99999},
-                  x: {host: c, quorumPort: 1, electionPort: 2, clientPort: 3}}}}""");
+                  x: {host: c, quorumPort: 1, electionPort: 2, clientPort: 3}}}}""") + "tls: {mode: require}\n";
 
         assertThat(problems(text))
                 .extracting(problem -> problem.line() + " " + problem.key() + ": " + problem.what())
@@ -122,7 +125,7 @@ class ConfigMistakesTest {
 
     @Test
     void loopbackIsNotAdvertisedToOtherMachines() throws IOException {
-        String text = GOOD.replace("{connect: 'zk1:2181'}", """
+        String text = GOOD.replace("{connect: '127.1:21'}", """
                 {embedded: {id: 1, servers: {
                   1: {host: hv1.example, quorumPort: 1, electionPort: 2, clientPort: 3},
                   2: {host: HOST, quorumPort: 1, electionPort: 2, clientPort: 3}}}}""") + "grpc: 127.0.0.1:7443\n";
@@ -133,6 +136,50 @@ class ConfigMistakesTest {
                 .contains("advertisedGrpc: '127.0.0.1:7443' would make every other node connect to itself");
         Path ofOneMachine = Files.writeString(folder.resolve("one.yaml"), text.replace("HOST", "127.0.0.1"));
         assertThat(ConfigFile.read(ofOneMachine).advertisedGrpc()).hasToString("127.0.0.1:7443");
+    }
+
+    @Test
+    void nodeWithoutTlsListensOnLoopback() throws IOException {
+        AgentConfig config = ConfigFile.read(Files.writeString(folder.resolve("alone.yaml"), GOOD));
+
+        assertThat(List.of(config.grpc(), config.advertisedGrpc())).containsOnly(new HostPort("127.0.0.1", 7443));
+        assertThat(config.leaseAddresses()).hasValue(List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    {connect: 'localhost:1,zk1:2'} | ''
+                    {connect: '[::1]:1'}           | 'advertisedGrpc: hv1:7443'
+                    {embedded: {id: 1, servers: {1: {host: 192.0.2.1, quorumPort: 1, electionPort: 2, clientPort: 3}}}} | ''
+                    """)
+    void nodeWithoutTlsThatOthersWouldReachMustSaySo(String zookeeper, String more) throws IOException {
+        String text = GOOD.replace("{connect: '127.1:21'}", zookeeper) + more + "\n";
+
+        assertThat(problems(text)).singleElement().asString().contains("tls: missing", "'grpc: 0.0.0.0:7443'");
+        for (String line : List.of("grpc: 0.0.0.0:7443", "tls: {mode: require}")) {
+            Path open = Files.writeString(folder.resolve("open.yaml"), text + line);
+            assertThat(ConfigFile.read(open).grpc()).hasToString("0.0.0.0:7443");
+        }
+    }
+
+    @Test
+    void anotherKindOfFileGetsAShortRefusal() throws IOException {
+        Path table =
+                Files.writeString(folder.resolve("log.csv"), "\n".repeat(50_000) + "a,b\n" + "x,y\n".repeat(50_000));
+
+        assertThatThrownBy(() -> ConfigFile.readEach(table, "VMs", row -> row.required("name", ValueKind.TEXT)))
+                .hasMessageEndingWith("the rest was not checked (expected: fewer errors)");
+        assertThat(problems(GOOD + "grpc: " + "x".repeat(50_000)))
+                .singleElement()
+                .asString()
+                .contains("has no port")
+                .hasSizeLessThan(1000);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void fileWithoutAnEndIsRefused() {
+        assertThatThrownBy(() -> ConfigFile.read(Path.of("/dev/zero"))).hasMessageContaining("is larger than 1MiB");
     }
 
     @Test
@@ -293,7 +340,7 @@ class ConfigMistakesTest {
 
     @Test
     void unknownNameOfThisMachineIsReportedAtTheKeyThatHelps() throws IOException {
-        Path file = Files.writeString(folder.resolve("agent.yaml"), GOOD);
+        Path file = Files.writeString(folder.resolve("agent.yaml"), GOOD + "tls: {mode: require}");
 
         ConfigException failure =
                 catchThrowableOfType(ConfigException.class, () -> ConfigFile.read(file, Optional::empty));
@@ -307,8 +354,7 @@ class ConfigMistakesTest {
     @Test
     void missingFolderOrStrangeFileIsReported() throws IOException {
         Path binary = Files.write(folder.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xd8, 0, 1});
-        Path large = Files.writeString(
-                folder.resolve("large"), "#".repeat((int) ConfigFile.BYTES_MAX + 1), StandardCharsets.UTF_8);
+        Path large = Files.writeString(folder.resolve("large"), "#".repeat((1 << 20) + 1), StandardCharsets.UTF_8);
 
         assertThat(message(folder.resolve("none.yaml")))
                 .endsWith("none.yaml:1:1: there is no such file (expected: a configuration file)");

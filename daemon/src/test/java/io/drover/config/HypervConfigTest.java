@@ -34,6 +34,7 @@ class HypervConfigTest {
                 node: node1
                 dataDirectory: data
                 zookeeper: {connect: 'zk1:2181'}
+                grpc: 0.0.0.0:7443
                 hypervisor: {type: hyperv, %s}
                 %s
                 """.formatted(section, more));

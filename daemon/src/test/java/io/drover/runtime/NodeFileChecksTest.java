@@ -88,7 +88,7 @@ class NodeFileChecksTest {
 
     private List<Objection> objections(StoragePlan plan, Part part) throws IOException {
         Path file = Files.writeString(folder.resolve("agent.yaml"), """
-                {cluster: prod, node: node1, dataDirectory: data, advertisedGrpc: "hv1:7443",
+                {cluster: prod, node: node1, dataDirectory: data, grpc: "0.0.0.0:7443", advertisedGrpc: "hv1:7443",
                  zookeeper: {connect: "zk1:2181"}, hypervisor: {%s}}
                 """.formatted(hypervisor));
         AgentConfig config = ConfigFile.read(file);

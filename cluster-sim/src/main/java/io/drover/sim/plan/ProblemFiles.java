@@ -5,7 +5,6 @@ import io.drover.model.settings.Rack;
 import io.drover.model.text.Words;
 import io.drover.platform.files.YamlText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -24,7 +23,7 @@ public final class ProblemFiles {
     private static final int COLUMNS = 5;
 
     /** Ten times the VMs of the largest cluster. */
-    private static final long BYTES_MAX = 16L << 20;
+    private static final int MEBIBYTES_MAX = 16;
 
     private ProblemFiles() {}
 
@@ -95,10 +94,7 @@ public final class ProblemFiles {
 
     private static String text(Path file) {
         try {
-            require(
-                    Files.isRegularFile(file) && Files.size(file) <= BYTES_MAX,
-                    () -> file + " is not a file of at most 16 MiB");
-            return YamlText.read(file);
+            return YamlText.read(file, MEBIBYTES_MAX);
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " cannot be read: " + e.getMessage(), e);
         }

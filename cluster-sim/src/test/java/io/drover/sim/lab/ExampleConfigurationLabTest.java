@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,17 +30,27 @@ class ExampleConfigurationLabTest {
         List<LabNode> nodes = new ArrayList<>();
         LabNetwork network = clusters.closeLater(LabNetwork.of(HOSTS));
 
+        Path authority = root.resolve("authority.pem");
+        Command.run(root, Map.of(), List.of("certs", "init", "prod-a", "--out", authority.toString()));
         for (int id = 1; id <= HOSTS; id++) {
             LabNode node = clusters.node(withOwnData(network.site(id)), id, GRPC, HTTP);
+            Path keys = Files.createDirectories(
+                    root.resolve(network.site(id).host()).resolve("drover/tls"));
+            Files.copy(authority, keys.resolve("authority.pem"), StandardCopyOption.COPY_ATTRIBUTES);
             nodes.add(node);
             Files.writeString(node.config(), example(id));
             node.startAgent();
         }
 
+        Map<String, String> administrator = Map.of(
+                "DROVER_CREDENTIALS",
+                root.resolve(network.site(1).host())
+                        .resolve("drover/tls/admin.pem")
+                        .toString());
         for (LabNode node : nodes) {
             await().atMost(Lab.LIMIT)
                     .untilAsserted(() -> assertThat(
-                                    Command.run(root, Map.of(), List.of("status", "--agents", node.address()))
+                                    Command.run(root, administrator, List.of("status", "--agents", node.address()))
                                             .all())
                             .containsPattern("(?s)3 of 3 answer.*node1 +Up.*node2 +Up.*node3 +Up"));
         }

@@ -13,6 +13,7 @@ import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.VmStatus;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,14 +21,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /** A backup as text: a line with the format's version and a checksum, then Protocol Buffers' text format in ASCII. */
 public final class BackupFile {
     private static final int VERSION = 1;
     private static final Pattern HEADER =
-            Pattern.compile("[^#]{0,3}# Drover backup, format (\\d{1,9}), checksum (\\w+)\n");
+            Pattern.compile("[^#]{0,3}# Drover backup, format (\\d{1,9}), checksum (\\w+)\\h*[\r\n]");
+    private static final int HEADER_BYTES_MAX = 4096;
 
     /** Twice the size of 40,000 VMs with a few disks each. */
     private static final long BYTES_MAX = 48L << 20;
@@ -117,22 +118,28 @@ public final class BackupFile {
         if (!Files.isRegularFile(file) || Files.size(file) > BYTES_MAX) {
             throw new IOException("it is not a file of at most 48 MiB");
         }
-        String text = Files.readString(file, StandardCharsets.ISO_8859_1)
-                .replace("\0", "")
-                .lines()
-                .map(String::stripTrailing)
-                .collect(Collectors.joining("\n"));
-        Matcher header = HEADER.matcher(text);
+        Matcher header = HEADER.matcher(beginning(file));
         if (!header.lookingAt()) {
             throw new IOException("it does not begin with '# Drover backup'");
         } else if (Integer.parseInt(header.group(1)) != VERSION) {
             throw new IOException("it has format " + header.group(1) + ", which needs a newer Drover");
         }
-        String body = text.substring(header.end());
-        if (!header.group(2).equals(checksum(body))) {
-            throw new IOException("it was cut off, damaged or edited: its checksum is now " + checksum(body));
+        // A damaged file is refused before any of it is kept in memory.
+        CRC32C sum = new CRC32C();
+        int length = BackupBody.read(file, sum::update);
+        String found = Long.toHexString(sum.getValue());
+        if (!header.group(2).equals(found)) {
+            throw new IOException("it was cut off, damaged or edited: its checksum is now " + found);
         }
+        StringBuilder body = new StringBuilder(length);
+        BackupBody.read(file, character -> body.append((char) character));
         return TextFormat.parse(body, Backup.class);
+    }
+
+    private static String beginning(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(HEADER_BYTES_MAX), StandardCharsets.ISO_8859_1).replace("\0", "");
+        }
     }
 
     private static String checksum(String body) {

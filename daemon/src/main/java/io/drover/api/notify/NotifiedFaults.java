@@ -8,8 +8,8 @@ import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.LegacyMessages;
 import io.drover.platform.files.PrivateFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class NotifiedFaults {
         this.board = board;
         this.file = file;
         try {
-            saved = Files.readString(file);
+            saved = SmallFiles.text(file);
             saved.lines()
                     .findFirst()
                     .filter(line -> !line.isEmpty())

@@ -10,6 +10,7 @@ import io.drover.cli.setup.LeaveMarks;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.platform.files.PrivateFiles;
+import io.drover.platform.files.SmallFiles;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateLedger;
@@ -83,7 +84,7 @@ final class HostEviction {
     private List<String> others(AgentList own) {
         if (Files.exists(marks.leaving())) {
             try {
-                return Files.readAllLines(marks.leaving());
+                return SmallFiles.lines(marks.leaving());
             } catch (IOException e) {
                 throw refused(e.toString(), "run this command again under the account that started the eviction");
             }

@@ -6,6 +6,7 @@ import io.drover.cli.shell.ExitCode;
 import io.drover.model.text.Summaries;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import io.drover.proto.v1.JoinResponse;
 import io.drover.proto.v1.ZooKeeperServer;
 import io.drover.tls.TlsFolder;
@@ -143,7 +144,7 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
 
     /** Such a file is from an earlier installation on this host, which may have had another name. */
     private boolean usesOwnCredentials(Path clientFile) throws IOException {
-        return Files.readString(clientFile, StandardCharsets.ISO_8859_1)
+        return SmallFiles.text(clientFile, StandardCharsets.ISO_8859_1)
                 .lines()
                 .anyMatch(("credentials: " + ConfigText.quoted(tls().administrator()))::equals);
     }

@@ -8,10 +8,10 @@ import io.drover.api.json.ProtoJson;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.config.ConfigFile;
 import io.drover.config.ConfigProblems;
 import io.drover.config.YamlNode;
 import io.drover.config.YamlReader;
-import io.drover.platform.files.YamlText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -70,7 +70,8 @@ public final class SupportBundle {
     public void addAgent(AgentFile agent) {
         attempt(agent.file().toString(), () -> {
             // As a tree, it loses its comments too.
-            JsonNode config = treeOf(YamlReader.read(YamlText.read(agent.file()), new ConfigProblems(agent.file())));
+            JsonNode config = treeOf(YamlReader.read(
+                    ConfigFile.text(agent.file(), "a configuration file"), new ConfigProblems(agent.file())));
             secrets.takeFrom(config, agent.file());
             add("agent.json", config);
         });

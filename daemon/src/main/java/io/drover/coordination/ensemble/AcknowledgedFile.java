@@ -1,6 +1,7 @@
 package io.drover.coordination.ensemble;
 
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -31,7 +32,7 @@ final class AcknowledgedFile implements Closeable {
     /** Returns empty if the file is damaged or missing. Releases up to 0.4 do not write it. */
     static Optional<Acknowledged> read(Path directory) throws IOException {
         Path path = directory.resolve(NAME);
-        return Files.notExists(path) ? Optional.empty() : Acknowledged.parse(Files.readAllBytes(path));
+        return Files.notExists(path) ? Optional.empty() : Acknowledged.parse(SmallFiles.bytes(path));
     }
 
     /** Blocks until the change is on disk. Ends a data loss once the server has caught up. */

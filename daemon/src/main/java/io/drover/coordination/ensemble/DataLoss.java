@@ -1,6 +1,7 @@
 package io.drover.coordination.ensemble;
 
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ final class DataLoss {
         this.file = directory.resolve(NAME);
         this.onEnd = onEnd;
         isPending = !Files.notExists(file);
-        before = isPending ? Acknowledged.parse(Files.readAllBytes(file)) : Optional.empty();
+        before = isPending ? Acknowledged.parse(SmallFiles.bytes(file)) : Optional.empty();
     }
 
     /** Lets a stopped server vote with what it has left. Only an administrator may decide that. */

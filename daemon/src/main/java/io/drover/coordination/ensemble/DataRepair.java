@@ -2,6 +2,7 @@ package io.drover.coordination.ensemble;
 
 import io.drover.platform.files.PrivateFiles;
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -113,7 +114,7 @@ final class DataRepair {
         if (Files.notExists(file)) {
             return mayBeMissing ? Optional.of(0L) : Optional.empty();
         }
-        return Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1))
+        return Optional.of(SmallFiles.text(file, StandardCharsets.ISO_8859_1))
                 .filter(text -> text.matches("\\d{1,10}\\R?"))
                 .map(text -> Long.valueOf(text.strip()));
     }

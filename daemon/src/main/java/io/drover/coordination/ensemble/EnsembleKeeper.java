@@ -16,12 +16,12 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.settings.Racks;
+import io.drover.platform.files.SmallFiles;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ServerOffer;
 import io.drover.proto.v1.ZooKeeperServer;
 import io.drover.tls.NodeTls;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -168,7 +168,7 @@ public final class EnsembleKeeper {
 
     private void change(ServerList current, SortedMap<Integer, ServerAddress> next, Map<Integer, ServerOffer> offers)
             throws IOException {
-        boolean isDone = admin.isDone(Files.readString(files.secret()), own -> {
+        boolean isDone = admin.isDone(SmallFiles.text(files.secret()), own -> {
             own.reconfigure(null, null, new ServerList(0, next).lines(), current.version(), new Stat());
             return true;
         });

@@ -2,6 +2,7 @@ package io.drover.coordination.ensemble;
 
 import io.drover.coordination.zookeeper.ServerList;
 import io.drover.platform.files.PrivateFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ record KnownServers(Path serverFolder, String configured) {
         if (Files.notExists(file())) {
             return Optional.empty();
         }
-        String text = new String(Files.readAllBytes(file()), StandardCharsets.UTF_8);
+        String text = new String(SmallFiles.bytes(file()), StandardCharsets.UTF_8);
         boolean applies =
                 text.lines().filter(line -> line.startsWith(CONFIGURED)).allMatch((CONFIGURED + configured)::equals);
         return Optional.of(ServerList.parse(text))

@@ -6,6 +6,7 @@ import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.zookeeper.ServerList;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -112,7 +113,7 @@ final class ServerFiles {
     Map<Integer, ServerAddress> everListed(EmbeddedServer server) throws IOException {
         Map<Integer, ServerAddress> all = new TreeMap<>(server.servers());
         for (String file : storedMemberships()) {
-            all.putAll(ServerList.parse(Files.readString(Path.of(file), StandardCharsets.ISO_8859_1))
+            all.putAll(ServerList.parse(SmallFiles.text(Path.of(file), StandardCharsets.ISO_8859_1))
                     .servers());
         }
         return all;
@@ -138,7 +139,7 @@ final class ServerFiles {
     }
 
     private Map<Integer, ServerAddress> offered() throws IOException {
-        String text = Files.exists(offered) ? Files.readString(offered, StandardCharsets.ISO_8859_1) : "";
+        String text = Files.exists(offered) ? SmallFiles.text(offered, StandardCharsets.ISO_8859_1) : "";
         return new TreeMap<>(ServerList.parse(text).servers());
     }
 
@@ -229,7 +230,7 @@ final class ServerFiles {
         if (kept.isPresent()) {
             newest = new ServerList(
                     versionOf(kept.get()),
-                    ServerList.parse(Files.readString(Path.of(kept.get()))).servers());
+                    ServerList.parse(SmallFiles.text(Path.of(kept.get()))).servers());
         }
         long version = newest.version();
         return known(server).read().filter(known -> known.version() >= version).orElse(newest);
@@ -263,7 +264,7 @@ final class ServerFiles {
     private void acceptEpochOf(long version) throws IOException {
         Files.createDirectories(directory.resolve("version-2"));
         long before = Files.exists(acceptedEpoch())
-                ? Long.parseLong(Files.readString(acceptedEpoch()).strip())
+                ? Long.parseLong(SmallFiles.text(acceptedEpoch()).strip())
                 : 0;
         PrivateFiles.write(acceptedEpoch(), Long.toString(Math.max(before, ZxidUtils.getEpochFromZxid(version))));
     }
@@ -320,7 +321,7 @@ final class ServerFiles {
         String older = kept.substring(0, version) + Long.toHexString(Long.parseLong(kept.substring(version), 16) - 1);
         // ZooKeeper writes no trailing newline.
         String line = "\n" + name + "=" + servers.getProperty(name) + "\n";
-        PrivateFiles.write(Path.of(older), Files.readString(Path.of(kept)) + line);
+        PrivateFiles.write(Path.of(older), SmallFiles.text(Path.of(kept)) + line);
         return older;
     }
 

@@ -11,6 +11,9 @@ import java.util.function.LongPredicate;
  * and create no parent folders. Thread-safe.
  */
 interface FileCalls {
+    /** The most that {@link #read} takes. A VM configuration has some hundred kilobytes. */
+    int READ_MEBIBYTES_MAX = 64;
+
     /** A copy flushes after this many bytes, so that its progress is the server's and not that of a cache. */
     long FLUSH_INTERVAL_BYTES = 8L << 20;
 

@@ -36,7 +36,7 @@ public final class MountedShares implements ShareFiles {
     private static final int CLEANUP_DIVISOR = 4;
 
     /** A VM's state can be as large as its memory. Its other files are far below this. */
-    private static final long DIGESTED_BYTES_MAX = 64L << 20;
+    private static final long DIGESTED_BYTES_MAX = (long) FileCalls.READ_MEBIBYTES_MAX << 20;
 
     /** Tells whether a file is in use, on a system without sharing modes. */
     public interface Locks {

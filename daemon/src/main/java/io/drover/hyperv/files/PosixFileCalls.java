@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.drover.hyperv.files.ShareException.Kind;
 import io.drover.hyperv.files.ShareFiles.Tolerance;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -97,7 +98,7 @@ final class PosixFileCalls implements FileCalls {
     @Override
     public byte[] read(SharePath file) throws IOException {
         requireReadable(file);
-        return classified(file, Files::readAllBytes);
+        return classified(file, local -> SmallFiles.bytes(local, READ_MEBIBYTES_MAX));
     }
 
     @Override

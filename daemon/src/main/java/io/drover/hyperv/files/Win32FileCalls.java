@@ -204,6 +204,9 @@ final class Win32FileCalls implements FileCalls {
             do {
                 require(file, Kernel32.INSTANCE.ReadFile(in.handle(), buffer, buffer.length, count, null));
                 content.write(buffer, 0, count.getValue());
+                if (content.size() > READ_MEBIBYTES_MAX << 20) {
+                    throw new IOException(file + " is larger than " + READ_MEBIBYTES_MAX + " MiB");
+                }
             } while (count.getValue() > 0);
             return content.toByteArray();
         }

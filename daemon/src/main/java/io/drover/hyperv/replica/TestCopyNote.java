@@ -3,6 +3,7 @@ package io.drover.hyperv.replica;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ final class TestCopyNote {
 
     private static Optional<Entry> load(Path path) {
         try {
-            List<String> lines = Files.readAllLines(path, StandardCharsets.ISO_8859_1);
+            List<String> lines = SmallFiles.lines(path, StandardCharsets.ISO_8859_1);
             return lines.size() < 2 || !Inventory.isGuid(lines.get(0))
                     ? Optional.empty()
                     : Optional.of(new Entry(

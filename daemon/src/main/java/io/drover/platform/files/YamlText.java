@@ -3,7 +3,6 @@ package io.drover.platform.files;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -52,12 +51,13 @@ public final class YamlText {
     private YamlText() {}
 
     /**
-     * Returns the file's text with {@code \n} as its line ends. Reads all of it, so check its size first.
+     * Returns the file's text with {@code \n} as its line ends.
      *
+     * @throws SmallFiles.TooLargeException if it is larger than the limit
      * @throws EncodingException if a character outside the comments cannot be decoded
      */
-    public static String read(Path file) throws IOException {
-        String[] lines = decode(Files.readAllBytes(file)).split("\r\n?|\n", -1);
+    public static String read(Path file, int mebibytesMax) throws IOException {
+        String[] lines = decode(SmallFiles.bytes(file, mebibytesMax)).split("\r\n?|\n", -1);
 
         for (int i = 0; i < lines.length; i++) {
             String line = withPlainBlanks(lines[i]);

@@ -1,6 +1,7 @@
 package io.drover.platform.supervision;
 
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ public final class ProcessMark {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+        List<String> lines = SmallFiles.lines(file, StandardCharsets.ISO_8859_1);
         if (lines.size() < 2) {
             return Optional.empty();
         }

@@ -8,12 +8,12 @@ import io.drover.coordination.codec.IntegrationCodec;
 import io.drover.model.settings.Integration;
 import io.drover.model.settings.Integrations;
 import io.drover.platform.files.PrivateFiles;
+import io.drover.platform.files.SmallFiles;
 import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.tls.SecretKeys;
 import io.drover.tls.TlsFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public record IntegrationFiles(Path folder, SecretKeys keys) {
     Integrations lastKnown() {
         try {
             return IntegrationCodec.fromProto(
-                    TextFormat.parse(Files.readString(folder.resolve(COPY)), ClusterSettingsRecord.class)
+                    TextFormat.parse(SmallFiles.text(folder.resolve(COPY)), ClusterSettingsRecord.class)
                             .getIntegrationsList());
         } catch (IOException | IllegalArgumentException e) {
             return Integrations.NONE;

@@ -3,15 +3,18 @@ package io.drover.api.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.VmSpec;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +55,18 @@ class BackupFileTest {
         }
         Files.writeString(copy, text.replace("format 1", "format 2"));
         assertThatThrownBy(() -> BackupFile.read(copy)).hasMessageContaining("newer Drover");
+    }
+
+    @Test
+    void largeWrongFileIsRefusedWithoutBeingKept() throws IOException {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        for (String beginning : List.of("a log line\n", text())) {
+            Path wrong = Files.writeString(folder.resolve("wrong"), beginning + "a log line\n".repeat(1 << 20));
+            long before = threads.getCurrentThreadAllocatedBytes();
+
+            assertThatThrownBy(() -> BackupFile.read(wrong)).message().containsAnyOf("does not begin", "damaged");
+            assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(Files.size(wrong) / 2);
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.drover.model.text.ByteCount;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmSpecBuilder;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -294,7 +295,7 @@ public final class DiskCopies {
         for (String id : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
             try {
                 if (!id.contains(".") && !active.contains(id)) {
-                    found.add(DiskCopy.fromJson(Files.readAllBytes(folder.resolve(id))));
+                    found.add(DiskCopy.fromJson(SmallFiles.bytes(folder.resolve(id))));
                 }
             } catch (IOException e) {
                 LOG.debug("{} cannot be read", folder.resolve(id), e);
@@ -397,7 +398,7 @@ public final class DiskCopies {
 
     private static Optional<DiskCopy> noteBeside(DiskSpec disk) throws IOException {
         try {
-            return Optional.of(DiskCopy.fromJson(Files.readAllBytes(noteOf(disk))));
+            return Optional.of(DiskCopy.fromJson(SmallFiles.bytes(noteOf(disk))));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }

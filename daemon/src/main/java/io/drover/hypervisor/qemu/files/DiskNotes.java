@@ -3,6 +3,7 @@ package io.drover.hypervisor.qemu.files;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ final class DiskNotes {
             return false;
         }
         Map<String, DiskState> now = disks(spec);
-        for (String line : Files.readAllLines(notes)) {
+        for (String line : SmallFiles.lines(notes)) {
             String[] parts = line.split(" ", 3);
             DiskState then = new DiskState(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
             if (now.getOrDefault(parts[2], then).isLaterThan(then)) {

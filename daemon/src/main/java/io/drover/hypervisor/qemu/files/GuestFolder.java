@@ -12,6 +12,7 @@ import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
 import io.drover.platform.files.LogFile;
 import io.drover.platform.files.SharedFiles;
+import io.drover.platform.files.SmallFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -256,7 +257,7 @@ public final class GuestFolder {
     public Optional<VmSpec> spec() {
         Path file = path.resolve(SPEC);
         try {
-            return Files.exists(file) ? Optional.of(SpecFile.read(Files.readAllBytes(file))) : Optional.empty();
+            return Files.exists(file) ? Optional.of(SpecFile.read(SmallFiles.bytes(file))) : Optional.empty();
         } catch (IOException e) {
             // The record has the same, and the next start writes the file anew.
             LOG.debug("vm {}: {} cannot be read: {}", vm, file, e.toString());
@@ -283,7 +284,7 @@ public final class GuestFolder {
         if (Files.exists(path.resolve(MOVED))) {
             attempt(
                     "read its moved disks",
-                    () -> Json.read(Files.readAllBytes(path.resolve(MOVED)))
+                    () -> Json.read(SmallFiles.bytes(path.resolve(MOVED)))
                             .properties()
                             .forEach(disk ->
                                     moved.put(disk.getKey(), disk.getValue().asText())));
@@ -308,7 +309,7 @@ public final class GuestFolder {
             movedDisks().forEach(moved::put);
             moved.put(original.path(), copy.path()).remove(copy.path());
             replace(MOVED, Json.text(moved).getBytes(StandardCharsets.UTF_8));
-            replace(SPEC, SpecFile.withDisk(Files.readAllBytes(path.resolve(SPEC)), original, copy));
+            replace(SPEC, SpecFile.withDisk(SmallFiles.bytes(path.resolve(SPEC)), original, copy));
         }));
     }
 
