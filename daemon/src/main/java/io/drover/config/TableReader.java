@@ -58,7 +58,7 @@ final class TableReader {
                 } else if (token == JsonToken.VALUE_STRING) {
                     List<Scalar> row = rows.get(rows.size() - 1);
                     Place place = new Place(skipped + rows.size(), row.size() + 1);
-                    row.add(new Scalar(place, parser.getText().replaceAll("^\\h+|\\h+$", "")));
+                    row.add(new Scalar(place, parser.getText().replaceAll("^\\h+|(?<!\\h)\\h++$", "")));
                 }
             }
         } catch (IOException e) {

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  */
 public final class YamlReader {
     private static final int NESTING_MAX = 50;
+    private static final int KEYS_MAX = 1000;
     private static final Pattern PLACE = Pattern.compile("line (\\d{1,9}), column (\\d{1,9})");
 
     private final ConfigProblems problems;
@@ -99,6 +100,10 @@ public final class YamlReader {
         Place place = place();
         Map<String, Entry> entries = new LinkedHashMap<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
+            if (entries.size() == KEYS_MAX) {
+                problems.add(place(), path, "has more than " + KEYS_MAX + " keys", "fewer");
+                problems.throwIfAny();
+            }
             String key = parser.currentName();
             Place keyPlace = place();
             String keyPath = path.isEmpty() ? key : path + "." + key;

@@ -17,7 +17,7 @@ public final class YamlText {
     private static final Pattern COMMENT = Pattern.compile("^([^'\"#]|'[^']*'|\"[^\"]*\")*+(?<![^ \t])#");
 
     /** Blanks where YAML gives them a meaning. Inside a value they are left alone. */
-    private static final Pattern LAYOUT = Pattern.compile("^[\\h-]+|(?<=[:,\\[{])\\h+|\\h+(?=[#\\]}]|$)");
+    private static final Pattern LAYOUT = Pattern.compile("^[\\h-]+|(?<=[:,\\[{])\\h+|(?<!\\h)\\h++(?=[#\\]}]|$)");
 
     private static final Pattern UNUSUAL_BLANK = Pattern.compile("[\\h&&[^ \t]]");
 
