@@ -275,9 +275,16 @@ public sealed interface Act {
      * Every host gets an update that needs a reboot, and the cluster is asked to lead the run.
      *
      * @param failsOn the hosts on which the update fails
+     * @param until its end time, from now
      */
-    record StartMaintenance(Immovable immovable, Duration limit, int maxFailures, List<NodeId> failsOn)
-            implements Act {}
+    record StartMaintenance(
+            Immovable immovable, Duration limit, int maxFailures, List<NodeId> failsOn, Optional<Duration> until)
+            implements Act {
+        /** Creates one without an end time. */
+        public StartMaintenance(Immovable immovable, Duration limit, int maxFailures, List<NodeId> failsOn) {
+            this(immovable, limit, maxFailures, failsOn, Optional.empty());
+        }
+    }
 
     /** From now on, an update takes this long, and a host that a rolling update reboots stays off this long. */
     record UpdateTimes(Duration update, Duration reboot) implements Act {}

@@ -22,7 +22,14 @@ record MaintenanceDesk(SimCluster cluster) {
                                 context(),
                                 List.of(),
                                 Optional.empty(),
-                                Optional.empty(),
+                                act.until()
+                                        .map(time -> cluster.world()
+                                                .machines()
+                                                .iterator()
+                                                .next()
+                                                .clock()
+                                                .instant()
+                                                .plus(time)),
                                 Optional.of(act.immovable()),
                                 Optional.empty(),
                                 act.maxFailures(),

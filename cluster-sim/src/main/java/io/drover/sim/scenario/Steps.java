@@ -220,7 +220,8 @@ final class Steps {
                 IMMOVABLE,
                 Field.optional("limit", ScenarioValues.MOMENT, Duration.ofHours(1)),
                 Field.optional("maxFailures", ValueKind.integer(0, Limits.NODES), 0),
-                Field.list("failsOn", cluster.node));
+                Field.list("failsOn", cluster.node),
+                Field.optional("until", ScenarioValues.MOMENT));
         add("updateTimes", Act.UpdateTimes.class, time("update"), time("reboot"));
         add(
                 "badPatch",

@@ -19,9 +19,12 @@ import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.MaintenanceRecord;
+import io.drover.proto.v1.MoveKind;
 import io.drover.proto.v1.ResumeNodeRequest;
 import io.drover.proto.v1.SetMaintenanceRequest;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The calls of a maintenance run. They are ordinary requests, which follow the coordinator wherever it moves. */
 record MaintenanceCalls(WriteCommand command, ClusterClient client) {
@@ -65,6 +68,17 @@ record MaintenanceCalls(WriteCommand command, ClusterClient client) {
         return new StepResult.Tried(requestDrain(node, policy, limit, true).getPlan().getBlockedList().stream()
                 .map(blocked -> new StepResult.Staying(blocked.getVm(), blocked.getReason()))
                 .toList());
+    }
+
+    /** Returns what a drain would do besides live migrations, in sentences. */
+    List<String> interruptions(NodeId node, DrainPolicy policy, Duration limit) {
+        DrainNodeResponse preview = requestDrain(node, policy, limit, true);
+        Stream<String> restarts = preview.getPlan().getMovesList().stream()
+                .filter(move -> move.getKind() != MoveKind.MOVE_KIND_LIVE)
+                .map(move -> move.getVm() + " restarts on " + move.getTarget() + ", and again when it returns");
+        return Stream.concat(restarts, preview.getNotesList().stream())
+                .map(line -> node + ": " + line)
+                .toList();
     }
 
     StepResult drain(NodeId node, DrainPolicy policy, Duration limit) {

@@ -126,6 +126,9 @@ public final class MaintenanceCommand {
                     .ledBy(run.name());
             List<String> obstacles = isDryRun() ? run.obstacles(first.pending()) : List.of();
             obstacles.forEach(program()::note);
+            if (isDryRun()) {
+                run.interruptions(first.pending()).forEach(program()::note);
+            }
             ExitCode code = store(
                             client,
                             "update " + String.join(", ", hosts) + ", one host at a time",

@@ -73,6 +73,13 @@ final class MaintenanceRunner {
         return Stream.concat(waits, stays).toList();
     }
 
+    /** Returns what would happen to the guests that do not migrate live. */
+    List<String> interruptions(List<NodeId> hosts) {
+        return hosts.stream()
+                .flatMap(node -> calls.interruptions(node, terms.policy(), terms.limit()).stream())
+                .toList();
+    }
+
     /** Works from a record that names this process, until the run ends or has to stop. */
     ExitCode proceed(Maintenance record) {
         Thread farewell = new Thread(this::release, "maintenance-farewell");

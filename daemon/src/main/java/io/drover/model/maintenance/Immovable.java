@@ -13,6 +13,9 @@ public enum Immovable {
     /** It is shut down, and started when the node is resumed. */
     SHUT_DOWN;
 
+    /** What happens to a paused VM whatever the choice, worded to follow its name. */
+    public static final String PAUSED_IS_SAVED = "is saved, because it is paused, and stays saved until it is started";
+
     /** Returns what happens to such a VM, worded to follow its name. */
     public String outcome(NodeId node) {
         return switch (this) {

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param requestId of the request that has made it; may be empty
  * @param at when the run begins
- * @param until no host is begun after this
+ * @param until no host is begun and no guest is stopped after this
  * @param maxFailures the run stops when more hosts than this have failed
  * @param limit the longest time for a command, for a drain and for each wait
  */

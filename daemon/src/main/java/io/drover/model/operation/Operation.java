@@ -105,9 +105,14 @@ public record Operation(
         return kind == OperationKind.DRAIN || kind == OperationKind.EVACUATE;
     }
 
+    /** Whether it is a drain that a person or a rolling update has asked for. */
+    public boolean isRequestedDrain() {
+        return kind == OperationKind.DRAIN && !isAutomatic();
+    }
+
     /** Whether it fails if VMs that the cluster does not move still run on its node. A reboot often follows a drain. */
     public boolean mindsOthers() {
-        return kind == OperationKind.DRAIN && !isAutomatic() && !policy.leavesOthers();
+        return isRequestedDrain() && !policy.leavesOthers();
     }
 
     public boolean isPastDeadline(Instant now) {

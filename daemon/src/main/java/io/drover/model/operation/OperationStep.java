@@ -93,6 +93,10 @@ public record OperationStep(
         return OperationStepBuilder.builder(this).target(target).build();
     }
 
+    public OperationStep withoutTarget() {
+        return OperationStepBuilder.builder(this).target(Optional.empty()).build();
+    }
+
     /** Returns a copy that has a start time, although no attempt has begun. */
     public OperationStep waitingSince(Instant at) {
         return OperationStepBuilder.builder(this).startedAt(at).build();

@@ -422,6 +422,15 @@ public final class Obstacles {
                 .holding(vm);
     }
 
+    public static Obstacle paused(VmId vm) {
+        return of(
+                        ObstacleKind.NOT_RUNNING,
+                        "",
+                        "waiting for it to be resumed: it is paused",
+                        "drover vm start " + vm.argument())
+                .holding(vm);
+    }
+
     public static Obstacle notReported(VmId vm, NodeId host) {
         return of(
                         ObstacleKind.NOT_RUNNING,

@@ -257,6 +257,12 @@ public final class MaintenanceOrders {
                 .ifPresent(why -> round.put(
                         next,
                         Reason.of(Severity.WARNING, EventKind.MAINTENANCE, Reason.CLUSTER, "maintenance: " + why)));
+        if (context.dryRun()) {
+            run.pending().stream()
+                    .flatMap(host -> UpdateDowntime.of(view, context, host, order.policy()))
+                    .forEach(stop -> round.put(next, stop));
+        }
+
         List<String> obstacles = context.dryRun() ? obstacles(view, context, run.pending(), order) : List.of();
         return new Verdict.Accepted(
                 round.together(Optional.empty()), Optional.empty(), Plan.EMPTY.withNotes(obstacles));

@@ -9,6 +9,8 @@ import io.drover.model.maintenance.MaintenanceWindow;
 import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.Purpose;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -52,6 +54,22 @@ public record MaintenanceState(ClusterView view) {
         return view.node(host)
                 .filter(node -> new UpdatedHost(view, node).isRebootOrdered())
                 .isPresent();
+    }
+
+    /** Whether an operation is a drain or a failback of the cluster's own run, and that run's end time has passed. */
+    public boolean isPastEndTime(Operation operation) {
+        // A failback may outlast the run, but a person's later resume is no part of it.
+        boolean isFailback = operation.kind() == OperationKind.RESUME
+                && operation.node().filter(run()::isAt).isPresent()
+                && (view.settings().openOrder().isPresent()
+                        || run().changedAt()
+                                .filter(at -> !at.isBefore(operation.createdAt()))
+                                .isPresent());
+        return (isFailback || operation.purpose() == Purpose.ROLLING_UPDATE)
+                && lead().order()
+                        .flatMap(MaintenanceOrder::until)
+                        .filter(view.now()::isAfter)
+                        .isPresent();
     }
 
     /** Whether the coordinator or a live process leads the run. */

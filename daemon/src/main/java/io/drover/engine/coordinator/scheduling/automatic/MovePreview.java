@@ -12,6 +12,7 @@ import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverRules;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.PlanChecker;
 import io.drover.engine.placement.Solution;
@@ -33,10 +34,12 @@ import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Shows what a new operation would do, by the same choices that {@link MovePlanner} makes later. Single use. */
 public final class MovePreview {
@@ -47,6 +50,9 @@ public final class MovePreview {
     private final Map<VmId, NodeId> reserved = new HashMap<>();
     private final List<Plan.Move> moves = new ArrayList<>();
     private final List<Obstacle> blocked = new ArrayList<>();
+
+    /** What happens to each guest that stops on its host, worded to follow its name. */
+    private final Map<VmId, String> stops = new LinkedHashMap<>();
 
     private MovePreview(Round round, Operation operation) {
         this.round = round;
@@ -99,9 +105,14 @@ public final class MovePreview {
             if (operation.policy().immovable() == Immovable.FAIL || objection.isPresent()) {
                 all.add(objection.orElse(obstacle));
             } else {
-                notes.add(obstacle.vm().orElseThrow() + " "
-                        + operation.policy().immovable().outcome(node) + ", because it cannot leave: "
-                        + obstacle.why());
+                VmId vm = obstacle.vm().orElseThrow();
+                String outcome =
+                        operation.policy().immovable().outcome(node) + ", because it cannot leave: " + obstacle.why();
+                if (operation.policy().immovable().stopsVm()) {
+                    stops.put(vm, outcome);
+                } else {
+                    notes.add(vm + " " + outcome);
+                }
             }
         }
         List<Obstacle> others = OtherVms.left(round.view(), node);
@@ -117,7 +128,28 @@ public final class MovePreview {
                 .flatMap(NodeReport::windows)
                 .ifPresent(windows -> notes.add("its Windows cluster pauses the host and moves its "
                         + Summaries.count(windows.cluster().roles().size(), "role")));
-        return new Plan(plan.moves(), all, notes);
+        return withStops(new Plan(plan.moves(), all, notes), node);
+    }
+
+    /** A requested drain that leaves a VM behind stops no guest. A saved VM is not in its way. */
+    private Plan withStops(Plan plan, NodeId node) {
+        if (!operation.isRequestedDrain()) {
+            return plan;
+        }
+        List<String> notes = new ArrayList<>(plan.notes());
+        round.vms().placedOn(node).stream()
+                .filter(vm -> !vm.spec().isWatched() && Reports.isKeptSaved(round.view(), vm))
+                .forEach(vm -> notes.add(vm.id() + " is saved, and stays with its host"));
+        Stream<VmId> restarted = plan.moves().stream()
+                .filter(move -> move.kind() != MoveKind.LIVE)
+                .map(Plan.Move::vm);
+        List<VmId> stopped = Stream.concat(restarted, stops.keySet().stream()).toList();
+        if (plan.blocked().isEmpty()) {
+            stops.forEach((vm, outcome) -> notes.add(vm + " " + outcome));
+        } else if (!stopped.isEmpty()) {
+            notes.add("not stopped unless the drain can complete: " + Summaries.names(stopped));
+        }
+        return plan.withNotes(notes);
     }
 
     private void follow(Solution plan) {
@@ -145,6 +177,11 @@ public final class MovePreview {
             blocked.add(PlannedFailoverPermission.notLive(round.view(), vm));
             return;
         }
+        if (step.kind() == MoveKind.QUICK && operation.isRequestedDrain()) {
+            stops.put(vm.id(), Immovable.PAUSED_IS_SAVED);
+            return;
+        }
+
         NodeId source = step.source().orElseThrow();
         MovePlanner.Decision decision = step.isPlannedFailover()
                 ? PlannedFailoverRules.choose(round, hosts, operation, vm)

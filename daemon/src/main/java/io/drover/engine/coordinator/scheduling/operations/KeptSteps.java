@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
@@ -12,22 +13,78 @@ import io.drover.model.maintenance.Immovable;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
+import io.drover.model.problem.Obstacles;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.VmRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /**
  * Saves, shuts down or just leaves the VMs that a drain could not move, as its {@link Immovable} says. That waits until
- * all other moves have ended, those of a Windows cluster too, so that they are down as briefly as possible.
+ * all other moves have ended, those of a Windows cluster too, so that they are down as briefly as possible. A paused VM is
+ * saved in any case, and stays saved.
  */
 final class KeptSteps {
 
+    /** An agent resumes a guest well within this time if it has paused it for its lease or for a migration. */
+    private static final Duration PAUSED_BY_A_PERSON = Duration.ofSeconds(10);
+
     private KeptSteps() {}
+
+    /** Returns whether the drain can complete although this step fails. */
+    static boolean canKeep(Round round, Operation drain, OperationStep step) {
+        return drain.policy().immovable() != Immovable.FAIL
+                && staying(round, drain, step)
+                        .filter(vm ->
+                                MovePlanner.objectionToStop(round, drain, vm).isEmpty())
+                        .isPresent();
+    }
+
+    private static Optional<VmRecord> staying(Round round, Operation drain, OperationStep step) {
+        return round.vm(step.vm())
+                .filter(vm -> !step.isKept() && !vm.failed())
+                .filter(vm ->
+                        vm.phase() instanceof Phase.Placed && vm.phase().node().equals(drain.node()));
+    }
+
+    /** Keeps a rolling update's reboot from being taken for the reason why somebody has just saved or shut down a guest. */
+    static void settleOutsideActs(Round round, Operation drain) {
+        for (VmRecord vm : round.vms().unsettled()) {
+            Optional<OutsideAct> recent = vm.outsideAct()
+                    .filter(act -> act.at().isPresent() && drain.node().equals(Optional.of(act.node())));
+            recent.ifPresent(act -> round.put(
+                    act.kind() == OutsideAct.Kind.SAVED
+                            ? vm.withOutsideAct(act.kind(), act.node())
+                            : vm.withoutOutsideAct()));
+        }
+    }
+
+    /** Asks the owner to save a guest that has been paused since the step's start time. */
+    static OperationStep savePaused(Round round, Operation drain, OperationStep step, VmRecord vm) {
+        Instant now = round.view().now();
+        Instant since =
+                TimeOrder.later(step.startedAt().orElse(now), round.view().since());
+        Optional<String> refusal = DrainStops.refusal(round, drain, vm.id());
+        Optional<String> awaited = DrainStops.awaited(round, drain, vm.id());
+        if (now.isBefore(since.plus(PAUSED_BY_A_PERSON))) {
+            return round.holdUp(drain, step, Obstacles.paused(vm.id()));
+        } else if (refusal.isPresent()) {
+            return DrainStops.refused(round, drain, step, refusal.get());
+        } else if (awaited.isPresent()) {
+            return round.holdUp(drain, step, Obstacles.busy(vm.id(), awaited.get()));
+        }
+        round.put(
+                vm.withStopRequest(new StopRequest(drain.id(), StopRequest.Way.PARK)),
+                Reason.of(Severity.INFO, EventKind.VM, vm.id(), Immovable.PAUSED_IS_SAVED)
+                        .in(drain.id()));
+        return step.begun(drain.node().orElseThrow(), now).saying(Immovable.PAUSED_IS_SAVED, "");
+    }
 
     /** Turns the failed steps of a drain that has nothing else to do into steps that keep their VMs. */
     static Operation begin(Round round, Operation drain) {
@@ -36,14 +93,13 @@ final class KeptSteps {
                 || WindowsDrains.progress(round.view(), drain) instanceof WindowsDrains.Progress.Pending) {
             return drain;
         }
-        NodeId node = drain.node().orElseThrow();
-        return drain.mapSteps(step -> round.vm(step.vm())
-                .filter(vm -> step.state() == StepState.FAILED && !step.isKept() && !vm.failed())
-                .filter(vm -> !ShutdownRules.isOverridden(round, drain, vm.id()))
-                .filter(vm -> vm.phase() instanceof Phase.Placed placed
-                        && placed.owner().equals(node))
+        return drain.mapSteps(step -> staying(round, drain, step)
+                .filter(vm -> step.state() == StepState.FAILED && !ShutdownRules.isOverridden(round, drain, vm.id()))
                 .map(vm -> MovePlanner.objectionToStop(round, drain, vm)
                         .map(obstacle -> step.saying(obstacle.why(), obstacle.remedy()))
+                        .or(() -> DrainStops.refusal(round, drain, vm.id())
+                                .filter(why -> drain.policy().immovable().stopsVm())
+                                .map(why -> step.saying(DrainStops.notStopped(why), DrainStops.remedy(drain))))
                         .orElseGet(() -> begin(round, drain, step, vm)))
                 .orElse(step));
     }
@@ -76,7 +132,14 @@ final class KeptSteps {
                 && Reports.guest(round.view(), vm.id(), node)
                         .filter(guest -> guest.state() == GuestState.SAVED)
                         .isPresent();
-        if (isSaved || !vm.phase().nodes().contains(node)) {
+        boolean wasPaused = step.kind() == MoveKind.QUICK;
+        if (isSaved && wasPaused) {
+            // Whoever has paused it decides when it runs again, not the host's resume.
+            round.put(vm.withoutStopRequest().withOutsideAct(OutsideAct.Kind.SAVED, node));
+            return step;
+        } else if (isSaved
+                || (wasPaused && vm.has(OutsideAct.Kind.SAVED))
+                || !vm.phase().nodes().contains(node)) {
             return step.ended(StepState.DONE, now, step.message(), "", Optional.empty());
         }
         if (vm.stopRequest().isPresent() && !RestartSteps.isOverdue(round, step, vm)) {
@@ -85,7 +148,7 @@ final class KeptSteps {
         return step.ended(
                 StepState.FAILED,
                 now,
-                drain.policy().immovable() == Immovable.SAVE ? "it was not saved" : "it has not shut down",
+                wasPaused || drain.policy().immovable() == Immovable.SAVE ? "it was not saved" : "it has not shut down",
                 "drover events --vm " + vm.id().argument(),
                 Optional.empty());
     }

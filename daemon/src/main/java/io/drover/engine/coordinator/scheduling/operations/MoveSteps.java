@@ -157,7 +157,8 @@ public final class MoveSteps {
                 return step;
             }
             Optional<NodeId> planned = round.unplan(step.vm());
-            OperationStep next = startStep(round, operation, step);
+            OperationStep next =
+                    startStep(round, operation, operation.isRequestedDrain() ? step.withoutTarget() : step);
             if (next.state() == StepState.WAITING) {
                 planned.ifPresent(target -> round.plan(step.vm(), target));
             }
@@ -203,7 +204,7 @@ public final class MoveSteps {
             return step.ended(
                     StepState.CANCELLED, now, Obstacles.notLive(vm.spec()).why(), remedy(vm), Optional.empty());
         }
-        if (operation.isAutomatic() && Reports.isKeptSaved(round.view(), vm)) {
+        if ((operation.isAutomatic() || operation.isRequestedDrain()) && Reports.isKeptSaved(round.view(), vm)) {
             return step.ended(StepState.CANCELLED, now, "it is saved, and stays with its host", "", Optional.empty());
         }
         if (step.kind() != MoveKind.LIVE && ShutdownRules.leavesToHypervisor(round, operation, vm)) {
@@ -236,9 +237,12 @@ public final class MoveSteps {
         if (isOutOfTime) {
             return RestartSteps.start(round, operation, step.by(MoveKind.RESTART), vm, placed);
         }
+        if (step.kind() == MoveKind.QUICK && operation.isRequestedDrain()) {
+            return KeptSteps.savePaused(round, operation, step, vm);
+        }
         return step.kind() == MoveKind.LIVE
                 ? startLive(round, operation, step, vm, placed)
-                : RestartSteps.start(round, operation, step, vm, placed);
+                : DrainStops.restart(round, operation, step, vm, placed);
     }
 
     /** Returns whether a VM is off the node being emptied only because that node was lost. */
@@ -271,7 +275,9 @@ public final class MoveSteps {
         if (!runs || !isAdopted(round, placed)) {
             Obstacle obstacle = vm.has(OutsideAct.Kind.SAVED)
                     ? Obstacles.savedByOthers(vm.id())
-                    : Obstacles.notReported(vm.id(), owner);
+                    : Reports.isResumable(round.view(), vm)
+                            ? Obstacles.paused(vm.id())
+                            : Obstacles.notReported(vm.id(), owner);
             return round.holdUp(operation, step, obstacle);
         }
         if (operation.isAutomatic() && LostInMigration.isRecent(round.view(), vm)) {

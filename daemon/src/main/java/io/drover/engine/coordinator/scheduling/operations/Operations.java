@@ -90,15 +90,20 @@ public final class Operations {
         if (current.emptiesNode() && !current.cancelRequested()) {
             current = MovePlanner.withLeavingVms(round, current);
         }
+        if (operation.purpose() == Purpose.ROLLING_UPDATE
+                && ShutdownRules.overriding(round, operation).isEmpty()) {
+            KeptSteps.settleOutsideActs(round, operation);
+        }
         current = current.mapSteps(step -> settle(round, operation, SlowShutdowns.extend(round, operation, step)));
         if (current.isPastDeadline(round.view().now())) {
-            current = giveUp(round, current, "the deadline passed", OperationResults.LONGER_DEADLINE);
+            current = current.mapSteps(
+                    step -> giveUp(round, step, "the deadline passed", OperationResults.LONGER_DEADLINE));
         } else if (current.cancelRequested()) {
             current = cancelWaiting(round, current);
         } else {
             current = begin(round, current);
             if (isStuck(round, current)) {
-                current = giveUp(round, current, "", "drover op show " + operation.id());
+                current = giveUpStuck(round, current);
             }
             current = KeptSteps.begin(round, current);
         }
@@ -152,10 +157,12 @@ public final class Operations {
                 || operation.kind() == OperationKind.REPLICA_FAILOVER) {
             return false;
         }
-        boolean idle = operation.steps().stream().noneMatch(step -> step.state() == StepState.RUNNING);
-        List<OperationStep> waiting = operation.steps().stream()
-                .filter(step -> step.state() == StepState.WAITING)
+        List<OperationStep> open = operation.steps().stream()
+                .filter(step -> !step.state().isFinal() && !DrainStops.isHeld(round, operation, step))
                 .toList();
+        boolean idle = open.stream().noneMatch(step -> step.state() == StepState.RUNNING);
+        List<OperationStep> waiting =
+                open.stream().filter(step -> step.state() == StepState.WAITING).toList();
         if (!idle || waiting.isEmpty()) {
             return false;
         }
@@ -198,19 +205,24 @@ public final class Operations {
                 || MoveSteps.isQueued(round, operation, step);
     }
 
-    /** Fails waiting steps with their wait reason. Cancels running steps and waits for them. */
-    private static Operation giveUp(Round round, Operation operation, String why, String remedy) {
-        return operation.mapSteps(step -> {
-            if (step.state() == StepState.WAITING) {
-                return step.ended(
-                        StepState.FAILED,
-                        round.view().now(),
-                        joined(why, step.message()),
-                        step.remedy().isEmpty() ? remedy : step.remedy(),
-                        Optional.empty());
-            }
-            return cancelled(round, step, StepState.FAILED, why);
-        });
+    /** The steps that only wait for the stuck ones learn in the next round what becomes of them. */
+    private static Operation giveUpStuck(Round round, Operation operation) {
+        return operation.mapSteps(step -> DrainStops.isHeld(round, operation, step)
+                ? step
+                : giveUp(round, step, "", "drover op show " + operation.id()));
+    }
+
+    /** Fails a waiting step with its wait reason. Cancels a running step and waits for it. */
+    private static OperationStep giveUp(Round round, OperationStep step, String why, String remedy) {
+        if (step.state() == StepState.WAITING) {
+            return step.ended(
+                    StepState.FAILED,
+                    round.view().now(),
+                    joined(why, step.message()),
+                    step.remedy().isEmpty() ? remedy : step.remedy(),
+                    Optional.empty());
+        }
+        return cancelled(round, step, StepState.FAILED, why);
     }
 
     private static Operation cancelWaiting(Round round, Operation operation) {

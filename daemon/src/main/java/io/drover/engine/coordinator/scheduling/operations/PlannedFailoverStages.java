@@ -48,6 +48,9 @@ public final class PlannedFailoverStages {
     /** Progress is stored no more often than this. */
     private static final Duration PROGRESS_STEP = Duration.ofSeconds(10);
 
+    /** The same for a wait for other VMs. */
+    private static final Duration WAIT_STEP = Duration.ofSeconds(30);
+
     private final Round round;
     private final ClusterView view;
     private final VmRecord vm;
@@ -80,7 +83,8 @@ public final class PlannedFailoverStages {
     }
 
     private void check() {
-        Optional<String> failure = whyUnwanted().or(this::obstacle).or(this::failedCheck);
+        Optional<String> failure =
+                whyUnwanted().or(this::obstacle).or(this::failedCheck).or(this::refusal);
         if (failure.isPresent()) {
             end(Stage.NOT_BEGUN, failure.get());
         } else if (PlannedFailoverWaits.of(round, vm, planned).isEmpty()) {
@@ -92,7 +96,17 @@ public final class PlannedFailoverStages {
                             Severity.INFO,
                             (isToStop ? "is shut down on " : "is off on ") + planned.source()
                                     + " for a planned failover to " + planned.target()));
+        } else if (hasLasted(WAIT_STEP)
+                && PlannedFailoverWaits.own(round, vm, planned).isEmpty()) {
+            // The time that it waits for other VMs counts against no limit of its own.
+            round.put(with(vm, planned.withSince(view.now())));
         }
+    }
+
+    private Optional<String> refusal() {
+        return operation()
+                .filter(operation -> vm.phase() instanceof Phase.Placed)
+                .flatMap(operation -> DrainStops.refusal(round, operation, vm.id()));
     }
 
     /** The step itself may be missing, because its write is separate and can fail. */

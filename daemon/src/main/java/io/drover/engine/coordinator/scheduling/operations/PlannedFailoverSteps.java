@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.scheduling.targets.WaitReasons;
 import io.drover.engine.coordinator.view.FailureHistory;
+import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
@@ -48,6 +49,13 @@ final class PlannedFailoverSteps {
         } else if (MovePlanner.wanted(operation, step).equals(Optional.of(source))) {
             return end(round, step, StepState.DONE, "it is there already");
         }
+        Optional<String> refusal = DrainStops.refusal(round, operation, vm.id());
+        if (refusal.isPresent()
+                && vm.phase() instanceof Phase.Placed
+                && !operation.policy().defersPlannedFailovers()) {
+            return DrainStops.refused(round, operation, step, refusal.get());
+        }
+
         MovePlanner.Decision decision = PlannedFailoverRules.choose(round, round.hosts(), operation, vm);
         if (!(decision instanceof MovePlanner.Target chosen)) {
             return round.holdUp(operation, step, ((MovePlanner.Blocked) decision).obstacle());
@@ -153,7 +161,9 @@ final class PlannedFailoverSteps {
 
     private static OperationStep ended(Round round, Operation operation, OperationStep step, PlannedFailover planned) {
         boolean hasStayed = planned.stage() == Stage.NOT_BEGUN || planned.stage() == Stage.CANCELLED;
-        StepState failed = hasStayed && operation.cancelRequested() ? StepState.CANCELLED : StepState.FAILED;
+        boolean isCalledOff = operation.cancelRequested()
+                || (!operation.emptiesNode() && new MaintenanceState(round.view()).isPastEndTime(operation));
+        StepState failed = hasStayed && isCalledOff ? StepState.CANCELLED : StepState.FAILED;
         return end(round, step, planned.stage() == Stage.REVERSED ? StepState.DONE : failed, "it " + planned.text());
     }
 

@@ -23,7 +23,11 @@ final class PlannedFailoverWaits {
 
     /** Returns empty if the guest may be shut down now. */
     static Optional<String> of(Round round, VmRecord vm, PlannedFailover planned) {
-        return own(round, vm, planned).or(() -> ofDependencies(round, vm)).or(() -> ofDependents(round, vm));
+        return own(round, vm, planned)
+                .or(() -> ofDependencies(round, vm))
+                .or(() -> round.operation(planned.operation())
+                        .flatMap(operation -> DrainStops.awaited(round, operation, vm.id())))
+                .or(() -> ofDependents(round, vm));
     }
 
     /** Returns what the VM itself or its two hosts lack. */

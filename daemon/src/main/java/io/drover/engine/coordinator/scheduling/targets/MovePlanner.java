@@ -11,6 +11,7 @@ import io.drover.engine.placement.PlacementGroup;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.maintenance.Immovable;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.NodeMode;
 import io.drover.model.operation.Operation;
@@ -23,6 +24,7 @@ import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.MoveKind;
@@ -128,7 +130,11 @@ public final class MovePlanner {
 
     /** Returns why a drain must not save or shut down a VM that cannot leave. */
     public static Optional<Obstacle> objectionToStop(Round round, Operation drain, VmRecord vm) {
-        return switch (drain.policy().immovable()) {
+        return objectionToStop(round, drain.policy().immovable(), vm);
+    }
+
+    private static Optional<Obstacle> objectionToStop(Round round, Immovable immovable, VmRecord vm) {
+        return switch (immovable) {
             case FAIL, RUN -> Optional.empty();
             case SHUT_DOWN -> TemporaryStop.DRAIN_SHUT_DOWN.obstacle(round, vm);
             case SAVE ->
@@ -136,6 +142,18 @@ public final class MovePlanner {
                         ? Optional.of(Obstacles.notSavable(vm.id()))
                         : TemporaryStop.DRAIN_SAVE.obstacle(round, vm);
         };
+    }
+
+    /** Returns whether a drain saves a VM because somebody has paused it. It then keeps its memory, and does not run. */
+    public static boolean isPausedAndSavable(Round round, VmRecord vm) {
+        ClusterView view = round.view();
+        return Reports.isResumable(view, vm)
+                && view.settings().featureLevel() >= FeatureLevel.PLANNED_STOPS
+                // An agent that cannot resume a guest which it has paused itself says so.
+                && Reports.guest(view, vm.id(), vm.phase().node().orElseThrow())
+                        .filter(guest -> guest.message().isEmpty())
+                        .isPresent()
+                && objectionToStop(round, Immovable.SAVE, vm).isEmpty();
     }
 
     /** Returns a VM as the target of a step has to take it. */
@@ -288,20 +306,46 @@ public final class MovePlanner {
         List<VmRecord> newcomers = Stream.concat(
                         round.vms().placedOn(node).stream(), round.vms().movedBy(operation.id()).values().stream())
                 .filter(vm -> !steps.containsKey(vm.id()) && !vm.spec().isWatched() && !vm.isParked())
+                .filter(vm -> !operation.isRequestedDrain() || !Reports.isKeptSaved(round.view(), vm))
                 .distinct()
                 .toList();
         // A VM that arrived later gets the same waiting time as those already there.
         boolean isLate = now.isAfter(operation.createdAt().plus(Reports.NEXT_REPORT));
         for (VmRecord vm : inOrder(round, newcomers)) {
-            OperationStep first = firstStep(round.view(), vm, operation);
+            OperationStep first = operation.isRequestedDrain() && isPausedAndSavable(round, vm)
+                    ? OperationStep.queued(vm.id(), MoveKind.QUICK, operation.node())
+                    : firstStep(round.view(), vm, operation);
             steps.put(vm.id(), isLate && !first.state().isFinal() ? first.from(now) : first);
         }
         for (VmRecord vm : round.vms().placedOn(node)) {
             if (vm.stopRequest().isEmpty()) {
-                steps.computeIfPresent(vm.id(), (id, step) -> reopened(round.view(), operation, step, vm));
+                steps.computeIfPresent(
+                        vm.id(),
+                        (id, step) ->
+                                followingPause(round, operation, reopened(round.view(), operation, step, vm), vm));
             }
         }
         return operation.withSteps(List.copyOf(steps.values()));
+    }
+
+    /** In a requested drain, a waiting step is a quick one for as long as its guest is paused, and notes since when. */
+    private static OperationStep followingPause(Round round, Operation operation, OperationStep step, VmRecord vm) {
+        if (!operation.isRequestedDrain() || step.state() != StepState.WAITING) {
+            return step;
+        }
+        Instant now = round.view().now();
+        if (isPausedAndSavable(round, vm)) {
+            return step.kind() == MoveKind.QUICK && step.startedAt().isPresent()
+                    ? step
+                    : step.by(MoveKind.QUICK).waitingSince(now);
+        } else if (step.kind() != MoveKind.QUICK) {
+            return step;
+        }
+        OperationStep first = firstStep(round.view(), vm, operation);
+        OperationStep usual = first.isPlannedFailover() ? step.byPlannedFailover() : step.by(first.kind());
+        return first.state().isFinal()
+                ? usual.ended(first.state(), now, first.message(), first.remedy(), Optional.empty())
+                : usual;
     }
 
     /** Repeats a step that has ended if its VM still has to leave. Attempt numbers go on, because they must not repeat. */

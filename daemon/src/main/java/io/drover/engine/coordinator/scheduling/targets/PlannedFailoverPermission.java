@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.scheduling.targets;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.model.NodeId;
+import io.drover.model.maintenance.Immovable;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.Purpose;
 import io.drover.model.problem.Obstacle;
@@ -25,7 +26,10 @@ public final class PlannedFailoverPermission {
                 : Optional.empty();
     }
 
-    /** Returns whether an operation that empties a host may use a planned failover for a VM that does not migrate. */
+    /**
+     * Returns whether an operation that empties a host may use a planned failover for a VM that does not migrate. It may
+     * not if it was told what else to do with such VMs.
+     */
     public static boolean isPermitted(ClusterView view, Operation operation, VmRecord vm) {
         // A host that shuts down has no time for it, and a failing one waits for health.restartAfter.
         boolean mayRestart = !operation.isAutomatic()
@@ -33,6 +37,7 @@ public final class PlannedFailoverPermission {
                         && operation.policy().force());
         return operation.emptiesNode()
                 && mayRestart
+                && operation.policy().immovable() == Immovable.FAIL
                 && permittedTarget(view, vm)
                         .filter(host -> operation.target().map(host::equals).orElse(true))
                         .isPresent();
