@@ -5,7 +5,8 @@ Installs Windows updates on a host that a rolling update has drained.
 .DESCRIPTION
 Use this script as the update command of "drover rolling-update run". Run that command on a machine outside the cluster,
 as an administrator of the hosts. The script installs the software updates that Windows Update or WSUS has assigned to
-the host, and exits with 3010 if the host needs a reboot.
+the host, and exits with 3010 if the host needs a reboot. It refuses Azure Local 23H2 and later, and Storage Spaces Direct
+before Windows Server 2022, which Microsoft's own tools must update.
 
 Windows Update refuses to install for a remote caller, so the host runs a copy of this script as SYSTEM, in the temporary
 scheduled task Drover-Update. If the connection is lost, that task continues, and the next call waits for it.
@@ -17,7 +18,7 @@ Restarts the host instead of installing updates.
 Also installs the drivers that are assigned to the host.
 
 .PARAMETER SearchOnly
-Only counts the updates that would be installed. The self-test uses this switch.
+Only lists the updates that would be installed. The agent uses this switch before a drain, and so does the self-test.
 
 .PARAMETER Here
 Acts on this machine instead of a remote host. The agent uses this switch after "Install-Drover.ps1 -WindowsUpdate".
@@ -53,7 +54,36 @@ if ($Reboot -and $Here) {
 
 # OperationResultCode. The next value, "succeeded with errors", is a failure here.
 $succeeded = 2
-$outcome = @{ Messages = @(); NeedsReboot = $false; Failure = ''; HResult = 0 }
+$outcome = @{ Messages = @(); Installed = 0; NeedsReboot = $false; Failure = ''; HResult = 0 }
+
+# Returns why this host must be updated in another way; nothing if it need not. A query that fails is an error.
+function Get-Refusal {
+    $azureLocal = 406
+    $windows = Get-CimInstance -ClassName 'Win32_OperatingSystem'
+    $build = [int] $windows.BuildNumber
+    if ($windows.OperatingSystemSKU -eq $azureLocal -and $build -ge 25398) {
+        return 'Microsoft supports only its own updates on Azure Local 23H2 and later; use Azure Update Manager or Start-SolutionUpdate'
+    } elseif ($build -ge 20348) {
+        return
+    }
+    # The feature alone leaves the cluster service disabled.
+    $service = Get-Service -Name 'ClusSvc' -ErrorAction SilentlyContinue
+    $joined = Get-ItemProperty -Path 'HKLM:\SYSTEM\CurrentControlSet\Services\ClusSvc\Parameters' -Name 'ClusterName' -ErrorAction SilentlyContinue
+    if ($null -eq $service -or ("$($service.StartType)" -eq 'Disabled' -and -not ($joined -and $joined.ClusterName))) {
+        return
+    }
+    $enabled = @(Get-CimInstance -Namespace 'root\MSCluster' -ClassName 'MSCluster_Cluster' -OperationTimeoutSec 60 | ForEach-Object { $_.S2DEnabled })
+    if ("$enabled" -eq '1') {
+        'Storage Spaces Direct before Windows Server 2022 needs storage maintenance mode for a reboot; use Cluster-Aware Updating (Invoke-CauRun)'
+    } elseif ("$enabled" -ne '0') {
+        throw 'The Windows cluster does not say whether it uses Storage Spaces Direct.'
+    }
+}
+
+function Test-PendingReboot {
+    $keys = 'WindowsUpdate\Auto Update\RebootRequired', 'Component Based Servicing\RebootPending'
+    [bool] ($keys | Where-Object { Test-Path -LiteralPath "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\$_" })
+}
 
 function Assert-UpdateResult {
     param($Result, [object[]] $Updates, [string] $Verb)
@@ -99,7 +129,8 @@ function Install-UpdateBatch {
     $installer.ForceQuiet = $true
     $result = $installer.Install()
     Assert-UpdateResult -Result $result -Updates $Updates -Verb 'install'
-    $outcome.Messages += "Installed $titles."
+    $outcome.Messages += @($Updates | ForEach-Object { "Installed: $($_.Title)" })
+    $outcome.Installed += $Updates.Count
     $outcome.NeedsReboot = $outcome.NeedsReboot -or $result.RebootRequired
 }
 
@@ -114,7 +145,8 @@ function Install-AssignedUpdate {
     if ($found.ResultCode -ne $succeeded) {
         throw "The search for updates was incomplete (result code $($found.ResultCode))."
     } elseif ($SearchOnly) {
-        $outcome.Messages += "Updates to install: $($found.Updates.Count)."
+        $outcome.Messages += @($found.Updates | ForEach-Object { "Pending: $($_.Title)" }) + "Pending updates: $($found.Updates.Count)"
+        $outcome.NeedsReboot = Test-PendingReboot
         return
     }
     $requiresExclusiveHandling = 2
@@ -129,9 +161,8 @@ function Install-AssignedUpdate {
     if ($ordinary.Count -gt 0) {
         Install-UpdateBatch -Session $session -Updates $ordinary
     }
-    foreach ($key in 'WindowsUpdate\Auto Update\RebootRequired', 'Component Based Servicing\RebootPending') {
-        $outcome.NeedsReboot = $outcome.NeedsReboot -or (Test-Path -LiteralPath "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\$key")
-    }
+    $outcome.Messages += "Installed updates: $($outcome.Installed)"
+    $outcome.NeedsReboot = $outcome.NeedsReboot -or (Test-PendingReboot)
 }
 
 # Runs on the host, and returns the task's result as JSON. The maintenance run's --limit bounds the wait.
@@ -175,7 +206,13 @@ $runAsTask = {
 
 if ($Here) {
     try {
-        Install-AssignedUpdate
+        $refusal = Get-Refusal
+        if ($refusal) {
+            $outcome.Messages += "Refused: $refusal"
+            $outcome.Failure = "This host is not updated: $refusal."
+        } else {
+            Install-AssignedUpdate
+        }
     } catch {
         $outcome.Failure = "Windows Update failed. $_"
         $outcome.HResult = $_.Exception.GetBaseException().HResult
@@ -188,6 +225,12 @@ if ($Here) {
     $ownText = [System.IO.File]::ReadAllText($PSCommandPath)
     $switches = "$(if ($IncludeDrivers) { '-IncludeDrivers' }) $(if ($SearchOnly) { '-SearchOnly' })"
     $outcome = ConvertFrom-Json -InputObject (Invoke-Command -ComputerName $env:DROVER_NODE -ScriptBlock $runAsTask -ArgumentList $ownText, $switches)
+}
+try {
+    # The agent reads the titles as UTF-8.
+    [Console]::OutputEncoding = [System.Text.UTF8Encoding]::new($false)
+} catch {
+    Write-Verbose "Without a console, the output keeps its code page: $_"
 }
 Write-Output $outcome.Messages
 if ($outcome.Failure) {

@@ -62,6 +62,8 @@ function Reset-Machine([string] $Name = 'hv1') {
     Set-Content "$env:MACHINE/status.json" (@{ answeredBy = $Name; nodes = @(@{ name = $Name; state = 'Up' }) } | ConvertTo-Json)
     $global:machine = @{
         Version      = '10.0.20348'
+        Sku          = 8
+        S2DEnabled   = 0
         Computer     = @{ PartOfDomain = $true; DNSHostName = $Name.ToUpper(); Domain = 'corp.example' }
         Accounts     = @{
             'CORP\drover$' = 'S-1-5-21-1-2-3-4'; 'CORP\user' = 'S-1-5-21-1-2-3-5'; 'HV1\drover' = 'S-1-5-21-7-8-9-1'

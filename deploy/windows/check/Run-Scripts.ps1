@@ -815,26 +815,45 @@ Test-Case 'it polls at least once, and records polls that fail' {
 foreach ($form in @{ Here = $true }, @{ Here = $false }) {
     $kind = $form.Here ? 'local' : 'remote'
     Test-Case "a $kind update installs what is assigned, and says whether a reboot is needed" {
-        Assert-Equal (Update-Host $form) '0'
+        Assert-Equal (Update-Host $form) 'Installed updates: 0; 0'
         $machine.Updates = [UpdateStandIn[]] (@{ Title = 'KB1' }, @{ Title = 'KB2'; InstallationBehavior = @{ Impact = 2 } }, @{ Title = 'KB3' })
         $machine.Updates[2].InstallationBehavior = $null
-        Assert-Equal (Update-Host $form) 'Installed KB2.; Installed KB1, KB3.; 0'
+        Assert-Equal (Update-Host $form) 'Installed: KB2; Installed: KB1; Installed: KB3; Installed updates: 3; 0'
         Assert-Equal (Read-Change) 'install KB2; install KB1 KB3'
         $machine.Updates[1].NeedsReboot = $true
-        Assert-Like (Update-Host $form) 'Installed KB2.; Postponed until the next rolling update*KB1, KB3.; 3010'
+        Assert-Like (Update-Host $form) 'Installed: KB2; Postponed until the next rolling update*KB1, KB3.; Installed updates: 1; 3010'
         Assert-Failure { Update-Host $form } '*Restart the host first*'
         $machine.Updates = @()
         $machine.Registry['HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Component Based Servicing\RebootPending'] = @{}
-        Assert-Equal (Update-Host $form) '3010'
+        Assert-Equal (Update-Host $form) 'Installed updates: 0; 3010'
+        Assert-Equal (Update-Host ($form + @{ SearchOnly = $true })) 'Pending updates: 0; 3010'
         Assert-NoTask
     }
 
     Test-Case "a $kind update installs drivers only on request" {
         $machine.Updates = [UpdateStandIn[]] (@{ Title = 'KB1' }, @{ Title = 'NIC'; IsDriver = $true })
-        Assert-Equal (Update-Host ($form + @{ SearchOnly = $true })) 'Updates to install: 1.; 0'
+        Assert-Equal (Update-Host ($form + @{ SearchOnly = $true })) 'Pending: KB1; Pending updates: 1; 0'
         Update-Host $form
         Update-Host ($form + @{ IncludeDrivers = $true })
         Assert-Equal (Read-Change) 'install KB1; install KB1 NIC'
+    }
+
+    Test-Case "a $kind update refuses the systems that Microsoft's tools must update" {
+        $machine.Updates = [UpdateStandIn[]] @(@{ Title = 'KB1' })
+        $machine.Sku, $machine.Version = 406, '10.0.25398'
+        Assert-Failure { Update-Host $form } '*Azure Local*Start-SolutionUpdate*'
+        Assert-Equal (Update-Host ($form + @{ SearchOnly = $true }) | Select-Object -First 1 | ForEach-Object { $_.Split(':')[0] }) 'Refused'
+        $machine.Services['ClusSvc'] = @{ Name = 'ClusSvc'; StartType = 'Automatic'; Status = 'Running' }
+        $machine.Registry['ClusterName'] = 'hvc'
+        $machine.Sku, $machine.Version, $machine.S2DEnabled = 8, '10.0.17763', 1
+        Assert-Failure { Update-Host $form } '*Storage Spaces Direct*Cluster-Aware Updating*'
+        $machine.S2DEnabled = $null
+        Assert-Failure { Update-Host $form } '*does not say*'
+        Assert-Equal (Read-Change) ''
+        foreach ($system in @(8, '10.0.17763', 0), @(8, '10.0.20348', 1), @(406, '10.0.20349', 1), @(8, '10.0.26100', 1)) {
+            $machine.Sku, $machine.Version, $machine.S2DEnabled = $system
+            Assert-Like (Update-Host $form) 'Installed: KB1*'
+        }
     }
 
     Test-Case "a $kind update fails if any part of it does" {
@@ -853,7 +872,7 @@ Test-Case 'a remote update waits for the task of a lost connection, and trusts n
     & $disconnect
     $machine.Tasks['Drover-Update'].Description = 'first'
     Assert-Like (Uninstall) '*still installing updates*'
-    Assert-Equal (Update-Host -TaskEnd { Invoke-Task ($machine.Tasks.Values | Where-Object Description -eq 'first') }) '0'
+    Assert-Equal (Update-Host -TaskEnd { Invoke-Task ($machine.Tasks.Values | Where-Object Description -eq 'first') }) 'Installed updates: 0; 0'
     & $disconnect
     Invoke-Task $machine.Tasks['Drover-Update']
     Assert-Failure { Update-Host -TaskEnd { Stop-ScheduledTask 'Drover-Update' } } '*ended without a result*'

@@ -499,7 +499,7 @@ function New-Instance([string] $Class, [hashtable] $Values) {
 function Get-ClusterInstance([string] $Namespace, [string] $Class) {
     if ($Namespace -ne 'root\MSCluster' -or -not $machine.Services['ClusSvc']) { throw 'Invalid namespace' }
     if ($machine.Services.ClusSvc['Status'] -ne 'Running') { throw 'There are no more endpoints available from the endpoint mapper. ' }
-    @{ MSCluster_Cluster = $machine.Registry.ClusterName; MSCluster_Node = $machine.WindowsNodes }[$Class] | ForEach-Object { @{ Name = $_ } }
+    @{ MSCluster_Cluster = $machine.Registry.ClusterName; MSCluster_Node = $machine.WindowsNodes }[$Class] | ForEach-Object { @{ Name = $_; S2DEnabled = $machine.S2DEnabled } }
 }
 
 function Get-CimInstance {
@@ -511,7 +511,7 @@ function Get-CimInstance {
         [string] $ComputerName, $CimSession, [uint32] $OperationTimeoutSec)
     $class = $InputObject ? $InputObject.CimSystemProperties.ClassName : $Query -match 'FROM (\w+)' ? $Matches[1] : $ClassName
     $instances = switch ($class) {
-        'Win32_OperatingSystem' { @{ Version = $machine.Version } }
+        'Win32_OperatingSystem' { @{ Version = $machine.Version; BuildNumber = $machine.Version.Split('.')[2]; OperatingSystemSKU = $machine.Sku } }
         'Win32_ComputerSystem' { $machine.Computer }
         'Win32_Service' {
             Get-Service -Name $Filter.Split("'")[1] -ErrorAction SilentlyContinue |

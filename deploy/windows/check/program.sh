@@ -35,6 +35,7 @@ case $name$line in
         ;;
     'shutdown.exe /r /t 10 /d p:2:17') echo 'reboot' >>"$STAND_IN/changes" ;;
     # An update that needs a reboot, and that reboot. Linux reduces the exit code 3010 to 194.
+    'powershell.exe '*'/Update-DroverHost.ps1 -Here -SearchOnly') printf 'Pending: KB1\nPending updates: 1\n' ;;
     'powershell.exe '*'/Update-DroverHost.ps1 -Here') exit 194 ;;
     'powershell.exe '*'/Update-DroverHost.ps1 -Here -Reboot') touch "${6%/Drover/*}/reboot-requested" ;;
     'gpupdate.exe /target:computer') echo 'update policy' >>"$STAND_IN/changes" ;;
