@@ -10,8 +10,8 @@ vms:
 timeline:
   - {at: 10s, backup: [{vm: sql, for: 2h}, {vm: mail, for: 2h}], byHand: {vm: lab, action: pause}}
   - {at: 20s, shutdown: {node: node1}}
-  - {at: 5m, stopCluster: {deadline: 1m}}
-until: 6m
+  - {at: 8m, stopCluster: {deadline: 1m}}
+until: 9m
 expect:
   vms: {sql: {state: waiting, restarts: 1}, mail: {state: waiting}, lab: {state: waiting}}
   fenced: []

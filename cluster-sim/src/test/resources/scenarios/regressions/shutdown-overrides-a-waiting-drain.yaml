@@ -8,7 +8,7 @@ timeline:
   - {at: 10s, backup: {vm: sql, for: 1h}}
   - {at: 15s, drain: {node: node1}}
   - {at: 30s, shutdown: {node: node1}}
-until: 4m
+until: 7m
 expect:
   vms: {sql: {state: running, node: [node2, node3], restarts: 1}}
   fenced: []

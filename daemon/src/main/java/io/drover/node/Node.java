@@ -272,12 +272,16 @@ public final class Node {
                         .toList();
     }
 
-    /** Returns the guests that the cluster would move or stop if the host shut down. */
+    /** Returns the guests that the cluster would move or stop if the host shut down, or has saved for a move. */
     private List<VmId> guestsToMove() {
         GuestKeeper known = keeper;
-        return guestsInMemory().stream()
-                .filter(vm -> known == null || !known.isLeftAlone(vm))
-                .toList();
+        return known == null
+                ? List.of()
+                : known.inventory().stream()
+                        .filter(guest -> guest.state().isHere() || known.hasMemoryToHandOver(guest.vm()))
+                        .map(GuestStatus::vm)
+                        .filter(vm -> !known.isLeftAlone(vm))
+                        .toList();
     }
 
     private boolean mayStay(VmId vm) {

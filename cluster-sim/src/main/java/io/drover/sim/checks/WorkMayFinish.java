@@ -21,12 +21,10 @@ import io.drover.sim.world.Machine;
 import io.drover.sim.world.Truth;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A guest that is shutting down loses its power, and a migration is cancelled, only on a person's order or for a need.
@@ -51,9 +49,6 @@ final class WorkMayFinish extends Invariant {
     private final RecentFacts<NodeId> unleased;
     private final Map<NodeId, Long> incarnations = new HashMap<>();
     private final RecentFacts<VmId> toBeTurnedOff;
-
-    /** The VMs that were not highly available on Hyper-V when the shutdown of their host asked to stop them. */
-    private final Set<VmId> stoppedInVain = new HashSet<>();
 
     WorkMayFinish(SimCluster cluster, Executions executions, Judgements judgements) {
         super("work may finish", cluster, judgements);
@@ -92,14 +87,6 @@ final class WorkMayFinish extends Invariant {
         for (Ensemble.Changed change : changed) {
             if (change.before() instanceof VmRecord before && isToBeTurnedOff(before)) {
                 toBeTurnedOff.note(before.id());
-            }
-            if (change.before() instanceof VmRecord before
-                    && change.after() instanceof VmRecord after
-                    && !before.stopRequest().equals(after.stopRequest())) {
-                stoppedInVain.remove(after.id());
-                if (cluster.world().hasRegistrations() && !after.spec().isProtected() && isStoppedForShutdown(after)) {
-                    stoppedInVain.add(after.id());
-                }
             }
         }
     }
@@ -184,11 +171,11 @@ final class WorkMayFinish extends Invariant {
     }
 
     /**
-     * Hyper-V saves a guest that is not highly available, unless a person has asked to stop it. A cancelled shutdown of the
-     * host ends the hurry only when the agent has heard of that.
+     * On Hyper-V, such a guest is saved instead. A cancelled shutdown of the host ends the hurry only when the agent has heard
+     * of that.
      */
     private boolean isForHostShutdown(VmRecord vm) {
-        return !stoppedInVain.contains(vm.id())
+        return !cluster.world().hasRegistrations()
                 && (vm.phase().nodes().stream().anyMatch(this::isShuttingDown) || isStoppedForShutdown(vm));
     }
 

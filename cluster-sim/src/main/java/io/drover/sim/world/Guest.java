@@ -59,6 +59,9 @@ final class Guest {
     /** Its shutdown, if that has outlasted the call that asked for it. */
     GuestStops.@Nullable Shutdown shutdown;
 
+    /** The shutdown that was under way when its memory was saved. */
+    GuestStops.@Nullable Shutdown savedShutdown;
+
     /** Who waits for its pause while it is in the state Pausing, in which it still runs; null in other states. */
     @Nullable
     List<SimHypervisor.Done> pausing;
@@ -89,6 +92,7 @@ final class Guest {
         copy.lacksHeartbeat = lacksHeartbeat;
         copy.configuration = configuration;
         copy.savedAfter = savedAfter;
+        copy.savedShutdown = savedShutdown;
         copy.intrusionsThen = intrusionsThen;
         return copy;
     }

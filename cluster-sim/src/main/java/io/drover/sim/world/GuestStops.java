@@ -61,6 +61,14 @@ public final class GuestStops {
         }
     }
 
+    /** Lets a restored guest go on with the shutdown in which it was saved. */
+    void continueSavedShutdown(Guest guest) {
+        if (guest.shutdown == null && guest.savedShutdown != null) {
+            guest.shutdown = guest.savedShutdown;
+            advance(guest, guest.shutdown);
+        }
+    }
+
     private boolean works(Guest guest) {
         return host.hasWorkingDisks(guest.spec.id()) && !guest.hangs;
     }

@@ -57,6 +57,7 @@ public final class SavedGuests {
 
     void saveNow(Guest guest, GuestEvent why, boolean isLate) {
         guest.isSavedStateRefused = false;
+        guest.savedShutdown = guest.shutdown;
         guest.savedAfter = host.world.storage().openings(guest.spec.id());
         guest.intrusionsThen = host.world.storage().intrusions(guest.spec.id());
         host.become(guest, GuestState.SAVED, why, isLate);
@@ -101,6 +102,9 @@ public final class SavedGuests {
             boolean isOutdated = guest.savedAfter != host.world.storage().openings(vm);
             Optional<HypervisorException> failed =
                     host.execute(guest.spec, guest, GuestEvent.RESTORED, calls.isLate(decidedAt));
+            if (failed.isEmpty()) {
+                host.stops().continueSavedShutdown(guest);
+            }
             if (failed.filter(why -> why.kind() == Kind.FAILED).isPresent()) {
                 host.world.faults().noteFailure(vm, host.kernel.now());
             } else if (failed.isEmpty() && isOutdated) {

@@ -64,6 +64,9 @@ final class ActionResults {
         if (call.kind() == GuestCall.Kind.START) {
             vm.cancelledShutdown.guestStarted(core.settings, core.now);
         }
+        if (call.kind() == GuestCall.Kind.SAVE) {
+            vm.handOver.guestIsSaved(core.now);
+        }
         if (call.kind() == GuestCall.Kind.SAVE_FOR_LEASE) {
             vm.suspension.pauseBecameSave();
             if (vm.suspension.isSavedForLease()) {
@@ -233,6 +236,7 @@ final class ActionResults {
                             ? savedStates.refused(vm, record, text)
                             : core.duties.failed(record, text, core.settings, core.now));
         } else if (call.kind() == GuestCall.Kind.SAVE) {
+            vm.shutdown.saveFailed();
             runsOn(vm, text);
         }
     }

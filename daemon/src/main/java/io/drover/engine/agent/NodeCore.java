@@ -12,6 +12,7 @@ import io.drover.model.report.HostAbilities;
 import io.drover.model.report.LocalFolder;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.ReadySign;
+import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Phase;
@@ -523,6 +524,17 @@ public final class NodeCore {
                         && vm.known.isAbsent()
                         && vm.is(GuestState.RUNNING))
                 : List.of();
+    }
+
+    /** Returns whether this host has just saved a VM that another host is to restore. */
+    public boolean hasMemoryToHandOver(VmId vm) {
+        return known(vm)
+                .filter(tracked ->
+                        core.hasRegistrations && tracked.is(GuestState.SAVED) && tracked.handOver.isExpected(core.now))
+                .map(TrackedVm::record)
+                .map(SeenVm::record)
+                .filter(record -> record.desired() == DesiredState.RUNNING && !record.isParked())
+                .isPresent();
     }
 
     /** Returns what has to end before a VM can be started or moved. */

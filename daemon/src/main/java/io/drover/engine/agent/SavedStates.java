@@ -35,7 +35,9 @@ final class SavedStates implements VmRule {
         SavedState known = record.savedState();
         if (vm.is(GuestState.RUNNING) || vm.is(GuestState.PAUSED)) {
             // This is written before the save, so that it survives a crash of the agent.
-            SavedState next = Duties.isToBeSaved(record) ? SavedState.BY_DROVER : known.afterStart();
+            SavedState next = Duties.isToBeSaved(record) || vm.shutdown.isToBeSaved(record, core)
+                    ? SavedState.BY_DROVER
+                    : known.afterStart();
             return next.equals(known) ? Answer.NONE : Answer.of(new Duty.Store(record.withSavedState(next), ""));
         }
         boolean isUnusable =

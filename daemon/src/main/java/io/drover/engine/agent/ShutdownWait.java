@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  * <pre>
  * NONE            to ASKED    with the first request
  * ASKED, OVERDUE  to WAITING  when a request is answered, and the guest is still in memory
- * WAITING         to OVERDUE  when its time is used up, and it is turned off
+ * WAITING         to OVERDUE  when its time is used up, and it is turned off instead of saved
  * any             to NONE     when the VM is stopped, changes owners or is to run again
  * </pre>
  */
@@ -41,6 +41,7 @@ final class ShutdownWait {
 
     private State state = State.NONE;
     private boolean isAccepted;
+    private boolean hasSaveFailed;
     private OptionalLong diskRequests = OptionalLong.empty();
     private Instant askedAt = Instant.MIN;
     private Instant answeredAt = Instant.MIN;
@@ -97,19 +98,55 @@ final class ShutdownWait {
         }
     }
 
-    /** Returns what to do about such a guest. */
-    Answer decide(VmRecord record, ClusterSettings settings, boolean isHostLeaving, Instant now) {
-        Duration timeout = settings.shutdownTimeout();
-        boolean isExtended = isAccepted
-                && settings.extendsShutdowns()
-                && !isHostLeaving
+    /**
+     * Returns whether the guest's time is up only because its host's power is about to go, so that a save can take the
+     * place of a turn-off.
+     */
+    boolean isToBeSaved(VmRecord record, CoreState core) {
+        return state == State.WAITING
+                && !hasSaveFailed
+                && maySave(record, core)
+                && !core.now.isBefore(orderedAt.plus(core.settings.shutdownTimeout()));
+    }
+
+    /** Only where a saved state is among the VM's files can another host go on with it. */
+    private static boolean maySave(VmRecord record, CoreState core) {
+        Optional<StopRequest> request = record.stopRequest();
+        return core.hasRegistrations
+                && request.filter(StopRequest::turnOff).isEmpty()
+                && (core.isHostLeaving || request.filter(StopRequest::isUrgent).isPresent());
+    }
+
+    void saveFailed() {
+        hasSaveFailed = hasAnswer();
+    }
+
+    /**
+     * Returns what to do about a guest that has not shut down at the first request.
+     *
+     * @param isBusy whether a backup or the like keeps it from being saved now
+     */
+    Answer decide(VmRecord record, CoreState core, boolean isBusy) {
+        Instant now = core.now;
+        Duration timeout = core.settings.shutdownTimeout();
+        if (isToBeSaved(record, core)) {
+            return isBusy ? askAgain(Instant.MAX, Instant.MAX, now) : Answer.of(GuestCall.of(GuestCall.Kind.SAVE));
+        }
+        boolean canWait = core.settings.extendsShutdowns()
+                && !core.isHostLeaving
                 && record.stopRequest().map(StopRequest::isExtensible).orElse(true);
+        // A guest that cannot be saved gains nothing by a turn-off before its host's.
+        boolean isExtended = isAccepted && (canWait || (hasSaveFailed && core.isHostLeaving));
         Instant limit = isExtended ? askedAt.plus(ClusterSettings.LONGEST_SHUTDOWN) : orderedAt.plus(timeout);
         Instant idleLimit = isExtended ? activeAt.plus(timeout) : limit;
         // Only an answer shows that the disks are still idle.
         if (!now.isBefore(limit) || !answeredAt.isBefore(idleLimit)) {
             return Answer.of(GuestCall.of(GuestCall.Kind.TURN_OFF, Grounds.SHUTDOWN_OVERDUE));
         }
+        return askAgain(idleLimit, limit, now);
+    }
+
+    private Answer askAgain(Instant idleLimit, Instant limit, Instant now) {
         Instant askAt = TimeOrder.earlier(answeredAt.plus(ASK_EVERY), idleLimit);
         return now.isBefore(askAt)
                 ? Answer.waitFor(Wait.Reason.SHUTDOWN, TimeOrder.earlier(askAt, limit))
@@ -124,6 +161,7 @@ final class ShutdownWait {
     void end() {
         state = State.NONE;
         isAccepted = false;
+        hasSaveFailed = false;
     }
 
     boolean isBegun() {

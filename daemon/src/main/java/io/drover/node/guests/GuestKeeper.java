@@ -425,6 +425,11 @@ public final class GuestKeeper {
                 .isPresent();
     }
 
+    /** See {@link NodeCore#hasMemoryToHandOver}. */
+    public boolean hasMemoryToHandOver(VmId vm) {
+        return core.hasMemoryToHandOver(vm);
+    }
+
     /** See {@link NodeCore#waitsFor}. */
     public GuestWait waitsFor(VmId vm) {
         return core.waitsFor(vm);

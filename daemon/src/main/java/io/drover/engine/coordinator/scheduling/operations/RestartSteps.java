@@ -209,7 +209,7 @@ public final class RestartSteps {
             return step.ended(
                     StepState.FAILED,
                     now,
-                    "its memory was lost: it was started from its files on "
+                    "its memory may be lost: no saved state was handed over, so it was started from its files on "
                             + vm.phase().node().orElseThrow(),
                     "check the guest as after a power failure",
                     Optional.empty());

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
@@ -14,7 +15,10 @@ import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
+import io.drover.model.report.AbilityReport;
+import io.drover.model.report.NodeReport;
 import io.drover.model.settings.ShutdownPolicy;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Phase;
@@ -29,21 +33,38 @@ public final class ShutdownRules {
     /** How long the installed hooks hold a shutdown up, less a margin. */
     private static final Duration HOOK_WAITS = Duration.ofMinutes(8);
 
-    /** A checkpoint or a short backup ends in this time, and the VM can then leave without a restart. */
-    private static final Duration BUSY_WAIT = Duration.ofMinutes(2);
+    private static final Duration LEAST_FOR_MOVES = Duration.ofMinutes(2);
+
+    /** A VM whose backup has not ended by then may not be savable either, and needs the rest of the time to shut down. */
+    private static final Duration BUSY_WAIT = Duration.ofMinutes(5);
 
     private ShutdownRules() {}
 
     /**
-     * Returns whether a VM that has not left yet must shut down now, so that it is off before its host.
+     * Returns whether a VM that has not left yet must be saved or shut down now, so that it stops before its host.
      *
      * @param isBusy whether a backup or the like keeps it from moving
      */
     public static boolean isOutOfTime(Round round, Operation operation, boolean isBusy) {
         Duration forMoves = TimeOrder.longer(
-                BUSY_WAIT, HOOK_WAITS.minus(round.view().settings().shutdownTimeout()));
+                LEAST_FOR_MOVES, HOOK_WAITS.minus(round.view().settings().shutdownTimeout()));
         return operation.isForShutdown()
-                && !round.view().now().isBefore(operation.createdAt().plus(isBusy ? BUSY_WAIT : forMoves));
+                && !round.view()
+                        .now()
+                        .isBefore(
+                                operation.createdAt().plus(isBusy ? TimeOrder.shorter(BUSY_WAIT, forMoves) : forMoves));
+    }
+
+    /** Returns how a VM leaves once it is out of time. It is saved if only time has kept it from migrating live. */
+    public static MoveKind lastResort(ClusterView view, OperationStep step, NodeId owner) {
+        boolean canBeRestoredElsewhere = view.node(owner)
+                .flatMap(NodeView::report)
+                .map(NodeReport::abilities)
+                .filter(AbilityReport::hasRegistrations)
+                .isPresent();
+        return step.kind() == MoveKind.LIVE && canBeRestoredElsewhere && Reports.isRunningOn(view, step.vm(), owner)
+                ? MoveKind.QUICK
+                : MoveKind.RESTART;
     }
 
     /** Returns the running drain for the shutdown of a node's host. */
