@@ -114,7 +114,9 @@ final class ShutdownWait {
         Optional<StopRequest> request = record.stopRequest();
         return core.hasRegistrations
                 && request.filter(StopRequest::turnOff).isEmpty()
-                && (core.isHostLeaving || request.filter(StopRequest::isUrgent).isPresent());
+                && (core.isHostLeaving
+                        || request.filter(asked -> asked.isUrgent() && !asked.isExtensible())
+                                .isPresent());
     }
 
     void saveFailed() {

@@ -235,7 +235,8 @@ public final class MoveSteps {
         }
 
         if (isOutOfTime) {
-            return RestartSteps.start(round, operation, step.by(MoveKind.RESTART), vm, placed);
+            MoveKind kind = ShutdownRules.lastResort(round.view(), step, placed.owner());
+            return RestartSteps.start(round, operation, step.by(kind), vm, placed);
         }
         if (step.kind() == MoveKind.QUICK && operation.isRequestedDrain()) {
             return KeptSteps.savePaused(round, operation, step, vm);
@@ -323,8 +324,8 @@ public final class MoveSteps {
 
     /** Returns whether the retry delay is over. An impossibly long one came from a clock that was ahead. */
     private static boolean isDue(Round round, Operation operation, OperationStep step) {
-        if (step.kind() == MoveKind.LIVE && ShutdownRules.isOutOfTime(round, operation, false)) {
-            // The guest needs all the time that is left to shut down before its host.
+        if (step.kind() != MoveKind.RESTART && ShutdownRules.isOutOfTime(round, operation, false)) {
+            // The guest needs all the time that is left to stop before its host.
             return true;
         }
         Instant now = round.view().now();
