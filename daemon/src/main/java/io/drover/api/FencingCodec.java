@@ -29,6 +29,7 @@ final class FencingCodec {
         var message =
                 io.drover.proto.v1.ObserverReport.newBuilder().addAllEndpoints(NodeCodec.toProto(report.endpoints()));
         report.hosts().forEach((node, found) -> message.putHosts(node.value(), toProto(found)));
+        report.answered().forEach(node -> message.addAnswered(node.value()));
         report.unanswered().forEach(node -> message.addUnanswered(node.value()));
         return message.build();
     }
@@ -39,6 +40,7 @@ final class FencingCodec {
         return new ObserverReport(
                 NodeCodec.fromProto(message.getEndpointsList()),
                 hosts,
+                message.getAnsweredList().stream().map(NodeId::new).collect(Collectors.toSet()),
                 message.getUnansweredList().stream().map(NodeId::new).collect(Collectors.toSet()));
     }
 

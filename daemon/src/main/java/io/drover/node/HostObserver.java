@@ -105,7 +105,7 @@ final class HostObserver {
     }
 
     ObserverReport report() {
-        return new ObserverReport(probes.ownEndpoints(), observations(), trials.unanswered());
+        return new ObserverReport(probes.ownEndpoints(), observations(), trials.answered(), trials.unanswered());
     }
 
     private Map<NodeId, HostObservation> observations() {

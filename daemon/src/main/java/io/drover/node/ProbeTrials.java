@@ -19,8 +19,11 @@ import java.util.Set;
  * after the other, and ends at the first answer. Runs on the node's loop.
  */
 final class ProbeTrials {
-    private static final Duration AFTER_ANSWER = Duration.ofMinutes(5);
-    private static final Duration AFTER_FAILURE = Duration.ofSeconds(20);
+    private static final Duration AFTER_ANSWER = Duration.ofMinutes(1);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
+
+    /** Leaves time for a trial in which each of many endpoints times out. */
+    private static final Duration IN_A_ROW = Duration.ofMinutes(5);
 
     /** A blocked probe holds one of the threads that the probes of a silent host need. */
     private static final int RUNNING_MAX = 16;
@@ -29,7 +32,8 @@ final class ProbeTrials {
     private final HostProbes probes;
     private final Map<NodeId, Instant> dueAt = new HashMap<>();
     private final Set<NodeId> running = new HashSet<>();
-    private final Set<NodeId> failed = new HashSet<>();
+    private final Map<NodeId, Instant> failedAt = new HashMap<>();
+    private final Set<NodeId> answered = new HashSet<>();
     private final Set<NodeId> unanswered = new HashSet<>();
 
     ProbeTrials(Loop loop, HostProbes probes) {
@@ -60,16 +64,26 @@ final class ProbeTrials {
         });
     }
 
-    /** One failure is not told, because the host may have just died. */
+    /** One failure is not told, because the host may have just died. A failure of long ago may have been another death. */
     private void end(NodeId node, boolean isAnswered) {
         running.remove(node);
         dueAt.put(node, loop.instant().plus(isAnswered ? AFTER_ANSWER : AFTER_FAILURE));
         if (isAnswered) {
-            failed.remove(node);
+            failedAt.remove(node);
             unanswered.remove(node);
-        } else if (!failed.add(node)) {
+            answered.add(node);
+            return;
+        }
+        Instant before = failedAt.put(node, loop.instant());
+        if (before != null && before.plus(IN_A_ROW).isAfter(loop.instant())) {
+            answered.remove(node);
             unanswered.add(node);
         }
+    }
+
+    /** Returns the hosts that have answered, and have not failed two trials since. */
+    Set<NodeId> answered() {
+        return answered;
     }
 
     /** Returns the hosts whose last two trials got no answer. */

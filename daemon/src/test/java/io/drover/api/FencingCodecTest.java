@@ -30,6 +30,7 @@ class FencingCodecTest {
         ObserverReport report = new ObserverReport(
                 ENDPOINTS,
                 Map.of(NODE, new HostObservation(3, EndpointAnswer.RECENT, Set.of("/vms"), Map.of(DB, DiskUse.OPEN))),
+                Set.of(new NodeId("hv9")),
                 Set.of(NODE));
 
         assertThat(FencingCodec.fromProto(FencingCodec.toProto(order))).isEqualTo(order);

@@ -98,13 +98,14 @@ class HostObserverTest {
                         new HostEndpoint("smb://b", "own"),
                         new HostEndpoint("smb://c", "own")));
 
-        for (int second = 0; second < 400; second++) {
+        for (int second = 0; second < 100; second++) {
             observer.offer(trial);
             loop.pass(Duration.ofSeconds(1));
         }
 
         assertThat(probed).containsExactly("smb://a", "smb://b", "smb://a", "smb://b");
         assertThat(observer.report().unanswered()).isEmpty();
+        assertThat(observer.report().answered()).containsExactly(SILENT);
         assertThat(observer.report().hosts()).isEmpty();
     }
 

@@ -126,6 +126,9 @@ final class IdleSkipper {
     }
 
     private boolean isQuiet(Machine machine) {
+        if (machine.isFirewallNew()) {
+            return false;
+        }
         Optional<SimAgent> found = cluster.agent(machine.id());
         if (found.isEmpty() || machine.agent().isFrozen()) {
             return !machine.hypervisor().hasGuestsInMemory() && !machine.mayGuardStandIn();

@@ -15,6 +15,8 @@ import java.util.function.Function;
 
 /** A host: power, clock, disk, hypervisor, fencing device and Drover's processes. */
 public final class Machine {
+    private static final long TRIALS_NANOS = 90_000_000_000L;
+
     private static final long BOOT_FASTEST = 20_000_000_000L;
     private static final long BOOT_SLOWEST = 40_000_000_000L;
     /** As with the QEMU adapter, the caller times out but the hypervisor carries on. */
@@ -68,6 +70,7 @@ public final class Machine {
     private boolean isShuttingDown;
     private boolean hasImpostor;
     private boolean hasFirewall;
+    private long firewallChangedAt = Long.MIN_VALUE;
     private long unguardedUntil;
 
     private boolean hasStorage = true;
@@ -226,6 +229,12 @@ public final class Machine {
 
     public void firewall(boolean blocks) {
         hasFirewall = blocks;
+        firewallChangedAt = kernel.now();
+    }
+
+    /** Returns whether the other nodes' trials may not have met the last change of the firewall yet. */
+    public boolean isFirewallNew() {
+        return firewallChangedAt > kernel.now() - TRIALS_NANOS;
     }
 
     /** Kills the guard so that it can be replaced. */

@@ -315,7 +315,7 @@ public final class ValidateCommand extends BaseCommand.Client {
         return Stream.of(
                         "",
                         "warning: no voter can see the signs of life of " + host.getName()
-                                + ", so it would look dead if its agent stopped",
+                                + ", so after a failure its VMs wait until their disks are free or it is known to be off",
                         "  no answer at " + Summaries.names(addresses),
                         "  to do: allow TCP port " + ports + " from all nodes, including witnesses, to "
                                 + host.getName())

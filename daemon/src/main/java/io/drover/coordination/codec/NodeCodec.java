@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Converts stored node data to and from messages. Every {@code fromProto} throws {@link IllegalArgumentException} if a
@@ -75,7 +76,11 @@ public final class NodeCodec {
         if (!node.host().equals(HostIdentity.UNKNOWN)) {
             message.getHostBuilder()
                     .setComputer(node.host().computer())
-                    .addAllEndpoints(toProto(node.host().endpoints()));
+                    .addAllEndpoints(toProto(node.host().endpoints()))
+                    .addAllReachedBy(node.host().reachedBy().stream()
+                            .map(NodeId::value)
+                            .sorted()
+                            .toList());
         }
         if (!node.windows().equals(WindowsNotes.NONE)) {
             message.setWindows(WindowsNotesCodec.toProto(node.windows()));
@@ -131,7 +136,10 @@ public final class NodeCodec {
                         : Optional.empty(),
                 new HostIdentity(
                         message.getHost().getComputer(),
-                        fromProto(message.getHost().getEndpointsList())),
+                        fromProto(message.getHost().getEndpointsList()),
+                        message.getHost().getReachedByList().stream()
+                                .map(NodeId::new)
+                                .collect(Collectors.toSet())),
                 WindowsNotesCodec.fromProto(message.getWindows()));
     }
 

@@ -9,6 +9,8 @@ public enum FailoverAdviceKind implements Labelled {
 
     /** Strict fencing closes no handles until a power-off is confirmed. */
     STRICT_FENCING,
+    /** No voter's probes reach a host, so its handles are not closed until a power-off is confirmed. */
+    PROBES_BLOCKED,
     /** The agents' account may not close handles on a file server. */
     CLOSE_HANDLES_DENIED,
     /** An agent that does not run on Windows has no account for a file server. */

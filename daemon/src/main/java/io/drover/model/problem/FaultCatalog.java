@@ -63,6 +63,14 @@ public final class FaultCatalog {
                 "there is no coordinator: this is the last stored state, and no failover or migration" + " can start");
     }
 
+    public static Fault probesBlocked(NodeId host, List<String> addresses) {
+        return Fault.of(
+                FaultKind.PROBES_BLOCKED,
+                host.value(),
+                "no voter gets an answer from " + host + " at " + Summaries.names(addresses)
+                        + "; if it fails, its VMs wait until their disks are free or it is known to be off");
+    }
+
     /** ZooKeeper answers, and most voters are connected to it. */
     public static Fault election() {
         String text =

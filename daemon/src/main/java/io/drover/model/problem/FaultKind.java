@@ -32,6 +32,8 @@ public enum FaultKind implements Labelled {
     /** A node's lease renewals get no answer at one address of a voter. */
     PATH_BROKEN(Severity.WARNING, FaultRemedy.CHECK_NETWORK),
 
+    /** No voter's probes reach a running host, so its silence would not let its VMs fail over. */
+    PROBES_BLOCKED(Severity.WARNING, FaultRemedy.CHECK_NETWORK),
     /** Hosts cannot reach a share. */
     STORAGE_LOST(Severity.ERROR, FaultRemedy.CHECK_STORAGE),
 

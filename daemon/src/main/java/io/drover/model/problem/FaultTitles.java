@@ -32,6 +32,7 @@ public final class FaultTitles {
                 count == 1
                         ? "A network path between hosts is broken"
                         : count + " network paths between hosts are broken";
+            case PROBES_BLOCKED -> "No probe reaches " + subject + ", which would delay its failover";
             case STORAGE_LOST -> subject + " is unreachable";
             case STORAGE_UNKNOWN -> subject + " cannot be checked";
             case FENCING_DEVICE -> "The fencing device of " + subject + " fails its test";

@@ -11,12 +11,18 @@ import java.util.Set;
  *
  * @param endpoints where its own host can be probed
  * @param hosts its observations, by silent node
- * @param unanswered the hosts that have not answered its {@link ProbeTrial}s
+ * @param answered the hosts that answer its {@link ProbeTrial}s
+ * @param unanswered those that do not. A host that it has not tried is in neither set
  */
-public record ObserverReport(List<HostEndpoint> endpoints, Map<NodeId, HostObservation> hosts, Set<NodeId> unanswered) {
+public record ObserverReport(
+        List<HostEndpoint> endpoints,
+        Map<NodeId, HostObservation> hosts,
+        Set<NodeId> answered,
+        Set<NodeId> unanswered) {
     public ObserverReport {
         endpoints = List.copyOf(endpoints);
         hosts = Map.copyOf(hosts);
+        answered = Set.copyOf(answered);
         unanswered = Set.copyOf(unanswered);
     }
 }

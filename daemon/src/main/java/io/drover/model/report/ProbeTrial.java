@@ -5,7 +5,7 @@ import io.drover.model.node.HostEndpoint;
 import java.util.List;
 
 /**
- * Invites a voter to probe a host whose agent reports. The result is never evidence about that host.
+ * Invites a node to probe a host whose agent reports. The result shows what that host's later silence is worth.
  *
  * @param endpoints where the host can be probed
  */

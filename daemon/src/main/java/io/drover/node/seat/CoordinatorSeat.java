@@ -310,7 +310,7 @@ public final class CoordinatorSeat implements Election.Listener {
                 ResumeOrders.due(view, report),
                 GuestNames.orders(mirror.records().vms(), waiting, report),
                 joined(OldCopies.due(view, report), mirror.records().replicaOrders(view, report)),
-                BlockedProbes.trialFor(report, heard.byNode(), instant()));
+                epoch.flatMap(term -> BlockedProbes.trialFor(report, term.coordinator(), heard.byNode(), instant())));
     }
 
     private static <T> List<T> joined(List<T> first, List<T> second) {

@@ -289,7 +289,8 @@ final class Samples {
                 Optional.of(new PowerCycle(AT, PowerCycle.Stage.OFF)),
                 ProofKind.POWER_OFF,
                 Optional.of(AT),
-                new HostIdentity("HV1", List.of(new HostEndpoint("smb://10.0.0.1:445", "a1b2"))),
+                new HostIdentity(
+                        "HV1", List.of(new HostEndpoint("smb://10.0.0.1:445", "a1b2")), Set.of(new NodeId("hv2"))),
                 new WindowsNotes(
                         "HV1",
                         4,

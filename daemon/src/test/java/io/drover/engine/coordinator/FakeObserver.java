@@ -47,7 +47,16 @@ public final class FakeObserver {
         return new ObserverReport(
                 endpoints,
                 orders.stream().collect(Collectors.toMap(ObservationOrder::node, this::observe)),
+                answered(),
                 unanswered);
+    }
+
+    private Set<NodeId> answered() {
+        return cluster.hosts().keySet().stream()
+                .filter(other -> !other.equals(host.id())
+                        && !unanswered.contains(other)
+                        && !cluster.host(other).observer().endpoints.isEmpty())
+                .collect(Collectors.toSet());
     }
 
     private HostObservation observe(ObservationOrder order) {

@@ -18,7 +18,9 @@ public final class FencingRule {
         UNCHECKED,
         /** The host answers, or its fencing device reports power. */
         ALIVE,
-        /** Neither the host nor a fencing device answers. */
+        /** Nothing answers, but no prober is known to have reached the host while it ran. */
+        HIDDEN,
+        /** Neither the host nor a fencing device answers, although the host used to. */
         UNREACHABLE
     }
 
@@ -73,7 +75,7 @@ public final class FencingRule {
 
     /** Returns whether such a host keeps the VMs whose disks are not known to be free. */
     static boolean keepsOpenDisks(Liveness host, boolean isStrict) {
-        return host == Liveness.ALIVE || (isStrict && host == Liveness.UNREACHABLE);
+        return host == Liveness.ALIVE || host == Liveness.HIDDEN || (isStrict && host == Liveness.UNREACHABLE);
     }
 
     private static boolean isPowerOffUseful(Evidence evidence) {

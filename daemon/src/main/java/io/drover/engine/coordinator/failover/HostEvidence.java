@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.PowerReadings;
+import io.drover.engine.coordinator.view.Probers;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.StorageStay;
 import io.drover.model.TimeOrder;
@@ -57,7 +58,23 @@ public final class HostEvidence {
         }
         boolean isProbed = node.host().endpoints().isEmpty()
                 || (anyFinds(EndpointAnswer.NONE) && !anyFinds(EndpointAnswer.PENDING));
-        return isProbed && !PowerReadings.isAwaited(node, view) ? Liveness.UNREACHABLE : Liveness.UNCHECKED;
+        if (!isProbed || PowerReadings.isAwaited(node, view)) {
+            return Liveness.UNCHECKED;
+        }
+        return isSilenceEvidence() ? Liveness.UNREACHABLE : Liveness.HIDDEN;
+    }
+
+    /** A QEMU host is never probed. It needs no probes, because nobody breaks its locks. */
+    private boolean isSilenceEvidence() {
+        boolean isQemu =
+                node.host().computer().isEmpty() && node.host().endpoints().isEmpty();
+        return isQemu
+                || view.nodes().values().stream()
+                        .anyMatch(prober -> NodeStates.isHeard(prober, view.now())
+                                && prober.observationOf(node.record())
+                                        .filter(found -> found.answer() == EndpointAnswer.NONE)
+                                        .isPresent()
+                                && Probers.reaches(prober, node));
     }
 
     /** Says what shows that the host is running at this moment; empty if nothing does. */

@@ -115,7 +115,7 @@ public final class SilentHost {
     HandleLimit closing() {
         // That owner checks the disks itself. It must not try while the host may be dead, or it would wait for that
         // host.
-        return ruling(liveness == Liveness.ALIVE ? DiskUse.FREE : DiskUse.UNKNOWN, Benefit.NONE)
+        return ruling(FencingRule.keepsOpenDisks(liveness, false) ? DiskUse.FREE : DiskUse.UNKNOWN, Benefit.NONE)
                 .closing();
     }
 
@@ -195,6 +195,7 @@ public final class SilentHost {
         return switch (liveness) {
             case ALIVE -> evidence.currentSignOfLife().orElse("it showed signs of life a moment ago");
             case UNCHECKED -> "it is being checked for signs of life";
+            case HIDDEN -> "no node is known to reach it with probes, so its silence proves nothing";
             case UNREACHABLE -> "failover.strictFencing requires a confirmed power-off";
         };
     }

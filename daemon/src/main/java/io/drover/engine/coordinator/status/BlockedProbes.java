@@ -3,41 +3,69 @@ package io.drover.engine.coordinator.status;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Probers;
 import io.drover.model.NodeId;
 import io.drover.model.node.HostEndpoint;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
 import io.drover.model.report.NodeReport;
-import io.drover.model.report.ObserverReport;
 import io.drover.model.report.ProbeTrial;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the running hosts that would look dead without their agents, because no voter's probe gets through. Pure. */
+/** Finds the running hosts whose silence would prove nothing, because no voter's probe gets through. Pure. */
 public final class BlockedProbes {
     private BlockedProbes() {}
 
     /**
-     * Returns the host that the sender of a report may probe, if the sender votes. The hosts take turns by the report's
-     * number, so that the response stays small and the coordinator remembers nothing.
+     * Returns the host that the sender of a report may probe, if the sender votes or is the coordinator. The hosts take
+     * turns by the report's number, so that the response stays small and the coordinator remembers nothing. Those that
+     * the sender has not tried come first.
      */
-    public static Optional<ProbeTrial> trialFor(NodeReport report, Map<NodeId, NodeView.Heard> heard, Instant now) {
-        if (heard.isEmpty() || !report.lease().voters().members().contains(report.node())) {
+    public static Optional<ProbeTrial> trialFor(
+            NodeReport report, NodeId coordinator, Map<NodeId, NodeView.Heard> heard, Instant now) {
+        if (!report.node().equals(coordinator)
+                && !report.lease().voters().members().contains(report.node())) {
             return Optional.empty();
         }
-        List<NodeId> nodes = new ArrayList<>(heard.keySet());
-        Collections.sort(nodes);
-        return Optional.of(nodes.get(Math.floorMod(report.sequence(), nodes.size())))
-                .filter(node -> !node.equals(report.node()))
-                .map(heard::get)
-                .filter(last -> now.isBefore(last.at().plus(NodeStates.SILENCE)))
-                .flatMap(last -> last.report()
-                        .observer()
-                        .map(ObserverReport::endpoints)
-                        .filter(endpoints -> !endpoints.isEmpty())
-                        .map(endpoints -> new ProbeTrial(last.report().node(), endpoints)));
+        List<ProbeTrial> all = heard.values().stream()
+                .filter(last -> !last.report().node().equals(report.node())
+                        && now.isBefore(last.at().plus(NodeStates.SILENCE)))
+                .flatMap(last -> last.report().observer().stream()
+                        .map(host -> new ProbeTrial(last.report().node(), host.endpoints())))
+                .filter(trial -> !trial.endpoints().isEmpty())
+                .sorted(Comparator.comparing(ProbeTrial::node))
+                .toList();
+        List<ProbeTrial> untried =
+                all.stream().filter(trial -> !hasTried(report, trial.node())).toList();
+        List<ProbeTrial> due = untried.isEmpty() ? all : untried;
+        return due.isEmpty() ? Optional.empty() : Optional.of(due.get(Math.floorMod(report.sequence(), due.size())));
+    }
+
+    private static boolean hasTried(NodeReport report, NodeId host) {
+        return report.observer()
+                .filter(trials ->
+                        trials.answered().contains(host) || trials.unanswered().contains(host))
+                .isPresent();
+    }
+
+    /** Returns a problem for each host whose highly available VMs would have to wait if it failed. */
+    static List<Fault> problems(ClusterView view) {
+        List<Fault> problems = new ArrayList<>();
+        for (NodeView node : view.nodes().values()) {
+            List<String> addresses = addressesOf(node, view);
+            if (!addresses.isEmpty()
+                    && !view.settings().failover().strictFencing()
+                    && view.vms().on(node.id()).stream()
+                            .anyMatch(vm -> vm.spec().isProtected())) {
+                problems.add(FaultCatalog.probesBlocked(node.id(), addresses));
+            }
+        }
+        return problems;
     }
 
     /**
@@ -51,18 +79,11 @@ public final class BlockedProbes {
                 .filter(voter -> NodeStates.isInContact(voter, view))
                 .toList();
         boolean isBlocked = !voters.isEmpty()
-                && voters.stream().allMatch(voter -> getsNoAnswer(voter, node.id()))
+                && voters.stream().allMatch(voter -> Probers.isBlocked(voter, node))
                 && NodeStates.isInContact(node, view)
                 && !QuorumView.isUnneeded(view);
         return isBlocked
                 ? node.host().endpoints().stream().map(HostEndpoint::address).toList()
                 : List.of();
-    }
-
-    private static boolean getsNoAnswer(NodeView voter, NodeId host) {
-        return voter.report()
-                .flatMap(NodeReport::observer)
-                .filter(observer -> observer.unanswered().contains(host))
-                .isPresent();
     }
 }

@@ -44,6 +44,7 @@ public record Diagnosis(
         view.nodes().values().forEach(node -> NodeProblems.of(node, view).ifPresent(problems::add));
         problems.addAll(ClusterProblems.ofStorage(view));
         problems.addAll(ClusterProblems.ofDevices(view));
+        problems.addAll(BlockedProbes.problems(view));
         problems.addAll(ClusterProblems.ofMaintenance(view));
 
         VmStates states = new VmStates(view);

@@ -51,6 +51,11 @@ public record FailoverAdvice(String id, FailoverAdviceKind kind, String subject,
                         cause,
                         "Strict fencing is on, so a failed host's VMs wait for the file server unless its power-off is confirmed.",
                         "Give each host a fencing device with its own power supply, or shorten the file server's timeout.");
+            case PROBES_BLOCKED ->
+                advice(
+                        cause,
+                        "No voter's probes reach a host, so its VMs wait for the file server unless its power-off is confirmed.",
+                        "Allow WinRM from all nodes, including witnesses.");
             case CLOSE_HANDLES_DENIED ->
                 advice(
                         cause,

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.NodeId;
 import io.drover.model.problem.FailoverAdviceKind;
 import io.drover.model.report.HandleAccess;
 import io.drover.model.report.StorageFacts;
@@ -26,11 +27,16 @@ import java.util.stream.Stream;
 final class StorageDelays {
     private final boolean closesHandles;
     private final boolean isStrict;
+    private final Set<NodeId> hidden;
     private final Set<String> unprotectedDisks;
 
     StorageDelays(ClusterView view) {
         this.closesHandles = view.settings().failover().closeHandles();
         this.isStrict = view.settings().failover().strictFencing();
+        this.hidden = view.nodes().values().stream()
+                .filter(node -> !BlockedProbes.addressesOf(node, view).isEmpty())
+                .map(NodeView::id)
+                .collect(Collectors.toSet());
         this.unprotectedDisks = view.vms().values().stream()
                 .map(VmRecord::spec)
                 .filter(vm -> vm.isUnleased() || vm.degree() != ProtectionLevel.PROTECTED)
@@ -69,6 +75,9 @@ final class StorageDelays {
         }
         if (isStrict) {
             causes.add(DelayCause.of(FailoverAdviceKind.STRICT_FENCING, "", owner.id()));
+        }
+        if (!isStrict && hidden.contains(owner.id())) {
+            causes.add(DelayCause.of(FailoverAdviceKind.PROBES_BLOCKED, "", owner.id()));
         }
         adviceFor(access).ifPresent(kind -> causes.add(DelayCause.of(kind, server, target.id())));
         if (!causes.isEmpty()

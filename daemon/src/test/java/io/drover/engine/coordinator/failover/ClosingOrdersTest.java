@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.model.NodeId;
 import io.drover.model.UsualReport;
@@ -103,7 +104,11 @@ class ClosingOrdersTest {
 
     @Test
     void anOlderAgentIsToldToCloseOnlyIfTheTraitsNameTheFencedHost() {
-        failOverFromFirstHost("pc-hv1");
+        cluster.running(Specs.of("db", 4).withTraits(VmTraits.UNKNOWN.withHost("pc-hv1")), "hv1")
+                .ticks(2);
+        cluster.host("hv1").powerOff();
+        cluster.ticks(4).ask(Requests.confirmDead("hv1", true));
+        cluster.ticks(10);
         NodeReport old = UsualReport.of(new NodeId(cluster.nodeOf("db")), 1).build();
         assertThat(ClosingOrders.of(
                         cluster::view, cluster.nodes().values(), cluster.view().vms(), old))

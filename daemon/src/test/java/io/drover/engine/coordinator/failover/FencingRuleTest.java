@@ -24,7 +24,10 @@ class FencingRuleTest {
     LEASE_EXPIRED, ALIVE,       UNKNOWN, UNLESS_DISKS_ARE_FREE, false, false, NEVER,       true
     LEASE_EXPIRED, ALIVE,       PENDING, UNLESS_DISKS_ARE_FREE, false, false, NEVER,       false
     LEASE_EXPIRED, UNCHECKED,   OPEN,    UNLESS_DISKS_ARE_FREE, false, false, NEVER,       false
-    LEASE_EXPIRED, UNREACHABLE, PENDING, UNLESS_DISKS_ARE_FREE, false, true,  ONCE,        false
+    LEASE_EXPIRED, HIDDEN,      PENDING, UNLESS_DISKS_ARE_FREE, false, false, NEVER,       false
+            LEASE_EXPIRED, HIDDEN,      OPEN,    UNLESS_DISKS_ARE_FREE, false, false, NEVER,       true
+            LEASE_EXPIRED, HIDDEN,      FREE,    UNLESS_DISKS_ARE_FREE, false, true,  STATE_FILES, false
+            LEASE_EXPIRED, UNREACHABLE, PENDING, UNLESS_DISKS_ARE_FREE, false, true,  ONCE,        false
     NONE,          UNREACHABLE, PENDING, UNLESS_DISKS_ARE_FREE, false, false, NEVER,       false
     LEASE_EXPIRED, UNREACHABLE, OPEN,    UNLESS_DISKS_ARE_FREE, true,  false, NEVER,       true
     """)
