@@ -124,6 +124,10 @@ final class ControlEndpoint implements AutoCloseable {
         switch (uri.getPath()) {
             case "/misbehave" ->
                 misbehave(query.find("name").orElse(""), host, query.flag("on").orElse(true));
+            case "/class" ->
+                named(host)
+                        .forEach(each ->
+                                ClassControls.apply(query, hosts.host(each).misbehaviours()));
             case "/fail-next" -> failNext(query, host);
             case "/delay" -> named(host).forEach(each -> hosts.delay(each, query.millis()));
             case "/queue" ->
@@ -150,7 +154,7 @@ final class ControlEndpoint implements AutoCloseable {
         Consumer<ControlQuery> request = estate.get(path);
         if (request == null) {
             throw new IllegalArgumentException(path
-                    + " (expected: /misbehave, /fail-next, /delay, /queue, /pause-time, /stop-time, /restart,"
+                    + " (expected: /misbehave, /class, /fail-next, /delay, /queue, /pause-time, /stop-time, /restart,"
                     + " /power-off, /power-on, /share/hang, /share/rate, /share/free, "
                     + String.join(", ", estate.keySet()) + ", " + String.join(", ", reports.keySet()) + ")");
         }
@@ -277,6 +281,7 @@ final class ControlEndpoint implements AutoCloseable {
                         .append(String.join(">", truth.hosts(vm)))
                         .append('\n'));
         truth.doubles().forEach(each -> text.append("DOUBLE ").append(each).append('\n'));
+        hosts.site().ledger().risks().forEach(each -> text.append("RISK " + each + "\n"));
         hosts.losses().forEach(each -> text.append("LOST ").append(each).append('\n'));
         return text.toString();
     }

@@ -189,7 +189,6 @@ public final class EmulatedHosts implements AutoCloseable {
     public void formWindowsCluster(int roles) {
         synchronized (lock) {
             site.hosts().forEach(site.cluster()::join);
-            site.cluster().setWitness(true);
             for (int i = 0; i < roles; i++) {
                 EmulatedHost host = site.hosts().get(i % settings.hosts());
                 Vm vm = host.create(spec("role" + (i + 1), ClusterStorage.VOLUME));

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The faults of an emulated Windows cluster of two nodes and a witness, with one role on HV1. */
@@ -110,7 +111,7 @@ class EmulatedClusterTest extends ControlFixture {
 
         advance(59);
         assertThat(pauseHv2().text()).contains(Long.toString(0x80071763L));
-        assertThat(send("POST", "cluster/drain?host=hv2").body()).contains("storage repair");
+        assertThat(send("POST", "cluster/drain?host=hv2").body()).contains("degraded");
         assertThat(get("cluster/state")).contains("repairing true", "node HV2 UP", "role web HV1 ONLINE");
         advance(1);
         assertThat(pauseHv2().status()).isEqualTo(200);
@@ -134,10 +135,71 @@ class EmulatedClusterTest extends ControlFixture {
     }
 
     @Test
+    void from2022OnADrainTakesTheDisksOutUntilTheResume() throws Exception {
+        post("cluster?version=s2d-2022");
+        drainHv1();
+        rebootHv1();
+        advance(60);
+        assertThat(pauseHv2().text()).contains("degraded");
+        assertThat(get("truth")).doesNotContain("LOST", "RISK");
+
+        post("power-off?host=hv2");
+
+        assertThat(get("truth")).containsPattern("LOST .*HV2 went down with the last copy");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void on2019AShutdownNeedsStorageMaintenanceMode(boolean isOn) throws Exception {
+        post("cluster?version=s2d-2019");
+        drainHv1();
+        post("cluster/storage-maintenance?host=hv1&on=" + isOn);
+
+        rebootHv1();
+
+        assertThat(get("truth").contains("RISK HV1 shut down without storage maintenance mode"))
+                .isNotEqualTo(isOn);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"online, 0", "none, 0", "failed, 1"})
+    void anOrderlyShutdownCostsTheQuorumOnlyWithAFailedWitness(String witness, int restarts) throws Exception {
+        post("cluster/witness?state=" + witness);
+        drainHv1();
+
+        rebootHv1();
+        advance(5);
+
+        assertThat(get("truth")).contains(ROLE + " restarts " + restarts + " hosts HV1>HV2");
+        assertThat(get("truth").contains("the shutdown of HV1 cost the quorum")).isEqualTo(restarts == 1);
+    }
+
+    @Test
+    void theVotesFollowTheNodesThatAreLeft() throws Exception {
+        post("cluster?nodes=hv3");
+        assertThat(values(hv1, CLUSTER, "MSCluster_Cluster", "WitnessDynamicWeight"))
+                .containsExactly("0");
+
+        post("power-off?host=hv3", "power-off?host=hv2");
+
+        assertThat(values(hv1, CLUSTER, "MSCluster_Node", "DynamicWeight")).containsExactly("1", "1", "0");
+    }
+
+    @Test
+    void aDrainIsRefusedWithoutAnotherNodeAndWhileItRuns() throws Exception {
+        post("cluster/pause?host=hv1");
+        assertThat(pauseHv2().text()).contains("No other cluster node");
+
+        post("cluster/resume?host=hv1", "cluster/drain?host=hv2");
+
+        assertThat(pauseHv2().text()).contains("already in progress");
+    }
+
+    @Test
     void aFailedRoleStaysFailedUntilItsVmRuns() throws Exception {
         post("cluster/role/fail?vm=web");
         advance(60);
-        assertThat(values(hv2, CLUSTER, "MSCluster_ResourceGroup", "State")).containsExactly("0", "2");
+        assertThat(values(hv2, CLUSTER, "MSCluster_ResourceGroup", "State")).containsExactly("0", "1", "2");
         assertThat(get("states")).containsPattern("HV1 OFF \\S+ web");
 
         post("vm/state?vm=web&to=running");

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** How the adapter is told of emulated hosts. */
-final class Emulated {
+public final class Emulated {
     private Emulated() {}
 
     static HypervisorConfig.Hyperv config(EmulatedHosts hosts, String name, Path folder) {
@@ -124,7 +124,7 @@ final class Emulated {
                 Optional.of(WantedSettings.DEFAULTS));
     }
 
-    static WsmanSettings settings(EmulatedHosts hosts, String name) {
+    public static WsmanSettings settings(EmulatedHosts hosts, String name) {
         return new WsmanSettings(
                 hosts.endpoint(name),
                 new WsmanAuthentication.Basic(EmulatedHosts.USER, EmulatedHosts.USER::toCharArray),

@@ -89,7 +89,14 @@ class FailoverClusterTest extends EstateFixture {
         assertThat(smokeTest())
                 .containsEntry("a Windows failover cluster", "2 nodes, 1 roles, 1 volumes")
                 .containsEntry("the states in that cluster", "nodes {UP=2}, roles {ONLINE=1}, volumes {ONLINE=1}")
-                .containsEntry("the marks of clustered VMs", "1 VMs");
+                .containsEntry("the marks of clustered VMs", "1 VMs")
+                .containsEntry(
+                        "its signal networks",
+                        "{NETWORK_UP=1} from 1 MSCluster_Network Role=3 State=3; 2 MSCluster_NetworkInterface State=3")
+                .hasEntrySatisfying(
+                        "the numbers of its nodes and volumes",
+                        text -> assertThat(text).contains("StatusInformation=0", "WillOfflineLoseQuorum [false]"))
+                .allSatisfy((question, answer) -> assertThat(answer).doesNotStartWith("FAILED"));
     }
 
     @Test
@@ -128,7 +135,6 @@ class FailoverClusterTest extends EstateFixture {
             hv1.misbehaviours().setMissing(Set.of("MSCluster_ResourceGroup.MoveToNewNodeParams"));
         }
         role(RolePolicy.USUAL);
-        cluster().setWitness(true);
         cluster().setResiliency(Duration.ZERO);
         Instant booted = site.hosts.now();
 
@@ -243,8 +249,7 @@ class FailoverClusterTest extends EstateFixture {
     @Test
     void aPauseIsRefusedDuringAStorageRepairExceptOnANodeThatIsDrainedAlready() {
         role(RolePolicy.USUAL);
-        cluster().setWitness(true);
-        cluster().storage().setRepairTime(Duration.ofDays(1));
+        cluster().pool().setRepairTime(Duration.ofDays(1));
         management(site.one).obey(DRAIN);
         awaitState(WindowsNodeState.DRAINED);
 
@@ -270,7 +275,6 @@ class FailoverClusterTest extends EstateFixture {
     @Test
     void theOtherNodeReportsADeadNodeWithItsRoles() {
         role(RolePolicy.USUAL);
-        cluster().setWitness(true);
         cluster().setResiliency(Duration.ofDays(1));
 
         site.hosts.powerOff("HV1");
@@ -320,8 +324,8 @@ class FailoverClusterTest extends EstateFixture {
     @Test
     void aBadPoolDiskIsAFaultOfNoNodeEvenWhileTheClusterIsSilent() {
         role(RolePolicy.USUAL);
-        cluster().storage().setPoolDisk(hv1, 2);
-        cluster().storage().setPoolDisk(hv2, 1);
+        cluster().pool().setDisk(hv1, 2, false);
+        cluster().pool().setDisk(hv2, 1, false);
         assertThat(site.one.inspect(HostAspect.DISKS, Set.of())).isEmpty();
         assertThat(smokeTest()).containsEntry("the disks in storage pools", "2 of 3 disks");
 

@@ -2,10 +2,22 @@ package io.drover.hyperv.administration;
 
 import io.drover.hyperv.administration.SmokeTest.Unexpected;
 import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.host.ClusterService;
 import io.drover.hyperv.host.PhysicalDisks;
+import io.drover.hyperv.management.ClusterSignals;
 import io.drover.hyperv.management.FailoverCluster;
+import io.drover.hyperv.management.HostOffers;
+import io.drover.hyperv.wsman.CimException;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimNamespace;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hyperv.wsman.CimReference;
+import io.drover.hyperv.wsman.CimResult;
+import io.drover.model.settings.Signal;
+import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.RoleState;
+import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
@@ -13,6 +25,7 @@ import io.drover.model.windows.WindowsRole;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,6 +35,11 @@ import java.util.stream.Collectors;
 
 /** The smoke test's questions about a Windows failover cluster. Changes nothing; blocks. */
 final class WindowsClusterReads {
+    private static final Map<String, String> NUMBERS = Map.of(
+            "MSCluster_Cluster", "DynamicQuorumEnabled,WitnessDynamicWeight",
+            "MSCluster_ClusterSharedVolume", "FaultState",
+            "MSCluster_Node", "State,NodeDrainStatus,StatusInformation,DynamicWeight");
+
     private final HostCalls calls;
     private final FailoverCluster cluster;
 
@@ -36,6 +54,10 @@ final class WindowsClusterReads {
         reads.put("a Windows failover cluster", () -> onNode(this::overview));
         reads.put("the states in that cluster", () -> onNode(this::states));
         reads.put("the roles of all its nodes", () -> onNode(this::owners));
+        reads.put("the numbers of its nodes and volumes", () -> onNode(unused -> numbers()));
+        for (Signal signal : Signal.values()) {
+            reads.put("its signal " + signal.name().toLowerCase(Locale.ROOT), () -> onNode(unused -> signal(signal)));
+        }
         reads.put("the marks of clustered VMs", () -> cluster.marked().size() + " VMs");
         reads.put("the disks in storage pools", this::disks);
         return reads;
@@ -87,6 +109,34 @@ final class WindowsClusterReads {
         }
         return found.roles().size() + " of " + roles.size() + " here; by the state of their node: "
                 + count(roles, role -> found.stateOf(role.owner()));
+    }
+
+    /** No rule uses the votes or the method, because no answer of a real cluster has been published. */
+    private String numbers() {
+        RawNumbers raw = new RawNumbers();
+        new TreeMap<>(NUMBERS)
+                .forEach((type, properties) -> calls.list(
+                                type, CimQuery.of(CimNamespace.CLUSTER, "SELECT " + properties + " FROM " + type))
+                        .forEach(row -> raw.add(type, row)));
+        CimReference node =
+                CimReference.of(CimNamespace.CLUSTER.cimClass("MSCluster_Node"), "Name", HostOffers.computer(calls));
+        try {
+            CimResult answer = calls.callOrThrow(
+                    CimInvocation.of(node, "WillOfflineLoseQuorum").build());
+            return raw + "; WillOfflineLoseQuorum " + answer.texts("ReturnValue");
+        } catch (CimException e) {
+            return raw + "; WillOfflineLoseQuorum fails: " + e.getMessage();
+        }
+    }
+
+    private String signal(Signal signal) {
+        RawNumbers raw = new RawNumbers();
+        SignalReading reading = new ClusterSignals(calls, new Inventory(calls)::systems).read(signal, raw::add);
+        String text = count(reading.parts(), ObservedPart::state) + " from " + raw;
+        if (!reading.isComplete()) {
+            throw new Unexpected(reading.trouble() + ". " + text);
+        }
+        return text;
     }
 
     private String disks() {

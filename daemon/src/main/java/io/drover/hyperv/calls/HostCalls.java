@@ -107,8 +107,13 @@ public final class HostCalls {
     }
 
     public List<CimInstance> list(String what, CimQuery query) {
+        return list(what, query, CALL);
+    }
+
+    /** Like {@link #list(String, CimQuery)}, with a time limit of its own. */
+    public List<CimInstance> list(String what, CimQuery query, Duration within) {
         try {
-            return listOrThrow(query);
+            return queries.list(query, within);
         } catch (CimException e) {
             throw ErrorCodes.exception("cannot read " + what, e);
         }
@@ -167,7 +172,7 @@ public final class HostCalls {
 
     /** Like {@link #list}, for callers that interpret failures themselves. */
     public List<CimInstance> listOrThrow(CimQuery query) {
-        return queries.list(query);
+        return queries.list(query, CALL);
     }
 
     /** Returns whether a query has any row, and reads no further.

@@ -64,7 +64,7 @@ final class HostQueries {
             return true;
         }
         try {
-            var unused = enumerate(plain);
+            var unused = enumerate(plain, HostCalls.CALL);
             return false;
         } catch (CimException e) {
             return UNKNOWN_NAME.contains(e.kind());
@@ -72,13 +72,13 @@ final class HostQueries {
     }
 
     /** Returns a query's rows, or throws {@link CimException}. */
-    List<CimInstance> list(CimQuery query) {
-        return Select.of(query).map(this::list).orElseGet(() -> enumerate(query));
+    List<CimInstance> list(CimQuery query, Duration within) {
+        return Select.of(query).map(select -> list(select, within)).orElseGet(() -> enumerate(query, within));
     }
 
-    private List<CimInstance> list(Select select) {
+    private List<CimInstance> list(Select select, Duration within) {
         try {
-            List<CimInstance> rows = listKnownProperties(select);
+            List<CimInstance> rows = listKnownProperties(select, within);
             features.available(select.type());
             return rows;
         } catch (CimException e) {
@@ -89,30 +89,30 @@ final class HostQueries {
         }
     }
 
-    private List<CimInstance> listKnownProperties(Select select) {
+    private List<CimInstance> listKnownProperties(Select select, Duration within) {
         rejectedAt.values().removeIf(at -> nanoClock.getAsLong() - at > RECHECK.toNanos());
         List<String> wanted = select.without(rejectedAt.keySet());
         try {
-            return read(select, wanted);
+            return read(select, wanted, within);
         } catch (CimException e) {
             List<String> required = select.without(OptionalFeatures.names());
             if (!isRejected(e) || required.isEmpty() || required.equals(wanted)) {
                 throw e;
             }
-            return addOneByOne(select, required);
+            return addOneByOne(select, required, within);
         }
     }
 
     /** The fault does not name the unknown property. */
-    private List<CimInstance> addOneByOne(Select select, List<String> required) {
+    private List<CimInstance> addOneByOne(Select select, List<String> required, Duration within) {
         List<String> accepted = new ArrayList<>(required);
-        List<CimInstance> rows = read(select, accepted);
+        List<CimInstance> rows = read(select, accepted, within);
         for (String property : select.properties().stream()
                 .filter(each -> !required.contains(each))
                 .toList()) {
             accepted.add(property);
             try {
-                rows = read(select, accepted);
+                rows = read(select, accepted, within);
             } catch (CimException e) {
                 if (!isRejected(e)) {
                     throw e;
@@ -125,20 +125,20 @@ final class HostQueries {
         return rows;
     }
 
-    private List<CimInstance> read(Select select, List<String> properties) {
-        List<CimInstance> rows = enumerate(select.only(properties));
+    private List<CimInstance> read(Select select, List<String> properties, Duration within) {
+        List<CimInstance> rows = enumerate(select.only(properties), within);
         properties.forEach(property -> features.available(select.nameOf(property)));
         return rows;
     }
 
-    private List<CimInstance> enumerate(CimQuery query) {
+    private List<CimInstance> enumerate(CimQuery query, Duration within) {
         try {
-            return session.enumerate(query, HostCalls.CALL);
+            return session.enumerate(query, within);
         } catch (CimException e) {
             if (!RETRIED.contains(e.kind())) {
                 throw e;
             }
-            return session.enumerate(query, HostCalls.CALL);
+            return session.enumerate(query, within);
         }
     }
 

@@ -20,6 +20,7 @@ public final class OptionalFeatures {
 
     private static final Map<String, String> FEATURES = Map.ofEntries(
             entry("MSCluster_ClusterSharedVolume", "the state of Cluster Shared Volumes"),
+            entry("MSCluster_ClusterSharedVolume.BackupState", "showing the backup of a volume"),
             entry("MSCluster_Node.StatusInformation", "detecting an isolated or quarantined Windows node"),
             entry("MSFT_HgsGuardian", "checking TPM guardians"),
             entry("MSFT_NetAdapter", "link monitoring"),
@@ -27,6 +28,10 @@ public final class OptionalFeatures {
             entry("MSFT_PhysicalDisk.CannotPoolReason", "telling the disks of a storage pool from the host's own"),
             entry("MSFT_PhysicalDisk.DeviceId", "the number of a failing disk"),
             entry("MSFT_PhysicalDisk.FriendlyName", "the name of a failing disk"),
+            entry("MSFT_StorageJob.BytesProcessed", "the progress of a storage repair"),
+            entry("MSFT_StorageJob.BytesTotal", "the progress of a storage repair"),
+            entry("MSFT_StoragePool.AllocatedSize", "the use of a storage pool"),
+            entry("MSFT_StoragePool.Size", "the use of a storage pool"),
             entry("Msvm_ComputerSystem.HealthState", "VM health monitoring"),
             entry("Msvm_ComputerSystem.ReplicationState", "detecting a failed-over replica that is off"),
             entry("Msvm_DiskMergeSettingData", "suspending disk merges"),

@@ -41,6 +41,38 @@ record ClusterCalls(HostCalls calls) {
         return resource.text("OwnerGroup").orElse("");
     }
 
+    /** Returns a key of the object at one end of an association. */
+    static String end(CimInstance link, String end, String key) {
+        return link.reference(end)
+                .flatMap(object -> object.key(key))
+                .orElseThrow(() -> unexpected(link + " has no " + key + " in its " + end));
+    }
+
+    /** Returns the nodes that all these resources may run on. */
+    List<String> possibleOwners(List<String> resources) {
+        List<List<String>> lists = resources.stream().map(this::possibleOwners).toList();
+        return lists.stream()
+                .findFirst()
+                .orElseThrow(() -> unexpected("the Windows cluster lists a role without resources"))
+                .stream()
+                .filter(node -> lists.stream().allMatch(list -> list.stream().anyMatch(node::equalsIgnoreCase)))
+                .toList();
+    }
+
+    /** A resource may run at least where it is. */
+    private List<String> possibleOwners(String resource) {
+        List<String> nodes = invoke(CimInvocation.of(reference("MSCluster_Resource", resource), "GetPossibleOwners"))
+                .texts("NodeNames");
+        if (nodes.isEmpty()) {
+            throw unexpected("the Windows cluster lists no possible owner of '" + resource + "'");
+        }
+        return nodes;
+    }
+
+    private static HypervisorException unexpected(String what) {
+        return new HypervisorException(HypervisorException.Kind.FAILED, what, "Run Get-ClusterResource on the host.");
+    }
+
     /** Microsoft's documents spell the property VmId, and its clients VmID. */
     static Optional<String> guidOf(CimInstance resource) {
         return resource.embedded("PrivateProperties").stream()

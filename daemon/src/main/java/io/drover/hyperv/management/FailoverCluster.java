@@ -24,7 +24,6 @@ import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
 import io.drover.model.windows.WindowsRole;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -247,16 +246,9 @@ public final class FailoverCluster {
         List<String> preferred = windows.invoke(
                         CimInvocation.of(reference("MSCluster_ResourceGroup", role), "GetPreferredOwners"))
                 .texts("NodeNames");
-        List<String> possible = new ArrayList<>(windows.list("SELECT Name FROM MSCluster_Node").stream()
-                .map(ClusterCalls::name)
-                .toList());
         List<WindowsRole.Resource> resources = resources(role);
-        for (WindowsRole.Resource resource : resources) {
-            List<String> allowed = windows.invoke(
-                            CimInvocation.of(reference("MSCluster_Resource", resource.name()), "GetPossibleOwners"))
-                    .texts("NodeNames");
-            possible.removeIf(node -> allowed.stream().noneMatch(node::equalsIgnoreCase));
-        }
+        List<String> possible = windows.possibleOwners(
+                resources.stream().map(WindowsRole.Resource::name).toList());
         return new WindowsRole.Owners(preferred, possible, resources);
     }
 

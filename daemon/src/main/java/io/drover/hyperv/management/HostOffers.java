@@ -53,7 +53,14 @@ public record HostOffers(
     }
 
     public static String computer(HostCalls calls) {
-        return property(calls, "Win32_ComputerSystem", "Name");
+        String name = property(calls, "Win32_ComputerSystem", "Name");
+        if (name.isEmpty()) {
+            throw new HypervisorException(
+                    HypervisorException.Kind.FAILED,
+                    "the host does not tell its name",
+                    "Run Get-CimInstance Win32_ComputerSystem on the host.");
+        }
+        return name;
     }
 
     static String serialNumber(HostCalls calls) {

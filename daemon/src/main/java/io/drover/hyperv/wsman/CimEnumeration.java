@@ -29,12 +29,16 @@ final class CimEnumeration {
     private int rows;
     private int batch;
 
+    /** How often a pull may still time out on the host, which gives one request less time than a slow query has. */
+    private long timeoutsLeft;
+
     CimEnumeration(WsmanSession session, Envelopes envelopes, CimQuery query, Deadline deadline) {
         this.session = session;
         this.envelopes = envelopes;
         this.query = query;
         this.deadline = deadline;
         this.batch = query.batch();
+        this.timeoutsLeft = deadline.whole().dividedBy(envelopes.operationTimeout()) - 1;
     }
 
     /** Passes each raw item to the consumer. */
@@ -63,9 +67,11 @@ final class CimEnumeration {
     }
 
     private Page begin(boolean references) {
+        // A plain enumeration returns its context before any row, so that the wait can be spread over several pulls.
+        int first = timeoutsLeft > 0 ? 0 : batch;
         try {
             return page(
-                    envelopes.enumerate(query, references, batch, deadline),
+                    envelopes.enumerate(query, references, first, deadline),
                     "EnumerateResponse",
                     true,
                     Optional.empty());
@@ -87,9 +93,16 @@ final class CimEnumeration {
         }
     }
 
-    /** A pull advances the host's cursor, so it is never retried. */
+    /** A pull advances the host's cursor, so it is repeated only if the host says that it had no row in time. */
     private Page pull(String context) {
-        return page(envelopes.pull(query, context, batch, deadline), "PullResponse", false, Optional.of(context));
+        try {
+            return page(envelopes.pull(query, context, batch, deadline), "PullResponse", false, Optional.of(context));
+        } catch (CimException e) {
+            if (e.kind() != Kind.TIMED_OUT || deadline.isOver() || timeoutsLeft-- <= 0) {
+                throw e;
+            }
+            return pull(context);
+        }
     }
 
     private Page page(Envelopes.Request request, String expected, boolean repeatable, Optional<String> context) {

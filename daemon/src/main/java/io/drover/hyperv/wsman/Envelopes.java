@@ -1,5 +1,6 @@
 package io.drover.hyperv.wsman;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -162,6 +163,11 @@ final class Envelopes {
         xml.append('<').append(name).append(" s:mustUnderstand=\"true\">");
         XmlText.escape(xml, text);
         xml.append("</").append(name).append('>');
+    }
+
+    /** Returns the most time that the host gets for one request. */
+    Duration operationTimeout() {
+        return limits.operationTimeout();
     }
 
     private String operationTimeout(Deadline deadline) {

@@ -4,7 +4,7 @@ import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.ProviderFault;
 import java.util.Map;
 
-/** The methods of root/MSCluster. They have no return value, and fail with a fault. */
+/** The methods of root/MSCluster. Those that change something have no return value, and fail with a fault. */
 final class ClusterMethods {
     private final EmulatedHost host;
 
@@ -15,6 +15,7 @@ final class ClusterMethods {
     void addTo(HostMethods methods) {
         methods.add("MSCluster_Node", "Pause", this::pause);
         methods.add("MSCluster_Node", "Resume", this::resume);
+        methods.add("MSCluster_Node", "WillOfflineLoseQuorum", this::isNeeded);
         methods.add("MSCluster_ResourceGroup", "DestroyGroup", this::destroy);
         methods.add("MSCluster_ResourceGroup", "GetPreferredOwners", this::preferred);
         methods.add("MSCluster_Resource", "GetPossibleOwners", this::possible);
@@ -27,9 +28,9 @@ final class ClusterMethods {
 
     private Map<String, Object> pause(CimObject target, Map<String, Object> inputs) {
         boolean drains = option(inputs, "DrainType", 0, 2) > 0;
-        if (cluster().isRepairing()) {
-            throw ClusterFault.SPACE_DEGRADED.fault();
-        }
+        cluster().pauseRefusal(node(target), drains).ifPresent(refusal -> {
+            throw refusal.fault();
+        });
         cluster().pause(node(target), drains);
         return Map.of();
     }
@@ -41,6 +42,10 @@ final class ClusterMethods {
         }
         cluster().resume(node(target), failback);
         return Map.of();
+    }
+
+    private Map<String, Object> isNeeded(CimObject target, Map<String, Object> inputs) {
+        return Map.of("ReturnValue", cluster().votes().needs(cluster().node(node(target))));
     }
 
     /** The option that also cleans up is not emulated, so that no caller can come to rely on it. */

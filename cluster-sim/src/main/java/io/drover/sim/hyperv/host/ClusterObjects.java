@@ -8,18 +8,18 @@ import io.drover.sim.hyperv.schema.SchemaClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** A Windows failover cluster, as the classes of root/MSCluster describe it on one host. */
 final class ClusterObjects {
     static final String VM = "Virtual Machine";
     static final String CONFIGURATION = "Virtual Machine Configuration";
 
-    /** Win32 error 1753. */
-    private static final long NO_ENDPOINT = 0x800706D9L;
-
     private static final long VM_GROUP = 111;
-    private static final long CORE_GROUP = 1;
-    private static final String CORE = "Cluster Group";
+    private static final long RESOURCE_ONLINE = 2;
+    private static final long NODES_ONLY = 1;
+    private static final long WITH_FILE_SHARE = 2;
+    private static final String WITNESS = "File Share Witness";
 
     private final EmulatedHost host;
     private final EmulatedCluster cluster;
@@ -36,21 +36,66 @@ final class ClusterObjects {
         if (!cluster.runsOn(host)
                 || !cluster.hasQuorum()
                 || host.misbehaviours().has(Misbehaviour.CLUSTER_SILENT)) {
-            throw new ProviderFault(NO_ENDPOINT, "The cluster service cannot be reached.");
+            throw ClusterFault.NO_ENDPOINT.fault();
         }
         return switch (type.name()) {
-            case "MSCluster_Cluster" ->
-                List.of(named(type, EmulatedCluster.NAME)
-                        .with("ClusterEnforcedAntiAffinity", cluster.enforcesAntiAffinity() ? 1L : 0L));
+            case "MSCluster_Cluster" -> List.of(cluster(type));
             case "MSCluster_Node" ->
                 cluster.nodes().stream().map(node -> node(type, node)).toList();
             case "MSCluster_ResourceGroup" -> groups(type);
             case "MSCluster_Resource" -> resources(type);
-            case "MSCluster_ClusterSharedVolume" ->
-                List.of(named(type, ClusterStorage.VOLUME)
-                        .with("FaultState", cluster.storage().access().code));
+            case "MSCluster_ClusterSharedVolume" -> List.of(cluster.storage().volume(type));
+            case "MSCluster_DiskPartition" -> List.of(cluster.storage().partition(type));
+            case "MSCluster_ClusterSharedVolumeToPartition" ->
+                List.of(link(
+                        type,
+                        cluster.storage().volume(type("MSCluster_ClusterSharedVolume")),
+                        cluster.storage().partition(type("MSCluster_DiskPartition"))));
+            case "MSCluster_ClusterToQuorumResource" ->
+                witness(type("MSCluster_Resource")).stream()
+                        .map(witness -> link(type, cluster(type("MSCluster_Cluster")), witness))
+                        .toList();
+            case "MSCluster_Network" -> cluster.networks().objects(type);
+            case "MSCluster_NetworkInterface" -> cluster.networks().interfaces(type, cluster.nodes());
             default -> List.of();
         };
+    }
+
+    private SchemaClass type(String name) {
+        return host.schema().get(Schema.CLUSTER, name);
+    }
+
+    private static CimObject link(SchemaClass type, CimObject whole, CimObject part) {
+        return new CimObject(type).with("GroupComponent", whole.ref()).with("PartComponent", part.ref());
+    }
+
+    private static long bit(boolean isSet) {
+        return isSet ? 1 : 0;
+    }
+
+    private CimObject cluster(SchemaClass type) {
+        ClusterVotes votes = cluster.votes();
+        return named(type, EmulatedCluster.NAME)
+                .with("ClusterEnforcedAntiAffinity", bit(cluster.enforcesAntiAffinity()))
+                .with("DynamicQuorumEnabled", 1L)
+                .with("FixQuorum", bit(votes.isForced()))
+                .with("QuorumTypeValue", votes.witness() == ClusterVotes.Witness.NONE ? NODES_ONLY : WITH_FILE_SHARE)
+                .with("S2DEnabled", bit(cluster.pool().isEnabled()))
+                .with("WitnessDynamicWeight", bit(votes.witnessVotes()));
+    }
+
+    private Optional<CimObject> witness(SchemaClass type) {
+        return Optional.of(cluster.votes().witness())
+                .filter(witness -> witness != ClusterVotes.Witness.NONE)
+                .map(witness -> coreResource(type, WITNESS, WITNESS, witness.code));
+    }
+
+    private CimObject coreResource(SchemaClass type, String name, String kind, long state) {
+        return named(type, name)
+                .with("OwnerGroup", OtherGroups.CORE)
+                .with("OwnerNode", coreOwner())
+                .with("State", state)
+                .with("Type", kind);
     }
 
     private static CimObject named(SchemaClass type, String name) {
@@ -62,14 +107,16 @@ final class ClusterObjects {
         return node.hostName().toLowerCase(Locale.ROOT);
     }
 
-    private static CimObject node(SchemaClass type, ClusterNode node) {
+    private CimObject node(SchemaClass type, ClusterNode node) {
         return named(type, nameOf(node.host))
+                .with("DynamicWeight", bit(cluster.votes().hasVote(node)))
                 .with("NodeDrainStatus", node.drain.code)
+                .with("NodeWeight", 1L)
                 .with("State", node.state().code)
                 .with("StatusInformation", node.statusInformation());
     }
 
-    /** The core group leaves a paused node at once, if it can. */
+    /** The groups that are no VMs leave a paused node at once, if they can. */
     private String coreOwner() {
         return nameOf(cluster.nodes().stream()
                 .filter(ClusterNode::takesRoles)
@@ -78,13 +125,8 @@ final class ClusterObjects {
                 .orElse(host));
     }
 
-    /** Every cluster has a group of its own, which is no VM. */
     private List<CimObject> groups(SchemaClass type) {
-        List<CimObject> all = new ArrayList<>();
-        all.add(named(type, CORE)
-                .with("GroupType", CORE_GROUP)
-                .with("OwnerNode", coreOwner())
-                .with("State", ClusterRole.State.ONLINE.code));
+        List<CimObject> all = new ArrayList<>(cluster.otherGroups().objects(type, coreOwner()));
         for (ClusterRole role : cluster.roles()) {
             all.add(named(type, role.name)
                     .with("AntiAffinityClassNames", role.policy.antiAffinity())
@@ -99,10 +141,8 @@ final class ClusterObjects {
 
     private List<CimObject> resources(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
-        all.add(named(type, "Cluster Name")
-                .with("OwnerGroup", CORE)
-                .with("OwnerNode", coreOwner())
-                .with("Type", "Network Name"));
+        all.add(coreResource(type, "Cluster Name", "Network Name", RESOURCE_ONLINE));
+        witness(type).ifPresent(all::add);
         for (ClusterRole role : cluster.roles()) {
             role.disks.forEach(disk -> all.add(named(type, disk)
                     .with("OwnerGroup", role.name)
@@ -121,8 +161,7 @@ final class ClusterObjects {
     }
 
     private CimObject privateProperties(ClusterRole role) {
-        CimObject own =
-                new CimObject(host.schema().get(Schema.CLUSTER, "MSCluster_Property_Resource_PrivateProperties"));
+        CimObject own = new CimObject(type("MSCluster_Property_Resource_PrivateProperties"));
         return host.misbehaviours().has(Misbehaviour.CLUSTER_SPELLS_OTHERWISE)
                 ? own.with("VmId", role.vmId.toLowerCase(Locale.ROOT))
                 : own.with("VmID", role.vmId);

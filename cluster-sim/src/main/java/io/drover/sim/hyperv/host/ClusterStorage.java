@@ -1,15 +1,16 @@
 package io.drover.sim.hyperv.host;
 
-import java.time.Duration;
-import java.time.Instant;
+import io.drover.sim.hyperv.repository.CimObject;
+import io.drover.sim.hyperv.schema.SchemaClass;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
-/** The shared volume of a Windows cluster, and the pool of Storage Spaces Direct. Used under the site's lock. */
+/** The shared volume of a Windows cluster. Used under the site's lock. */
 public final class ClusterStorage {
     /** The path of the Cluster Shared Volume. */
     public static final String VOLUME = "C:\\ClusterStorage\\Volume1";
+
+    private static final String PARTITION = "\\\\?\\Volume{6f1b7c52-0d0e-4b55-9a43-5a1c0e7d2f11}\\";
+    private static final long SIZE_MIB = 1_024_000;
 
     /** The values of the volume's FaultState. */
     public enum Access {
@@ -31,10 +32,9 @@ public final class ClusterStorage {
     }
 
     private final Site site;
-    private final Map<String, Long> poolDisks = new TreeMap<>();
-    private final Map<String, Instant> repairEnds = new TreeMap<>();
     private Access access = Access.ONLINE;
-    private Duration repair = Duration.ZERO;
+    private long usedPercent = 40;
+    private boolean isInBackup;
 
     ClusterStorage(Site site) {
         this.site = site;
@@ -64,47 +64,32 @@ public final class ClusterStorage {
                 .toList();
     }
 
-    /**
-     * Gives a node a disk in the pool, or changes that disk.
-     *
-     * @param health its HealthStatus: 0 healthy, 1 warning, 2 unhealthy, 5 unknown
-     */
-    public void setPoolDisk(EmulatedHost host, long health) {
-        poolDisks.put(site.cluster().node(host).host.hostName(), health);
+    public void setUsedPercent(long percent) {
+        if (percent < 0 || percent > 100) {
+            throw new IllegalArgumentException("used: " + percent + " (expected: 0 to 100)");
+        }
+        usedPercent = percent;
     }
 
-    /** Sets how long the storage is repaired after a node has returned. Zero, the default, is for a SAN. */
-    public void setRepairTime(Duration length) {
-        repair = length;
+    public void setInBackup(boolean isOn) {
+        isInBackup = isOn;
     }
 
     Access access() {
         return access;
     }
 
-    /** Returns the health of each disk in the pool, by the name of the node that it is in. */
-    Map<String, Long> poolDisks() {
-        return new TreeMap<>(poolDisks);
+    CimObject volume(SchemaClass type) {
+        return new CimObject(type)
+                .with("Name", VOLUME)
+                .with("BackupState", isInBackup ? 1L : 0L)
+                .with("FaultState", access.code);
     }
 
-    /** Returns the nodes whose copy of the data is not current yet. */
-    List<String> underRepair() {
-        return repairEnds.entrySet().stream()
-                .filter(end -> site.timeline().instant().isBefore(end.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
-    }
-
-    void nodeReturned(EmulatedHost host) {
-        repairEnds.put(host.hostName(), host.now().plus(repair));
-    }
-
-    void nodeLeft(EmulatedHost host) {
-        repairEnds.remove(host.hostName());
-        for (String stale : underRepair()) {
-            site.ledger()
-                    .note(VOLUME + ": " + host.hostName() + " went down before the storage of " + stale
-                            + " was repaired");
-        }
+    CimObject partition(SchemaClass type) {
+        return new CimObject(type)
+                .with("Path", PARTITION)
+                .with("FreeSpace", SIZE_MIB * (100 - usedPercent) / 100)
+                .with("TotalSize", SIZE_MIB);
     }
 }

@@ -12,20 +12,37 @@ import java.util.TreeMap;
 
 /**
  * The Windows failover cluster of a site. It drains, balances and fails over its roles by itself, as long as it has
- * most of the votes of its nodes and its witness. Its public methods take the site lock.
+ * quorum. Its public methods take the site lock.
  */
 public final class EmulatedCluster {
     static final String NAME = "WINCLUSTER";
 
     private static final Duration BALANCE_EVERY = Duration.ofMinutes(30);
 
+    /** Where a cluster keeps its volume, and which system its nodes run. */
+    public enum Version {
+        SAN(Equipment.Release.SERVER_2022),
+        S2D_2019(Equipment.Release.SERVER_2019),
+        S2D_2022(Equipment.Release.SERVER_2022),
+        AZURE_LOCAL(Equipment.Release.AZURE_LOCAL);
+
+        private final Equipment.Release release;
+
+        Version(Equipment.Release release) {
+            this.release = release;
+        }
+    }
+
     private final Site site;
     private final Map<String, ClusterNode> nodes = new TreeMap<>();
     private final List<ClusterRole> roles = new ArrayList<>();
     private final RoleMoves moves = new RoleMoves(this);
+    private final ClusterVotes votes = new ClusterVotes(this);
+    private final ClusterNetworks networks = new ClusterNetworks();
+    private final OtherGroups otherGroups = new OtherGroups();
     private final ClusterStorage storage;
+    private final StoragePool pool;
     private Duration resiliency = Duration.ofMinutes(4);
-    private boolean hasWitness;
     private long pace = 1;
     private boolean enforcesAntiAffinity;
     private Instant balancedAt = Instant.EPOCH;
@@ -34,16 +51,39 @@ public final class EmulatedCluster {
     EmulatedCluster(Site site) {
         this.site = site;
         this.storage = new ClusterStorage(site);
+        this.pool = new StoragePool(site);
     }
 
     public ClusterStorage storage() {
         return storage;
     }
 
+    public StoragePool pool() {
+        return pool;
+    }
+
+    public ClusterNetworks networks() {
+        return networks;
+    }
+
+    public OtherGroups otherGroups() {
+        return otherGroups;
+    }
+
+    /** Changes the system of all nodes, and the kind of their storage. */
+    public void install(Version version) {
+        synchronized (site.lock()) {
+            nodes.values().forEach(node -> node.host.equipment().install(version.release));
+            pool.setEnabled(version != Version.SAN);
+        }
+    }
+
     /** Makes a host a node, with the cluster's shared volume. */
     public void join(EmulatedHost host) {
         synchronized (site.lock()) {
             nodes.putIfAbsent(host.hostName(), new ClusterNode(host));
+            votes.reset();
+            pool.follow(host);
             site.storage().mountVolumes(host.hostName());
             balancedAt = host.now();
         }
@@ -66,10 +106,19 @@ public final class EmulatedCluster {
         }
     }
 
-    /** Adds or removes a witness, whose vote lets one node of two go on. */
-    public void setWitness(boolean isThere) {
+    /** Changes the witness, whose vote lets one node of two go on. A new cluster has one. */
+    public void setWitness(ClusterVotes.Witness state) {
         synchronized (site.lock()) {
-            hasWitness = isThere;
+            votes.setWitness(state);
+            recount();
+        }
+    }
+
+    /** Runs the cluster whatever its votes are, or ends that. */
+    public void forceQuorum(boolean isOn) {
+        synchronized (site.lock()) {
+            votes.force(isOn);
+            recount();
         }
     }
 
@@ -125,17 +174,28 @@ public final class EmulatedCluster {
     /**
      * Pauses a node, and drains it if asked to.
      *
-     * @throws IllegalStateException during a storage repair
+     * @throws IllegalStateException if Windows refuses
      */
     public void pause(EmulatedHost host, boolean drains) {
         synchronized (site.lock()) {
             ClusterNode node = node(host);
-            if (isRepairing()) {
-                throw new IllegalStateException("no node can be paused during a storage repair");
-            }
+            pauseRefusal(host, drains).ifPresent(refusal -> {
+                throw new IllegalStateException(refusal.fault().getMessage());
+            });
             node.isPaused = true;
             node.drain = drains ? ClusterNode.Drain.UNDER_WAY : node.drain;
         }
+    }
+
+    /** A failed witness, a failed network and a lack of memory are not documented as reasons. */
+    Optional<ClusterFault> pauseRefusal(EmulatedHost host, boolean drains) {
+        if (node(host).drain == ClusterNode.Drain.UNDER_WAY) {
+            return Optional.of(ClusterFault.DRAIN_IN_PROGRESS);
+        } else if (pool.refusesPause(host)) {
+            return Optional.of(ClusterFault.SPACE_DEGRADED);
+        }
+        boolean isAlone = nodes.values().stream().noneMatch(node -> node.host != host && node.takesRoles());
+        return drains && isAlone ? Optional.of(ClusterFault.NO_OTHER_NODE) : Optional.empty();
     }
 
     /**
@@ -149,6 +209,7 @@ public final class EmulatedCluster {
             ClusterNode node = node(host);
             node.isPaused = false;
             node.drain = ClusterNode.Drain.NONE;
+            pool.setDrained(host, false);
             for (ClusterRole role : roles) {
                 if (role.drainedFrom.equals(Optional.of(host))) {
                     role.drainedFrom = Optional.empty();
@@ -175,7 +236,8 @@ public final class EmulatedCluster {
         synchronized (site.lock()) {
             List<String> lines = new ArrayList<>();
             lines.add("quorum " + hasQuorum());
-            lines.add("repairing " + isRepairing());
+            lines.add("witness " + votes.witness());
+            lines.add("repairing " + pool.isRepairing());
             lines.add("volume " + storage.access());
             nodes.forEach((name, node) -> lines.add("node " + name + " " + node.state()));
             roles.forEach(role -> lines.add("role " + role.name + " " + role.owner.hostName() + " " + role.state()));
@@ -195,18 +257,16 @@ public final class EmulatedCluster {
     }
 
     boolean hasQuorum() {
-        int witness = hasWitness ? 1 : 0;
-        long active = nodes.values().stream().filter(node -> node.isActive).count();
-        return (active + witness) * 2 > nodes.size() + witness;
+        return votes.hasQuorum();
+    }
+
+    ClusterVotes votes() {
+        return votes;
     }
 
     /** Returns whether the cluster service runs on a host. */
     boolean runsOn(EmulatedHost host) {
         return has(host) && node(host).isActive;
-    }
-
-    boolean isRepairing() {
-        return !storage.underRepair().isEmpty();
     }
 
     boolean enforcesAntiAffinity() {
@@ -220,6 +280,10 @@ public final class EmulatedCluster {
 
     List<ClusterNode> nodes() {
         return List.copyOf(nodes.values());
+    }
+
+    List<ClusterNode> activeNodes() {
+        return nodes.values().stream().filter(node -> node.isActive).toList();
     }
 
     List<ClusterRole> roles() {
@@ -254,7 +318,15 @@ public final class EmulatedCluster {
         if (has(host)) {
             ClusterNode node = node(host);
             node.isServiceStopped = false;
-            leave(node, node.isPaused && roles.stream().noneMatch(role -> role.owner == host));
+            boolean isInOrder = node.isActive && node.isPaused && roles.stream().noneMatch(role -> role.owner == host);
+            boolean hadQuorum = hasQuorum();
+            if (isInOrder) {
+                pool.checkShutdown(host);
+            }
+            leave(node, isInOrder);
+            if (isInOrder && hadQuorum && !hasQuorum() && !activeNodes().isEmpty()) {
+                site.ledger().note(NAME + ": the shutdown of " + host.hostName() + " cost the quorum");
+            }
         }
     }
 
@@ -267,17 +339,34 @@ public final class EmulatedCluster {
 
     private void leave(ClusterNode node, boolean isInOrder) {
         if (node.isActive) {
+            if (isInOrder) {
+                votes.adjust(
+                        activeNodes().stream().filter(other -> other != node).toList());
+            }
             node.hasLeftInOrder = isInOrder;
             node.isActive = false;
             node.lostAt = Optional.of(node.host.now());
-            storage.nodeLeft(node.host);
+            pool.follow(node.host);
+            recount();
         }
     }
 
     private void rejoin(ClusterNode node) {
         if (!node.isActive && node.canStartService()) {
             node.isActive = true;
-            storage.nodeReturned(node.host);
+            pool.follow(node.host);
+            recount();
+        }
+    }
+
+    /** Without quorum, the roles lose their disks. They start again when it returns. */
+    private void recount() {
+        votes.adjust(activeNodes());
+        if (!hasQuorum()) {
+            for (ClusterNode node : activeNodes()) {
+                moves.interrupt(node.host);
+                node.lostAt = Optional.of(node.host.now());
+            }
         }
     }
 
@@ -294,6 +383,9 @@ public final class EmulatedCluster {
                 node.lostAt = moves.failOver(node) ? Optional.empty() : node.lostAt;
             } else if (node.drain == ClusterNode.Drain.UNDER_WAY && node.isActive) {
                 moves.drain(node);
+                if (node.drain == ClusterNode.Drain.DONE) {
+                    pool.setDrained(node.host, true);
+                }
             }
         }
         if (hasPassed(BALANCE_EVERY, balancedAt)) {

@@ -11,7 +11,8 @@ public final class Equipment {
         SERVER_2016(14393, 5, 8),
         SERVER_2019(17763, 5, 9),
         SERVER_2022(20348, 8, 10),
-        SERVER_2025(26100, 8, 12);
+        SERVER_2025(26100, 8, 12),
+        AZURE_LOCAL(25398, 8, 11);
 
         private final int build;
         private final int oldest;
@@ -25,6 +26,16 @@ public final class Equipment {
 
         String build() {
             return Integer.toString(build);
+        }
+
+        /** Returns the OperatingSystemSKU of Azure Local, or of Windows Server Datacenter. */
+        long sku() {
+            return this == AZURE_LOCAL ? 406 : 8;
+        }
+
+        /** Returns whether a drain puts the node's disks into storage maintenance mode. */
+        boolean drainsStorage() {
+            return build >= SERVER_2022.build;
         }
 
         boolean runs(String version) {

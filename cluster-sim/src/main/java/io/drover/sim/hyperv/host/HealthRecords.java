@@ -92,16 +92,11 @@ public final class HealthRecords {
     List<CimObject> disks(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         all.add(disk(type, host.hostName(), 0, diskHealth, isDiskInPool));
-        EmulatedCluster cluster = host.site().cluster();
-        if (cluster.has(host)) {
-            cluster.storage()
-                    .poolDisks()
-                    .forEach((node, health) -> all.add(disk(type, node, 1000 + all.size(), health, true)));
-        }
+        all.addAll(new PoolObjects(host).disks(type));
         return all;
     }
 
-    private static CimObject disk(SchemaClass type, String owner, int number, long health, boolean isInPool) {
+    static CimObject disk(SchemaClass type, String owner, int number, long health, boolean isInPool) {
         return new CimObject(type)
                 .with("ObjectId", Switches.id(owner, "disk " + number))
                 .with("CannotPoolReason", List.of(isInPool ? IN_A_POOL : INSUFFICIENT_CAPACITY))

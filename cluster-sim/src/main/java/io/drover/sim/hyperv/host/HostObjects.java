@@ -72,6 +72,10 @@ final class HostObjects {
     }
 
     List<CimObject> of(SchemaClass type) {
+        return host.misbehaviours().classes().shown(type, trueObjects(type));
+    }
+
+    private List<CimObject> trueObjects(SchemaClass type) {
         if (type.namespace().equals(Schema.CLUSTER)) {
             return new ClusterObjects(host).of(type);
         } else if (type.namespace().equals(Schema.GUARDIANS)) {

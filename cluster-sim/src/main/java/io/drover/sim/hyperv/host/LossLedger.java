@@ -23,6 +23,7 @@ public final class LossLedger {
     private final Site site;
     private final Map<String, DataAccount> accounts = new LinkedHashMap<>();
     private final Set<String> incidents = new LinkedHashSet<>();
+    private final Set<String> risks = new LinkedHashSet<>();
     private final Map<String, Long> writesById = new LinkedHashMap<>();
 
     LossLedger(Site site) {
@@ -38,6 +39,17 @@ public final class LossLedger {
                     .forEach(account -> account.missing(ticks).forEach(what -> all.add(about(account.owner, what))));
             return all;
         }
+    }
+
+    /** Describes what was done against Microsoft's advice, and may lose data on a real host. */
+    public List<String> risks() {
+        synchronized (site.lock()) {
+            return List.copyOf(risks);
+        }
+    }
+
+    void noteRisk(String risk) {
+        risks.add(risk);
     }
 
     /** Returns how many of the ticks that any copy of a VM has ever written are not on this copy's disk. */

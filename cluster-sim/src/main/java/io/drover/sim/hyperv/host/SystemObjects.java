@@ -36,6 +36,7 @@ final class SystemObjects {
         sources.put("Win32_PerfRawData_HvStats_HyperVHypervisorLogicalProcessor", this::logicalProcessors);
         sources.put("Win32_PerfRawData_Counters_HyperVVirtualStorageDevice", this::virtualDisks);
         new SystemParts(host).addTo(sources);
+        new PoolObjects(host).addTo(sources);
     }
 
     @Nullable
@@ -106,6 +107,7 @@ final class SystemObjects {
                 .with("Locale", "0409")
                 .with("MUILanguages", List.of(host.site().language()))
                 .with("Name", "Microsoft Windows Server 2022 Datacenter|C:\\Windows|\\Device\\Harddisk0\\Partition4")
+                .with("OperatingSystemSKU", release.sku())
                 .with("OSArchitecture", "64-bit")
                 .with("OSType", 18L)
                 .with("Primary", true)

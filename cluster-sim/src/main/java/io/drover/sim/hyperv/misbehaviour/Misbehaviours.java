@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The misbehaviours enabled on a host. Thread-safe. */
 public final class Misbehaviours {
     private final Set<Misbehaviour> on = ConcurrentHashMap.newKeySet();
+    private final ClassFaults classes = new ClassFaults();
     private volatile Set<String> missing = Set.of();
 
     /** Starts with only what real hosts are reported to do. */
@@ -34,7 +35,12 @@ public final class Misbehaviours {
         return missing;
     }
 
+    public ClassFaults classes() {
+        return classes;
+    }
+
     public void clear() {
+        classes.clear();
         missing = Set.of();
         on.clear();
         on.add(Misbehaviour.COPIED_KEYS_UNLISTED);

@@ -24,11 +24,13 @@ final class Enumerations {
 
     private static final class Open {
         private final Deque<String> items;
+        private final Instant readyAt;
         private Instant expiresAt;
 
-        Open(List<String> items, Instant expiresAt) {
+        Open(List<String> items, Instant readyAt) {
             this.items = new ArrayDeque<>(items);
-            this.expiresAt = expiresAt;
+            this.readyAt = readyAt;
+            this.expiresAt = readyAt.plus(IDLE_MAX);
         }
     }
 
@@ -36,14 +38,14 @@ final class Enumerations {
         this.clock = clock;
     }
 
-    /** Opens an enumeration and returns its context. */
-    String begin(List<String> items) {
+    /** Opens an enumeration whose items are ready after that time, and returns its context. */
+    String begin(List<String> items, Duration wait) {
         expire();
         if (open.size() >= OPEN_MAX) {
             throw new WsmanFault("w:QuotaLimit", false, 2150859173L, 0, "Too many enumerations are open.");
         }
         String context = "uuid:" + UUID.randomUUID();
-        open.put(context, new Open(items, clock.instant().plus(IDLE_MAX)));
+        open.put(context, new Open(items, clock.instant().plus(wait)));
         return context;
     }
 
@@ -53,6 +55,13 @@ final class Enumerations {
         Optional<Open> found = Optional.ofNullable(open.get(context));
         found.ifPresent(each -> each.expiresAt = clock.instant().plus(IDLE_MAX));
         return found.map(each -> each.items);
+    }
+
+    Duration untilReady(String context) {
+        return Optional.ofNullable(open.get(context))
+                .map(each -> Duration.between(clock.instant(), each.readyAt))
+                .filter(wait -> !wait.isNegative())
+                .orElse(Duration.ZERO);
     }
 
     void end(String context) {

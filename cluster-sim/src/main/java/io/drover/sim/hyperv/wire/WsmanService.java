@@ -129,16 +129,38 @@ public final class WsmanService {
 
     private Answer answer(SoapRequest request, String messageId) {
         try {
-            SoapResponse response = missing.filter(handle(request));
-            if (!misbehaviours.has(Misbehaviour.SLOW_PROVIDER)) {
-                checkSize(request, response.envelope());
-                return now(response);
+            Duration wait = untilRows(request);
+            if (wait.compareTo(request.timeout()) <= 0) {
+                SoapResponse response = missing.filter(handle(request));
+                if (!misbehaviours.has(Misbehaviour.SLOW_PROVIDER)) {
+                    checkSize(request, response.envelope());
+                    return new Answer(response.status(), response.envelope(), wait);
+                }
             }
         } catch (LateCall call) {
             call.outlast(request.timeout());
         }
         SoapResponse late = SoapResponse.fault(WsmanFault.timedOut(), messageId, language);
         return new Answer(late.status(), late.envelope(), request.timeout());
+    }
+
+    /** Returns how long a request waits for a slow class. A plain enumeration leaves the wait to its pulls. */
+    private Duration untilRows(SoapRequest request) {
+        return request.body()
+                .map(body -> Xml.is(body, WsmanUris.ENUMERATION, "Pull")
+                        ? enumerations.untilReady(context(body))
+                        : isOptimized(body) ? queryTime(body) : Duration.ZERO)
+                .orElse(Duration.ZERO);
+    }
+
+    private static boolean isOptimized(Element body) {
+        return Xml.child(body, WsmanUris.WSMAN, "OptimizeEnumeration").isPresent();
+    }
+
+    private Duration queryTime(Element body) {
+        return Xml.child(body, WsmanUris.WSMAN, "Filter")
+                .map(filter -> misbehaviours.classes().timeOf(Xml.text(filter)))
+                .orElse(Duration.ZERO);
     }
 
     private SoapResponse refusal(WsmanFault fault, String messageId) {
@@ -248,13 +270,13 @@ public final class WsmanService {
                 .orElse(false);
         Deque<String> items = new ArrayDeque<>(items(found(request, body), wantsReferences));
         StringBuilder xml = new StringBuilder("<n:EnumerateResponse>");
-        if (Xml.child(body, WsmanUris.WSMAN, "OptimizeEnumeration").isPresent()) {
+        if (isOptimized(body)) {
             String first = taken(items, elementsMax(body, WsmanUris.WSMAN), request.envelopeMax());
-            String context = items.isEmpty() ? "" : enumerations.begin(List.copyOf(items));
+            String context = items.isEmpty() ? "" : enumerations.begin(List.copyOf(items), queryTime(body));
             xml.append("<n:EnumerationContext>").append(context).append("</n:EnumerationContext><w:Items>");
             xml.append(first).append("</w:Items>").append(items.isEmpty() ? "<w:EndOfSequence/>" : "");
         } else {
-            String context = enumerations.begin(List.copyOf(items));
+            String context = enumerations.begin(List.copyOf(items), queryTime(body));
             xml.append("<n:EnumerationContext>").append(context).append("</n:EnumerationContext>");
         }
         xml.append("</n:EnumerateResponse>");
@@ -292,6 +314,9 @@ public final class WsmanService {
             throw WsmanFault.filter("A query needs a resource URI that ends in /* and names no class.", 0);
         }
         missing.checkQuery(Xml.text(filter.get()));
+        if (misbehaviours.classes().denies(Xml.text(filter.get()))) {
+            throw WsmanFault.accessDenied();
+        }
         try {
             return new Wql(repository).run(namespace, Xml.text(filter.get()));
         } catch (WqlException e) {
