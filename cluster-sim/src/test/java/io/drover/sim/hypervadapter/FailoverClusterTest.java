@@ -12,9 +12,12 @@ import io.drover.model.node.HealthLevel;
 import io.drover.model.node.HostAspect;
 import io.drover.model.node.HostFinding;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.settings.Signal;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.Priority;
+import io.drover.model.windows.ObservedPart;
+import io.drover.model.windows.PartState;
 import io.drover.model.windows.RoleRemoval;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
@@ -84,6 +87,9 @@ class FailoverClusterTest extends EstateFixture {
         assertThat(owners.preferred()).containsExactly("hv2", "hv1");
         assertThat(owners.possible()).containsExactly("hv1");
         assertThat(RoleRemoval.of(ROLE, owners.resources())).isEqualTo(new RoleRemoval.Allowed(ROLE, GUID));
+        assertThat(management(site.one).readSignal(Signal.OWNERS).parts())
+                .containsExactly(
+                        ObservedPart.of(PartState.ROLE_OWNERS, ROLE, "hv1").withBytes(TwoHosts.MEMORY_MIB << 20, 0));
         assertThat(poll().volumes())
                 .containsExactly(new WindowsCluster.Volume("C:\\ClusterStorage\\Volume1", VolumeState.ONLINE));
         assertThat(smokeTest())

@@ -50,6 +50,7 @@ public final class HypervManagement implements HostManagement {
     private final Connections connections;
     private final Definitions definitions;
     private final FailoverCluster cluster;
+    private final ClusterSignals signals;
     private final Surveyor surveyor;
     private final FileServers fileServers;
     private final DiskHandles disks;
@@ -77,6 +78,7 @@ public final class HypervManagement implements HostManagement {
         this.connections = connections;
         this.definitions = definitions;
         this.cluster = new FailoverCluster(calls);
+        this.signals = new ClusterSignals(calls, inventory::systems);
         this.surveyor = new Surveyor(calls, inventory, connections, cluster, isTestingReplica);
         this.fileServers = fileServers;
         this.disks = new DiskHandles(parts.files());
@@ -249,7 +251,7 @@ public final class HypervManagement implements HostManagement {
 
     @Override
     public SignalReading readSignal(Signal signal) {
-        return SignalReading.unknown(signal, "Drover does not read it");
+        return signals.read(signal);
     }
 
     @Override
