@@ -69,6 +69,18 @@ public final class ConfigProblems {
         found.add(new ConfigProblem(file, place.line(), place.column(), shortened(key), shortened(what), expected));
     }
 
+    /**
+     * Aborts the read before one more thing of a kind exceeds its limit.
+     *
+     * @throws ConfigException if the count has reached the limit
+     */
+    void stopAt(int limit, int count, Place place, String things) {
+        if (count >= limit) {
+            add(place, "", "too many " + things, "at most " + limit);
+            throwIfAny();
+        }
+    }
+
     /** A message quotes a value at its beginning, and says at its end what is wrong. */
     private static String shortened(String text) {
         return text.length() <= TEXT_MAX

@@ -54,10 +54,13 @@ final class TableReader {
             parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (token == JsonToken.START_ARRAY) {
+                    problems.stopAt(
+                            YamlReader.ITEMS_MAX, rows.size() - 1, new Place(skipped + rows.size() + 1, 1), "rows");
                     rows.add(new ArrayList<>());
                 } else if (token == JsonToken.VALUE_STRING) {
                     List<Scalar> row = rows.get(rows.size() - 1);
                     Place place = new Place(skipped + rows.size(), row.size() + 1);
+                    problems.stopAt(YamlReader.KEYS_MAX, row.size(), place, "columns");
                     row.add(new Scalar(place, parser.getText().replaceAll("^\\h+|(?<!\\h)\\h++$", "")));
                 }
             }

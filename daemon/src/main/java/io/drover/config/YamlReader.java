@@ -27,7 +27,13 @@ import java.util.stream.Collectors;
  */
 public final class YamlReader {
     private static final int NESTING_MAX = 50;
-    private static final int KEYS_MAX = 1000;
+
+    /** The most keys of a mapping, and columns of a table. */
+    static final int KEYS_MAX = 1000;
+
+    /** The most documents of a file, items of a list, and rows of a table. */
+    static final int ITEMS_MAX = 40_000;
+
     private static final Pattern PLACE = Pattern.compile("line (\\d{1,9}), column (\\d{1,9})");
 
     private final ConfigProblems problems;
@@ -67,6 +73,7 @@ public final class YamlReader {
     private List<YamlNode> documents() throws IOException {
         List<YamlNode> documents = new ArrayList<>();
         for (JsonToken first = parser.nextToken(); first != null; first = parser.nextToken()) {
+            problems.stopAt(ITEMS_MAX, documents.size(), place(), "documents");
             documents.add(node(first, ""));
         }
         return documents;
@@ -91,6 +98,7 @@ public final class YamlReader {
         Place place = place();
         List<YamlNode> items = new ArrayList<>();
         for (JsonToken token = parser.nextToken(); token != JsonToken.END_ARRAY; token = parser.nextToken()) {
+            problems.stopAt(ITEMS_MAX, items.size(), place(), "items");
             items.add(node(token, path + "[" + items.size() + "]"));
         }
         return new Sequence(place, items);
@@ -100,10 +108,7 @@ public final class YamlReader {
         Place place = place();
         Map<String, Entry> entries = new LinkedHashMap<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
-            if (entries.size() == KEYS_MAX) {
-                problems.add(place(), path, "has more than " + KEYS_MAX + " keys", "fewer");
-                problems.throwIfAny();
-            }
+            problems.stopAt(KEYS_MAX, entries.size(), place(), "keys");
             String key = parser.currentName();
             Place keyPlace = place();
             String keyPath = path.isEmpty() ? key : path + "." + key;

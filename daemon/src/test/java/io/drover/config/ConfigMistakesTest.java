@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -164,8 +166,7 @@ class ConfigMistakesTest {
 
     @Test
     void anotherKindOfFileGetsAShortRefusal() throws IOException {
-        Path table =
-                Files.writeString(folder.resolve("log.csv"), "\n".repeat(50_000) + "a,b\n" + "x,y\n".repeat(50_000));
+        Path table = Files.writeString(folder.resolve("log.csv"), "\n".repeat(50_000) + "a,b\n" + "x,y\n".repeat(1000));
 
         assertThatThrownBy(() -> ConfigFile.readEach(table, "VMs", row -> row.required("name", ValueKind.TEXT)))
                 .hasMessageEndingWith("the rest was not checked (expected: fewer errors)");
@@ -174,6 +175,24 @@ class ConfigMistakesTest {
                 .asString()
                 .contains("has no port")
                 .hasSizeLessThan(1000);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    a.csv  | x;   | rows
+                    a.csv  | x,   | columns
+                    a.yaml | - x; | items
+                    a.yaml | ---; | documents
+                    a.yaml | k#:; | keys
+                    """)
+    void fileWithTooManyPartsIsNotReadToItsEnd(String name, String part, String things) throws IOException {
+        String text = IntStream.range(0, 40_002)
+                .mapToObj(number -> part.replace("#", "" + number).replace(';', '\n'))
+                .collect(Collectors.joining());
+        Path file = Files.writeString(folder.resolve(name), text);
+
+        assertThatThrownBy(() -> ConfigFile.readEach(file, "VMs", row -> row))
+                .hasMessageContaining("too many " + things);
     }
 
     @Test

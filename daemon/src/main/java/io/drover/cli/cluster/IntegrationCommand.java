@@ -173,6 +173,14 @@ public final class IntegrationCommand {
             }
         }
 
+        private static String secretIn(Path file) throws IOException {
+            try {
+                return SecretText.read(file);
+            } catch (SecretText.NoSecretException e) {
+                throw new IOException(file + " " + e.getMessage(), e);
+            }
+        }
+
         private static void put(SetIntegrationRequest.Builder request, List<String> secrets, String typed, String value)
                 throws IOException {
             String key = typed.replaceFirst("(?i)-?file$", "");
@@ -182,7 +190,7 @@ public final class IntegrationCommand {
                     throw new IllegalArgumentException(
                             "others can read a command line (expected: --ask " + key + ", or " + key + "File=FILE)");
                 }
-                request.putSecrets(key, isFile ? SecretText.read(Path.of(value)) : "");
+                request.putSecrets(key, isFile ? secretIn(Path.of(value)) : "");
             } else if (key.equalsIgnoreCase("ca")) {
                 request.putValues(
                         key,
