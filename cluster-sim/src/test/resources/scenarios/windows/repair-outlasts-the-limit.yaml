@@ -1,4 +1,4 @@
-name: a pause that is refused until the limit fails the update, and leaves the node up
+name: a repair that outlasts the limit stops the update, and fails no host
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
@@ -13,7 +13,7 @@ timeline:
   - {at: 20s, startMaintenance: {limit: 2m}}
 until: 8m
 expect:
-  update: {done: [], failed: [node1]}
+  update: {done: [], failed: []}
   nodes: {node1: {state: up}}
   vms: {sql: {node: node1, migrations: 0}}
   windowsNodes: {node1: up}

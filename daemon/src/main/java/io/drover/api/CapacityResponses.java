@@ -29,15 +29,15 @@ public final class CapacityResponses {
         int byRoom = (int)
                 worst.stream().takeWhile(loss -> loss.homeless().isEmpty()).count();
         int byQuorum = Math.max(0, QuorumView.of(view).spare());
+        WindowsClusters windows = new WindowsClusters(view);
         GetCapacityResponse.Builder answer = GetCapacityResponse.newBuilder()
                 .setTolerated(Math.min(byRoom, byQuorum))
                 .setToleratedByRoom(byRoom)
                 .setToleratedByQuorum(byQuorum)
                 .setQuorumUnneeded(QuorumView.isUnneeded(view))
-                .setWindowsRoles(new WindowsClusters(view)
-                        .all().stream()
-                                .mapToInt(cluster -> cluster.roles().size())
-                                .sum())
+                .setWindowsRoles(windows.all().stream()
+                        .mapToInt(cluster -> cluster.roles().size())
+                        .sum())
                 .setSpareHosts(view.settings().placement().spareHosts());
         worst.forEach(loss -> answer.addWorst(toProto(loss)));
         SpareCapacity.lossesOfPlaces(view)
@@ -45,6 +45,10 @@ public final class CapacityResponses {
                         .setPlace(place)
                         .setLoss(toProto(loss))
                         .setKeepsQuorum(QuorumView.survives(view, loss.nodes()))));
+        windows.all().stream()
+                .map(windows::picture)
+                .flatMap(SignalResponses::losses)
+                .forEach(answer::addWindowsLosses);
         addManualRecoveries(answer, view);
         return answer.build();
     }

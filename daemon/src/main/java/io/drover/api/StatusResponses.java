@@ -151,6 +151,8 @@ public final class StatusResponses {
             message.setByWindows(true);
         } else if (outlook.finding() == Validation.Finding.RECOVERABLE_VMS_STAY) {
             message.setOnlyRecoverableVmsStay(true);
+        } else if (outlook.finding() == Validation.Finding.NOT_KNOWN) {
+            message.setNotChecked(true);
         }
         return message.setPossible(outlook.isPossible())
                 .setTarget(outlook.target().map(NodeId::value).orElse(""))

@@ -1,9 +1,11 @@
 package io.drover.api;
 
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
+import io.drover.engine.coordinator.status.WindowsProblems;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.view.WindowsHost;
+import io.drover.engine.coordinator.view.WindowsTurn;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.windows.WindowsCluster;
@@ -24,6 +26,8 @@ final class WindowsResponses {
             shown.getRolesBuilderList()
                     .forEach(role -> role.setHost(hostOf(role.getOwner(), windows))
                             .setMonitored(view.vm(VmId.of(role.getName())).isPresent()));
+            SignalResponses.addTo(
+                    shown, windows.picture(cluster), WindowsProblems.notices(view, windows.picture(cluster)));
             status.addWindowsClusters(shown);
         }
         for (NodeStatus.Builder node : status.getNodesBuilderList()) {
@@ -34,13 +38,17 @@ final class WindowsResponses {
     }
 
     private static NodeWindowsStatus.Builder place(WindowsHost host, WindowsCluster seen) {
+        WindowsTurn turn = new WindowsTurn(host);
         NodeWindowsStatus.Builder place = NodeWindowsStatus.newBuilder()
                 .setCluster(seen.name())
                 .setNode(seen.self())
                 .setState(seen.ownState().text())
                 .setTrouble(seen.trouble())
                 .setPausedByDrover(host.host().record().windowsPause().isPresent())
-                .setUpdateHoldup(host.updateHoldup().orElse(""))
+                .setUpdateHoldup(turn.holdup().orElse(""))
+                .setUpdateAwaitsReading(turn.awaitsReading())
+                .setAwaitedRepair(turn.awaitedRepair().orElse(""))
+                .setDrainFutility(turn.futility().orElse(""))
                 .setRefusal(WindowsDrains.refusal(host.view(), host.host().id()).orElse(""));
         host.windows().of(host.host()).ifPresent(cluster -> {
             place.setCluster(cluster.name())
@@ -49,6 +57,10 @@ final class WindowsResponses {
                     .filter(role -> role.owner().equalsIgnoreCase(seen.self()))
                     .forEach(role -> place.addRoles(role.name()));
         });
+        host.windows()
+                .clearance(host.host())
+                .ifPresent(clearance -> place.setCanBeEmptied(SignalResponses.toProto(clearance.canBeEmptied()))
+                        .setMayGoDown(SignalResponses.toProto(clearance.mayGoDown())));
         return place;
     }
 

@@ -1,6 +1,7 @@
 package io.drover.api.maintenance;
 
 import io.drover.engine.maintenance.ClusterSnapshot;
+import io.drover.engine.maintenance.Holdup;
 import io.drover.engine.maintenance.PatchGuard;
 import io.drover.model.Labelled;
 import io.drover.model.NodeId;
@@ -26,6 +27,7 @@ import io.drover.proto.v1.HealthLevel;
 import io.drover.proto.v1.LeaseState;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.NodeUpdateStatus;
+import io.drover.proto.v1.NodeWindowsStatus;
 import io.drover.proto.v1.OperationKind;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
@@ -113,8 +115,17 @@ public final class ClusterSnapshots {
                 node.hasRollingUpdate() ? Optional.of(update(node.getRollingUpdate())) : Optional.empty(),
                 failback,
                 node.getOtherVmsList(),
-                given(node.getWindows().getUpdateHoldup()),
-                given(node.getWindows().getRefusal()));
+                inWindows(node.getWindows()));
+    }
+
+    private static ClusterSnapshot.InWindows inWindows(NodeWindowsStatus host) {
+        Holdup.Kind kind = host.getUpdateAwaitsReading() ? Holdup.Kind.READING : Holdup.Kind.QUORUM;
+        return new ClusterSnapshot.InWindows(
+                given(host.getUpdateHoldup()).map(why -> new Holdup(kind, why)),
+                given(host.getDrainFutility()),
+                given(host.getRefusal()),
+                given(host.getAwaitedRepair()),
+                host.getRolesList());
     }
 
     /** A host that shuts down has no drain, or one in the cluster's own name, and returns to service by itself. */

@@ -62,11 +62,11 @@ final class MaintenanceRunner {
     List<String> obstacles(List<NodeId> hosts) {
         Stream<String> waits = ClusterSnapshots.of(client.status()).nodes().stream()
                 .filter(node -> hosts.contains(node.id()))
-                .flatMap(node ->
-                        node
-                                .windowsHoldup()
-                                .map(why -> node.id() + ": its update would wait, because " + why)
-                                .stream());
+                .flatMap(node -> node
+                        .windows()
+                        .holdup()
+                        .map(holdup -> node.id() + ": its update would wait, because " + holdup.why())
+                        .stream());
         Stream<String> stays = hosts.stream()
                 .flatMap(node -> calls.tryDrain(node, terms.policy(), terms.limit()).staying().stream()
                         .map(staying -> node + ": " + staying.vm() + " would stay: " + staying.why()));
@@ -180,6 +180,13 @@ final class MaintenanceRunner {
                         end.why(),
                         "drover status",
                         "then: drover rolling-update resume --command C");
+            case REPAIR_UNFINISHED ->
+                throw CommandException.of(
+                        ExitCode.FAILED,
+                        "the rolling update stopped before the storage was repaired",
+                        end.why(),
+                        "drover status",
+                        "to wait longer: drover rolling-update resume --command C");
             case FINISHED, PAUSED, TOO_LATE -> MaintenanceCommand.Status.show(program, client);
             case TOO_MANY_FAILURES -> {
                 MaintenanceCommand.Status.show(program, client);

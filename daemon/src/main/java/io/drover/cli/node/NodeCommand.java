@@ -115,7 +115,8 @@ public final class NodeCommand {
 
         @Option(
                 names = "--force",
-                description = "If a VM cannot be live migrated, shut it down and start it on another host.")
+                description = "If a VM cannot be live migrated, shut it down and start it on another host."
+                        + " In a Windows cluster, also drain although the storage is not whole.")
         private boolean force;
 
         @Mixin

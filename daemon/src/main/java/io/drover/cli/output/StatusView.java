@@ -178,7 +178,10 @@ public final class StatusView {
         if (status.getVmsList().stream().anyMatch(VmStatus::hasReplicaRecovery)) {
             lines.add(line("protection", protection()));
         }
-        status.getWindowsClustersList().forEach(windows -> lines.add(line("windows", WindowsView.summary(windows))));
+        for (WindowsCluster windows : status.getWindowsClustersList()) {
+            lines.add(line("windows", WindowsView.summary(windows)));
+            windows.getNoticesList().forEach(notice -> lines.add(line("note", notice)));
+        }
         for (NodeStatus node : status.getNodesList()) {
             if (node.getOtherVmsCount() > 0) {
                 boolean isSilent = node.getState() == NodeState.NODE_STATE_DOWN

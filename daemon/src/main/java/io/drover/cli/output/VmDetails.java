@@ -51,7 +51,9 @@ public final class VmDetails {
                     "failover",
                     outlook.getPossible()
                             ? StateLabels.failover(outlook)
-                            : (VmProtection.of(vm) == Protection.REPLICA ? "not automatic: " : "not possible: ")
+                            : (VmProtection.of(vm) == Protection.REPLICA
+                                            ? "not automatic: "
+                                            : outlook.getNotChecked() ? "not checked: " : "not possible: ")
                                     + outlook.getWhy());
             details.line("failover time", outlook.hasEstimate() ? EstimateView.summary(outlook.getEstimate()) : "");
         }

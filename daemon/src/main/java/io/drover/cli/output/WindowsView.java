@@ -1,8 +1,13 @@
 package io.drover.cli.output;
 
+import io.drover.model.text.Summaries;
+import io.drover.model.windows.Clearance;
+import io.drover.model.windows.WindowsState;
 import io.drover.proto.v1.NodeWindowsStatus;
 import io.drover.proto.v1.WindowsCluster;
 import io.drover.proto.v1.WindowsClusterPart;
+import io.drover.proto.v1.WindowsNodeLoss;
+import io.drover.proto.v1.WindowsRuling;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -45,14 +50,53 @@ public final class WindowsView {
                 .column("PART")
                 .column("NAME")
                 .column("STATE")
-                .column("OWNER");
+                .column("OWNER")
+                .column("USE");
         rows(table, cluster.getName(), "node", cluster.getNodesList());
         rows(table, cluster.getName(), "volume", cluster.getVolumesList());
+        cluster.getOthersList().forEach(part -> rows(table, cluster.getName(), part.getKind(), List.of(part)));
         rows(table, cluster.getName(), "role", cluster.getRolesList());
         return table.lines(colours);
     }
 
+    /** Renders what the loss of each node would mean for its roles. */
+    public static List<String> losses(List<WindowsNodeLoss> losses, boolean colours) {
+        Table table = new Table()
+                .column("LOSS OF")
+                .numbers("ROLES")
+                .numbers("MEMORY")
+                .column("ALL FAIL OVER")
+                .column("WHY NOT");
+        losses.forEach(loss -> table.row(
+                loss.getNode(),
+                loss.getRoles(),
+                Quantities.bytes(loss.getMemory()),
+                answer(loss.getFailOver()),
+                reasons(loss.getFailOver())));
+        return table.lines(colours);
+    }
+
+    public static Table.Cell answer(WindowsRuling ruling) {
+        Colour colour = switch (WindowsState.parse(ruling.getAnswer(), Clearance.Grade.NOT_CHECKED)) {
+            case YES -> Colour.GREEN;
+            case NOT_CHECKED -> Colour.YELLOW;
+            case NO -> Colour.RED;
+        };
+        return new Table.Cell(ruling.getAnswer(), colour);
+    }
+
+    /** Returns the first reason, and counts the others. */
+    public static String reasons(WindowsRuling ruling) {
+        return Summaries.names(ruling.getReasonsList(), 1);
+    }
+
     private static void rows(Table table, String cluster, String kind, List<WindowsClusterPart> parts) {
-        parts.forEach(part -> table.row(cluster, kind, part.getName(), part.getState(), part.getOwner()));
+        parts.forEach(part -> table.row(cluster, kind, part.getName(), part.getState(), part.getOwner(), use(part)));
+    }
+
+    private static String use(WindowsClusterPart part) {
+        return part.getTotalBytes() == 0
+                ? ""
+                : Quantities.bytes(part.getUsedBytes()) + " of " + Quantities.bytes(part.getTotalBytes());
     }
 }

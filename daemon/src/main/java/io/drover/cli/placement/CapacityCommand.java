@@ -6,6 +6,7 @@ import io.drover.cli.command.BaseCommand;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.RecoveryView;
 import io.drover.cli.output.Table;
+import io.drover.cli.output.WindowsView;
 import io.drover.cli.shell.ExitCode;
 import io.drover.model.text.Summaries;
 import io.drover.proto.v1.GetCapacityRequest;
@@ -22,7 +23,8 @@ import picocli.CommandLine.Command;
         name = "capacity",
         description = {
             "Shows how many simultaneous host failures the cluster can tolerate. Also shows the worst combinations of"
-                    + " failures, the effect of losing a rack or a site, and which VMs are recoverable from replicas.",
+                    + " failures, the effect of losing a rack or a site, and which VMs are recoverable from replicas. For each node of a Windows failover cluster,"
+                    + " shows whether its roles would fit on the others.",
             "Exit code 1: the spare capacity covers fewer host failures than" + " placement.spareHosts requires."
         })
 public final class CapacityCommand extends BaseCommand.Client {
@@ -39,7 +41,10 @@ public final class CapacityCommand extends BaseCommand.Client {
         List<String> lines = new ArrayList<>();
         if (answer.getWindowsRoles() > 0) {
             lines.add("Windows fails over " + Quantities.count(answer.getWindowsRoles(), "role")
-                    + ", by its own quorum and placement; Drover does not check that they would fit");
+                    + ", by its own quorum and placement");
+            lines.add("");
+            lines.addAll(WindowsView.losses(answer.getWindowsLossesList(), colours));
+            lines.add("");
         }
         if (answer.getQuorumUnneeded() && answer.getSpareHosts() == 0) {
             lines.add("no VM depends on Drover's quorum or spare capacity");

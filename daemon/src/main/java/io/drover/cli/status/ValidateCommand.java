@@ -19,6 +19,7 @@ import io.drover.cli.output.WindowsView;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.model.Labelled;
+import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.ObstacleKind;
@@ -40,6 +41,7 @@ import io.drover.proto.v1.RehearsalResult;
 import io.drover.proto.v1.RehearsalServiceGrpc;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmStatus;
+import io.drover.proto.v1.WindowsRuling;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,13 +64,13 @@ import picocli.CommandLine.Parameters;
                     + " be recovered from their replicas. Warns if no voter can see a running host's signs of life.",
             "Exit code 1: a highly available VM cannot fail over, a VM cannot be recovered from its replica, a host"
                     + " cannot be drained of VMs that are not recoverable, a fencing device fails its test, replication is"
-                    + " failing or unknown, a Windows failover cluster has a problem, or no VM would start after a power"
-                    + " failure."
+                    + " failing or unknown, a node is down or has a hardware fault, a Windows failover cluster has a problem,"
+                    + " no VM would start after a power failure, or a failover or drain could not be checked."
         })
 public final class ValidateCommand extends BaseCommand.Client {
     private static final Set<FaultKind> DECISIVE = Set.of(FaultKind.FENCING_DEVICE, FaultKind.NO_COLD_START);
-    private static final Set<FaultKind> OF_WINDOWS =
-            Set.of(FaultKind.WINDOWS_CLUSTER, FaultKind.WINDOWS_CLUSTER_DEGRADED);
+    private static final Set<FaultKind> OF_HOSTS =
+            Set.of(FaultKind.NODE_DOWN, FaultKind.WINDOWS_CLUSTER, FaultKind.WINDOWS_CLUSTER_DEGRADED);
 
     @Parameters(paramLabel = "VM", description = "Check only these VMs, and skip the host checks.")
     private List<String> names = List.of();
@@ -100,8 +102,7 @@ public final class ValidateCommand extends BaseCommand.Client {
                     "upgrade " + status.getCoordinator());
         }
         List<String> problems = FaultMessages.problems(status)
-                .filter(problem ->
-                        DECISIVE.contains(problem.kind()) || (names.isEmpty() && OF_WINDOWS.contains(problem.kind())))
+                .filter(problem -> DECISIVE.contains(problem.kind()) || (names.isEmpty() && isOfHosts(problem)))
                 .map(Fault::text)
                 .toList();
         List<RehearsalResult> rehearsals = names.isEmpty() ? rehearsals(client) : List.of();
@@ -121,6 +122,10 @@ public final class ValidateCommand extends BaseCommand.Client {
                         .allMatch(host ->
                                 host.getDrain().getPossible() || host.getDrain().getOnlyRecoverableVmsStay());
         return isWell && problems.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+    }
+
+    private static boolean isOfHosts(Fault problem) {
+        return OF_HOSTS.contains(problem.kind()) || problem.cause() == Cause.HARDWARE_FAULT;
     }
 
     private static List<FailoverAdvice> adviceFor(List<VmStatus> vms, GetStatusResponse status) {
@@ -197,6 +202,9 @@ public final class ValidateCommand extends BaseCommand.Client {
         for (NodeStatus host : hosts) {
             ObjectNode entry = ofHosts.addObject().put("name", host.getName());
             entry.set("drain", ProtoJson.tree(host.getDrain()));
+            if (host.getWindows().hasMayGoDown()) {
+                entry.set("mayGoDown", ProtoJson.tree(host.getWindows().getMayGoDown()));
+            }
             host.getBlockedProbesList().forEach(entry.putArray("blockedProbes")::add);
         }
         problems.forEach(tree.putArray("problems")::add);
@@ -225,10 +233,12 @@ public final class ValidateCommand extends BaseCommand.Client {
             lines.addAll(summary(vms, status));
         }
         if (names.isEmpty()) {
-            status.getWindowsClustersList()
-                    .forEach(windows -> lines.add("Windows cluster " + WindowsView.summary(windows)));
+            status.getWindowsClustersList().forEach(windows -> {
+                lines.add("Windows cluster " + WindowsView.summary(windows));
+                windows.getNoticesList().forEach(notice -> lines.add(Printable.line("note: " + notice)));
+            });
         }
-        for (Table table : List.of(vmTable(vms), hostTable(hosts))) {
+        for (Table table : List.of(vmTable(vms), hostTable(hosts), rebootTable(hosts))) {
             if (!table.isEmpty()) {
                 lines.add("");
                 lines.addAll(table.lines(program().printer().colours()));
@@ -306,6 +316,18 @@ public final class ValidateCommand extends BaseCommand.Client {
         return table;
     }
 
+    private static Table rebootTable(List<NodeStatus> hosts) {
+        Table table =
+                new Table().column("NODE").column("MAY GO DOWN ONCE DRAINED").column("WHY NOT");
+        for (NodeStatus host : hosts) {
+            if (host.getWindows().hasMayGoDown()) {
+                WindowsRuling ruling = host.getWindows().getMayGoDown();
+                table.row(host.getName(), WindowsView.answer(ruling), WindowsView.reasons(ruling));
+            }
+        }
+        return table;
+    }
+
     private static List<String> blockedProbes(NodeStatus host) {
         List<String> addresses = host.getBlockedProbesList();
         String ports = addresses.stream()
@@ -324,6 +346,9 @@ public final class ValidateCommand extends BaseCommand.Client {
     }
 
     private static Table.Cell answer(Outlook outlook, String yes) {
+        if (outlook.getNotChecked()) {
+            return new Table.Cell("not checked", Colour.YELLOW);
+        }
         return outlook.getPossible() ? new Table.Cell(yes, Colour.GREEN) : new Table.Cell("no", Colour.RED);
     }
 }

@@ -65,8 +65,7 @@ public sealed interface ClusterSnapshot {
                             Optional.empty(),
                             Optional.empty(),
                             List.of(),
-                            Optional.empty(),
-                            Optional.empty()));
+                            InWindows.NONE));
         }
     }
 
@@ -92,8 +91,6 @@ public sealed interface ClusterSnapshot {
      * @param update empty unless the coordinator knows that a rolling update has drained it
      * @param failback the running operation that moves its VMs back
      * @param otherVms the VMs that run there and are not in the cluster
-     * @param windowsHoldup why its Windows cluster cannot spare it, worded to follow "because"
-     * @param windowsRefusal why that cluster refuses to pause or resume it, worded likewise
      */
     record Node(
             NodeId id,
@@ -107,10 +104,32 @@ public sealed interface ClusterSnapshot {
             Optional<Update> update,
             Optional<OperationId> failback,
             List<String> otherVms,
-            Optional<String> windowsHoldup,
-            Optional<String> windowsRefusal) {
+            InWindows windows) {
         public Node {
             otherVms = List.copyOf(otherVms);
+        }
+    }
+
+    /**
+     * What a host's Windows cluster means for its turn. The texts are worded to follow "because".
+     *
+     * @param holdup why that cluster cannot spare it
+     * @param futility why no drain of it could complete
+     * @param refusal why that cluster refuses to pause or resume it
+     * @param repair why the storage is not known to be whole after its resume
+     * @param roles the names of its roles
+     */
+    record InWindows(
+            Optional<Holdup> holdup,
+            Optional<String> futility,
+            Optional<String> refusal,
+            Optional<String> repair,
+            List<String> roles) {
+        public static final InWindows NONE =
+                new InWindows(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+
+        public InWindows {
+            roles = List.copyOf(roles);
         }
     }
 

@@ -15,6 +15,10 @@ public record Holdup(Kind kind, String why) {
         CAPACITY,
         /** The voters or the Windows cluster need the host. */
         QUORUM,
+        /** Something about the Windows cluster is not known yet. */
+        READING,
+        /** The storage of the Windows cluster is not whole again after the last host. */
+        REPAIR,
         /** The host is down, out of contact or shutting down. */
         HOST,
         /** The host's agent does not answer about a command. */

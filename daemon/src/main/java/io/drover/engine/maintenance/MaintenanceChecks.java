@@ -35,9 +35,10 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
         }
         return lackOfRoom(vm -> vm.cause() == Cause.NO_CAPACITY)
                 .or(this::lackOfQuorum)
-                .or(() -> host().windowsHoldup().map(why -> new Holdup(Kind.QUORUM, why)))
+                .or(() -> host().windows().holdup().filter(holdup -> holdup.kind() != Kind.READING))
                 .or(this::lackOfHosts)
-                .or(this::lackOfHealthyHosts);
+                .or(this::lackOfHealthyHosts)
+                .or(() -> host().windows().holdup());
     }
 
     /** Returns whether the host is down, out of contact or shutting down. */
@@ -112,6 +113,9 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
 
     /** Returns why a drain could never complete, so that the other VMs need not leave and return. */
     Optional<String> futility(StepResult.Tried dryRun, DrainPolicy policy) {
+        if (host().windows().futility().isPresent()) {
+            return host().windows().futility();
+        }
         List<String> unmoved = unmovedVms();
         for (StepResult.Staying staying : dryRun.staying()) {
             String text = "VM " + staying.vm() + " would stay, because " + staying.why();
@@ -131,12 +135,14 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
         return Optional.empty();
     }
 
-    /** Returns the host's VMs that Drover does not move. */
+    /** Returns the host's VMs that neither Drover nor Windows moves. */
     private List<String> unmovedVms() {
         Stream<String> watched = cluster.vms().stream()
                 .filter(vm -> vm.watchedOn().equals(Optional.of(node)))
                 .map(ClusterSnapshot.Vm::name);
-        return Stream.concat(host().otherVms().stream(), watched).toList();
+        return Stream.concat(host().otherVms().stream(), watched)
+                .filter(vm -> !host().windows().roles().contains(vm))
+                .toList();
     }
 
     /** Returns whether the host's drain has completed, and no VM runs there that the policy does not allow. */

@@ -57,6 +57,8 @@ public sealed interface MaintenanceStep {
         SUSPECT_HOST,
         /** The cluster could not spare the current host within the limit. */
         HOST_IS_NEEDED,
+        /** The last host works, but the storage was not whole again within the limit. */
+        REPAIR_UNFINISHED,
         /** The end time has passed. */
         TOO_LATE,
         /** Somebody has cancelled the run, or taken it over. */

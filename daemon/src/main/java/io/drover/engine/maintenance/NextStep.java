@@ -49,6 +49,12 @@ public final class NextStep {
     /** How long a holdup that {@linkplain Kind#mayBeBrief may be brief} is waited out with the host drained. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
+    /** How long a drained host waits for a reading. Storage queries can take four minutes after a reboot. */
+    private static final Duration READING_MAX = Duration.ofMinutes(5);
+
+    /** A wait for a reading is part of every turn, and is told only after this time. */
+    private static final Duration READING_USUALLY = Duration.ofMinutes(1);
+
     private final MaintenanceFacts facts;
     private final MaintenanceTerms terms;
     private final List<String> notes = new ArrayList<>();
@@ -234,7 +240,7 @@ public final class NextStep {
 
     /** The drain has its own deadline, so a refusal is only reported. */
     private MaintenanceStep follow(OperationId drain) {
-        Optional<String> refusal = host().windowsRefusal();
+        Optional<String> refusal = host().windows().refusal();
         Optional<String> told = run.last() instanceof Follow ? run.refusal() : Optional.empty();
         if (!refusal.equals(told)) {
             notes.add(node() + refusal.map(why -> ": waiting, because " + why).orElse(": draining"));
@@ -263,7 +269,9 @@ public final class NextStep {
     }
 
     private MaintenanceStep giveWay(Holdup holdup) {
-        if (run.record().stage() == Stage.WAITING) {
+        if (run.record().stage() == Stage.WAITING
+                || (holdup.kind() == Kind.READING
+                        && waited(holdup).compareTo(TimeOrder.shorter(READING_MAX, terms.limit())) < 0)) {
             return await(holdup);
         } else if (holdup.kind().mayBeBrief()
                 && waited(holdup).compareTo(TimeOrder.shorter(GRACE, terms.limit())) < 0) {
@@ -333,7 +341,7 @@ public final class NextStep {
     private MaintenanceStep comeBack() {
         Optional<Shortfall> shortfall = checks().shortfall(terms.reboots());
         if (shortfall.isEmpty()) {
-            return returnToService().orElseGet(this::succeed);
+            return returnToService().or(this::awaitLastRepair).orElseGet(this::succeed);
         } else if (shortfall.get().isFinal()) {
             return doesNotWork(shortfall.get().why());
         } else if (cluster().isStopped() && !checks().isAway()) {
@@ -341,6 +349,15 @@ public final class NextStep {
         }
         return awaitFailback()
                 .orElseGet(() -> await(new Holdup(Kind.RETURN, shortfall.get().why())));
+    }
+
+    /** The repair after any other host holds up the next turn. A host that stays paused may keep its disks out. */
+    private Optional<MaintenanceStep> awaitLastRepair() {
+        return host().windows()
+                .repair()
+                .filter(unused ->
+                        run.record().pending().size() == 1 && host().pause().isEmpty())
+                .map(why -> await(new Holdup(Kind.REPAIR, why)));
     }
 
     private MaintenanceStep doesNotWork(String why) {
@@ -370,7 +387,9 @@ public final class NextStep {
             return giveUp(holdup);
         }
         Waiting waiting = run.waiting().orElseThrow();
-        boolean isExpected = run.record().stage() != Stage.WAITING && waited.compareTo(GRACE) < 0;
+        boolean isExpected = holdup.kind() == Kind.READING
+                ? waited.compareTo(READING_USUALLY) < 0
+                : run.record().stage() != Stage.WAITING && waited.compareTo(GRACE) < 0;
         // Each note is stored, and a figure such as an age changes at every step.
         String reason = FIGURE.matcher(holdup.why()).replaceAll("");
         if (!reason.equals(waiting.reported())
@@ -394,7 +413,8 @@ public final class NextStep {
     private MaintenanceStep giveUp(Holdup holdup) {
         return switch (holdup.kind()) {
             case COORDINATOR -> new End(Ending.CALL_FAILED, holdup.why());
-            case ADMINISTRATOR, CAPACITY, QUORUM -> new End(Ending.HOST_IS_NEEDED, holdup.why());
+            case ADMINISTRATOR, CAPACITY, QUORUM, READING -> new End(Ending.HOST_IS_NEEDED, holdup.why());
+            case REPAIR -> new End(Ending.REPAIR_UNFINISHED, node() + " is updated, but " + holdup.why());
             case HOST -> notDrained(holdup.why());
             case AGENT -> fail("the command has no result, because " + holdup.why() + "; it stays drained");
             case RETURN -> doesNotWork(holdup.why());

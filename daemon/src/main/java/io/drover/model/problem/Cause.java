@@ -114,6 +114,28 @@ public enum Cause implements Labelled {
     /** A Cluster Shared Volume cannot be read or written. */
     VOLUME_WITHOUT_ACCESS,
 
+    /** A virtual disk of Storage Spaces Direct is inaccessible, or its pool is read-only. */
+    STORAGE_INACCESSIBLE,
+    /** Storage Spaces Direct lacks a copy of some data. */
+    NO_REDUNDANCY,
+    /** A pool or its disks are not healthy, or were left in maintenance mode. */
+    POOL_FAULT,
+    /** The witness of a Windows cluster is not online, and only two nodes vote. */
+    NEEDED_WITNESS_FAILED,
+    /** The witness of a Windows cluster is not online, and more nodes vote. */
+    WITNESS_FAILED,
+    /** A Windows cluster of two nodes has no witness. */
+    NO_WITNESS,
+    /** A Windows cluster runs with forced quorum. */
+    WINDOWS_QUORUM_FORCED,
+    /** A Cluster Shared Volume is over 90 % full. */
+    VOLUME_FULL,
+    /** A network of a Windows cluster, or an interface in it, is not up. */
+    NETWORK_FAULT,
+    /** A group of a Windows cluster that is no VM has failed. */
+    GROUP_FAILED,
+    /** The storage of a Windows cluster, or the witness of two nodes, has been unreadable for ten minutes. */
+    SIGNAL_UNREADABLE,
     /** The list of problems is cut short here. */
     TOO_MANY;
 

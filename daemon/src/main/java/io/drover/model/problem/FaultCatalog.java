@@ -506,6 +506,23 @@ public final class FaultCatalog {
                 "see the role's critical events in Failover Cluster Manager, fix the cause, and start the role there";
             case CHECK_VOLUME ->
                 "check the storage and the paths to it; to see each node's access: Get-ClusterSharedVolumeState";
+            case CHECK_POOL -> "find what is not healthy, and replace failed disks: Get-VirtualDisk; Get-PhysicalDisk";
+            case AWAIT_REPAIR ->
+                "keep all nodes up and resumed until the repair has ended; if it does not advance: Get-StorageJob;"
+                        + " Get-PhysicalDisk";
+            case END_STORAGE_MAINTENANCE ->
+                "if nobody works on them: Get-StorageFaultDomain -Type StorageScaleUnit | Disable-StorageMaintenanceMode";
+            case CHECK_WINDOWS_WITNESS ->
+                "check that the nodes reach its share, disk or cloud account, and bring it online:"
+                        + " (Get-ClusterQuorum).QuorumResource | Start-ClusterResource";
+            case ADD_WINDOWS_WITNESS -> "add a file share, disk or cloud witness: Set-ClusterQuorum";
+            case START_WINDOWS_NODES ->
+                "start the missing nodes where they can reach the others, each with: Start-ClusterNode -PreventQuorum";
+            case FREE_VOLUME_SPACE -> "delete old checkpoints, move disks to another volume, or extend it";
+            case CHECK_WINDOWS_NETWORK ->
+                "check the cables, switches and adapters of the interfaces that are not up: Get-ClusterNetworkInterface";
+            case CHECK_SIGNAL ->
+                "fix that cause; if Drover misreads a sound cluster, add the signal to the setting health.ignoredSignals";
             case RESUME_MAINTENANCE ->
                 "to continue: drover rolling-update resume; to end the rolling update: drover rolling-update cancel";
             case RENEW_CREDENTIALS ->

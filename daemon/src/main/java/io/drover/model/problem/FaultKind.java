@@ -122,7 +122,7 @@ public enum FaultKind implements Labelled {
     /** A node's Windows cluster does not answer, or has not resumed it. */
     WINDOWS_CLUSTER(Severity.WARNING, FaultRemedy.NONE),
 
-    /** A Windows cluster has a node that is out, a failed role, or a volume without access. The cause says which. */
+    /** A node, role, volume, network, the witness or the storage of a Windows cluster has a fault. The cause says which. */
     WINDOWS_CLUSTER_DEGRADED(Severity.WARNING, FaultRemedy.CHECK_WINDOWS_NODE),
     /** The coordinator cannot read a record. */
     UNREADABLE_RECORD(Severity.WARNING, FaultRemedy.UPGRADE),

@@ -54,6 +54,24 @@ public enum FaultRemedy implements Labelled {
     /** Check the storage behind a Cluster Shared Volume. */
     CHECK_VOLUME,
 
+    /** Find the disks of Storage Spaces Direct that are not healthy. */
+    CHECK_POOL,
+    /** Keep all nodes of a Windows cluster up until its storage is repaired. */
+    AWAIT_REPAIR,
+    /** Take a node's disks out of storage maintenance mode. */
+    END_STORAGE_MAINTENANCE,
+    /** Bring the witness of a Windows cluster online. */
+    CHECK_WINDOWS_WITNESS,
+    /** Give a Windows cluster a witness. */
+    ADD_WINDOWS_WITNESS,
+    /** Start the missing nodes of a Windows cluster whose quorum was forced. */
+    START_WINDOWS_NODES,
+    /** Free space on a Cluster Shared Volume, or extend it. */
+    FREE_VOLUME_SPACE,
+    /** Check the interfaces of a Windows cluster's network. */
+    CHECK_WINDOWS_NETWORK,
+    /** Find out why a signal cannot be read, or ignore it. */
+    CHECK_SIGNAL,
     /** Install a newer release. */
     UPGRADE,
 

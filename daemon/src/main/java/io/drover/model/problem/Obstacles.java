@@ -311,14 +311,6 @@ public final class Obstacles {
                 .holding(vm.id());
     }
 
-    public static Obstacle noOtherWindowsNode() {
-        return of(
-                ObstacleKind.CLUSTER_ROLE,
-                "",
-                "Windows fails it over, but no other node of its Windows cluster is known to be up",
-                "drover status");
-    }
-
     public static Obstacle watched(VmId vm) {
         return of(ObstacleKind.WATCHED, "", "it is only monitored", MOVE_BY_HAND)
                 .holding(vm);

@@ -70,7 +70,7 @@ public final class WindowsFaults {
         return Stream.concat(cluster.roles().stream(), cluster.otherRoles().stream());
     }
 
-    private static Fault fault(WindowsCluster cluster, String part, Cause cause, String text) {
+    static Fault fault(WindowsCluster cluster, String part, Cause cause, String text) {
         return Fault.of(FaultKind.WINDOWS_CLUSTER_DEGRADED, part + " of " + cluster.name(), Printable.line(text))
                 .because(cause);
     }
@@ -81,7 +81,7 @@ public final class WindowsFaults {
             case ROLE_FAILED ->
                 count == 1 ? "The " + lead.subject() + " has failed" : count + " Windows roles have failed";
             case VOLUME_WITHOUT_ACCESS -> "The " + lead.subject() + " is inaccessible";
-            default -> "The Windows " + lead.subject() + " is out of its cluster";
+            default -> SignalFaults.title(lead).orElse("The Windows " + lead.subject() + " is out of its cluster");
         };
     }
 }

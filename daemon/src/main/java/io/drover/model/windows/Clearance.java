@@ -51,18 +51,7 @@ public record Clearance(List<Concern> concerns, List<RoleFit> roles) {
 
     /** Returns whether a drain is safe, and would move all roles. */
     public Ruling canBeEmptied() {
-        Stream<Concern> ofRoles = roles.stream()
-                .flatMap(fit -> fit.concern().stream()
-                        .map(concern -> new Concern(
-                                concern.kind(),
-                                concern.part(),
-                                "role " + fit.role().name()
-                                        + (concern.kind().onDrain() == ConcernKind.Effect.UNCHECKED
-                                                ? " may stay: "
-                                                : " would stay: ")
-                                        + concern.why(),
-                                concern.isLasting())));
-        return ruling(Stream.concat(concerns.stream(), ofRoles), ConcernKind::onDrain);
+        return ruling(Stream.concat(concerns.stream(), ofRoles("stay")), ConcernKind::onDrain);
     }
 
     /** Returns whether the cluster keeps its quorum and its data if the node shuts down now, once it is empty. */
@@ -73,6 +62,20 @@ public record Clearance(List<Concern> concerns, List<RoleFit> roles) {
     /** Returns whether Windows could start one of the node's roles elsewhere if the node failed now. */
     public Ruling failsOver(RoleFit role) {
         return ruling(Stream.concat(role.concern().stream(), concerns.stream()), ConcernKind::onFailover);
+    }
+
+    /** Returns whether Windows could start all of the node's roles elsewhere if the node failed now. */
+    public Ruling allFailOver() {
+        return ruling(Stream.concat(concerns.stream(), ofRoles("stay down")), ConcernKind::onFailover);
+    }
+
+    private Stream<Concern> ofRoles(String fate) {
+        return roles.stream()
+                .flatMap(fit -> fit.concern().stream().map(concern -> {
+                    String verb = concern.kind() == ConcernKind.ROLE_UNKNOWN ? " may " : " would ";
+                    String why = "role " + fit.role().name() + verb + fate + ": " + concern.why();
+                    return new Concern(concern.kind(), concern.part(), why, concern.isLasting());
+                }));
     }
 
     /** Returns the concerns of the whole cluster that have one of these effects on a drain. */

@@ -3,6 +3,7 @@ package io.drover.model.windows;
 import io.drover.model.settings.IgnoredSignals;
 import io.drover.model.settings.Signal;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +13,13 @@ import java.util.stream.Stream;
 
 /**
  * All that is known of one Windows failover cluster. Of its members' readings, the worst counts. Immutable.
- *
- * @param cluster has the roles of all its nodes
- * @param members the nodes that take part in it and answer
- * @param pausedByDrover the nodes whose pause Drover has asked for
  */
-public record WindowsPicture(
-        WindowsCluster cluster, List<Member> members, List<String> pausedByDrover, IgnoredSignals ignored) {
+public final class WindowsPicture {
+    private final WindowsCluster cluster;
+    private final List<Member> members;
+    private final List<String> pausedByDrover;
+    private final IgnoredSignals ignored;
+    private final Map<Signal, List<ObservedPart>> parts = new EnumMap<>(Signal.class);
 
     /** What one node has read, and how many bytes of memory it has left for more guests. */
     public record Member(String node, long freeBytes, List<SignalReport> signals) {
@@ -27,21 +28,54 @@ public record WindowsPicture(
         }
     }
 
-    public WindowsPicture {
-        members = List.copyOf(members);
-        pausedByDrover = List.copyOf(pausedByDrover);
+    /**
+     * Merges the readings.
+     *
+     * @param cluster has the roles of all its nodes
+     * @param members the nodes that take part in it and answer
+     * @param pausedByDrover the nodes whose pause Drover has asked for
+     */
+    public WindowsPicture(
+            WindowsCluster cluster, List<Member> members, List<String> pausedByDrover, IgnoredSignals ignored) {
+        this.cluster = cluster;
+        this.members = List.copyOf(members);
+        this.pausedByDrover = List.copyOf(pausedByDrover);
+        this.ignored = ignored;
+        for (Signal signal : Signal.values()) {
+            parts.put(signal, merged(signal));
+        }
+    }
+
+    public WindowsCluster cluster() {
+        return cluster;
+    }
+
+    public List<Member> members() {
+        return members;
+    }
+
+    public List<String> pausedByDrover() {
+        return pausedByDrover;
+    }
+
+    public IgnoredSignals ignored() {
+        return ignored;
     }
 
     /** Returns the parts that any member has found, each once for each of its states. */
     public List<ObservedPart> parts(Signal signal) {
-        Map<List<Object>, ObservedPart> parts = new LinkedHashMap<>();
+        return parts.getOrDefault(signal, List.of());
+    }
+
+    private List<ObservedPart> merged(Signal signal) {
+        Map<List<Object>, ObservedPart> found = new LinkedHashMap<>();
         reports(signal)
                 .flatMap(report -> report.reading().parts().stream())
-                .forEach(part -> parts.merge(
+                .forEach(part -> found.merge(
                         List.of(part.state(), part.name()),
                         part,
                         BinaryOperator.maxBy(Comparator.comparingLong(ObservedPart::usedBytes))));
-        return List.copyOf(parts.values());
+        return List.copyOf(found.values());
     }
 
     /** Returns the parts that any member has found in a state. */

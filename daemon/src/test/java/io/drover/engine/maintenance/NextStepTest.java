@@ -55,7 +55,9 @@ class NextStepTest {
     private Optional<Boolean> hasRebooted = Optional.empty();
     private Optional<Shortfall> shortfall = Optional.empty();
     private Optional<OperationId> failback = Optional.empty();
-    private Optional<String> windowsHoldup = Optional.empty();
+    private Optional<Holdup> windowsHoldup = Optional.empty();
+    private Optional<String> futility = Optional.empty();
+    private Optional<String> repair = Optional.empty();
     private Optional<String> windowsRefusal = Optional.empty();
     private Set<NodeId> withoutStorage = Set.of();
     private boolean ownsPause = true;
@@ -80,8 +82,7 @@ class NextStepTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                Optional.empty(),
-                Optional.empty());
+                ClusterSnapshot.InWindows.NONE);
     }
 
     private ClusterSnapshot snapshot() {
@@ -102,8 +103,7 @@ class NextStepTest {
                         : Optional.empty(),
                 failback,
                 List.of(),
-                windowsHoldup,
-                windowsRefusal));
+                new ClusterSnapshot.InWindows(windowsHoldup, futility, windowsRefusal, repair, List.of())));
         ClusterSnapshot.Quorum quorum = new ClusterSnapshot.Quorum(3, Set.of(HV1, HV2, HV3), 1, "");
         return isSeen
                 ? new ClusterSnapshot.Seen(
@@ -267,10 +267,25 @@ class NextStepTest {
 
     @Test
     void noTurnBeginsWhileTheWindowsClusterNeedsTheHost() {
-        windowsHoldup = Optional.of("node HV4 of its Windows cluster is down");
+        windowsHoldup = Optional.of(new Holdup(Holdup.Kind.QUORUM, "node HV4 of its Windows cluster is down"));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isEqualTo(new Wait());
         now += LIMIT.toNanos();
-        assertThat(poll()).isEqualTo(new End(Ending.HOST_IS_NEEDED, windowsHoldup.get()));
+        assertThat(poll())
+                .isEqualTo(new End(Ending.HOST_IS_NEEDED, windowsHoldup.get().why()));
+    }
+
+    @Test
+    void aDrainedHostWaitsQuietlyForAReadingAndThenGoesBackIntoService() {
+        drain = Optional.of(DrainStatus.COMPLETED);
+        windowsHoldup = Optional.of(new Holdup(Holdup.Kind.READING, "it is being read"));
+        assertThat(takeUp(Stage.DRAINING, Reboots.NEVER)).isEqualTo(new Wait());
+        now += Duration.ofSeconds(30).toNanos();
+        assertThat(poll()).isEqualTo(new Wait());
+        assertThat(notes).isEmpty();
+
+        now += Duration.ofMinutes(5).toNanos();
+        poll();
+        assertThat(notes).containsExactly("hv1 goes back into service, because it is being read");
     }
 
     @Test

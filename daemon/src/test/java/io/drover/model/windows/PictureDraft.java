@@ -46,8 +46,9 @@ public final class PictureDraft {
         return with(ObservedPart.of(state, name));
     }
 
-    /** Adds a part, whose state has lasted. */
+    /** Adds or replaces a part, whose state has lasted. */
     public PictureDraft with(ObservedPart part) {
+        parts.removeIf(known -> known.state() == part.state() && known.name().equals(part.name()));
         parts.add(part);
         return this;
     }

@@ -25,6 +25,7 @@ import io.drover.model.problem.Doubt;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.problem.WindowsObstacles;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Phase;
@@ -32,6 +33,7 @@ import io.drover.model.vm.Priority;
 import io.drover.model.vm.Protection;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.Clearance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +61,7 @@ public record Validation(
     public enum Finding {
         POSSIBLE,
 
-        /** It is a role, and its Windows cluster has another node for it. */
+        /** It is a role, and its Windows cluster has a possible owner with the memory for it. */
         BY_WINDOWS,
         /** The VM's own settings say that it does not fail over. */
         OPTED_OUT,
@@ -69,7 +71,7 @@ public record Validation(
         CLUSTER_FORBIDS,
         /** The other hosts lack room, storage, a switch or something else, or cannot tell. Nothing else tells an operator so. */
         HOSTS_LACK,
-        /** A host does not know something, but only since lately, or that is a problem of its own. */
+        /** Something is not known, but only since lately, or that is a problem of its own. */
         NOT_KNOWN
     }
 
@@ -130,7 +132,7 @@ public record Validation(
         for (NodeView node : view.nodes().values()) {
             if (!node.record().witness()) {
                 failovers.putAll(failovers(round, node.id(), losses, estimator, windows));
-                drains.put(node.id(), drain(view, node, moves, new Protections(recoveries)));
+                drains.put(node.id(), drain(view, node, moves, new Protections(recoveries), windows));
             }
         }
         return new Validation(failovers, drains, recoveries);
@@ -192,17 +194,31 @@ public record Validation(
                 .forEach((vm, estimate) -> outlooks.computeIfPresent(vm, (unused, outlook) -> outlook.with(estimate)));
         List<VmRecord> roles = byIsRole.getOrDefault(true, List.of());
         if (!roles.isEmpty()) {
-            Outlook outlook = ofRoles(windows, round.view().node(node).orElseThrow());
-            roles.forEach(role -> outlooks.put(role.id(), outlook));
+            Optional<Clearance> clearance =
+                    windows.clearance(round.view().node(node).orElseThrow());
+            roles.forEach(role -> outlooks.put(role.id(), ofRole(role.id(), clearance)));
         }
         return outlooks;
     }
 
     /** Windows needs neither Drover's quorum nor its consent. */
-    private static Outlook ofRoles(WindowsClusters windows, NodeView host) {
-        return windows.hasOtherNodeUp(host)
-                ? new Outlook(Finding.BY_WINDOWS, Optional.empty(), Optional.empty(), Optional.empty())
-                : Outlook.forbidden(Obstacles.noOtherWindowsNode());
+    private static Outlook ofRole(VmId vm, Optional<Clearance> ofHost) {
+        return ofHost.map(clearance -> clearance.roles().stream()
+                        .filter(fit -> fit.role().vm().equals(vm))
+                        .findFirst()
+                        .map(fit -> objection(clearance.failsOver(fit))
+                                .orElse(new Outlook(
+                                        Finding.BY_WINDOWS, Optional.empty(), Optional.empty(), Optional.empty())))
+                        .orElseGet(() -> Outlook.not(Finding.NOT_KNOWN, WindowsObstacles.unreported())))
+                .orElseGet(() -> Outlook.not(Finding.NOT_KNOWN, WindowsObstacles.unanswered()));
+    }
+
+    private static Optional<Outlook> objection(Clearance.Ruling ruling) {
+        return switch (ruling.grade()) {
+            case YES -> Optional.empty();
+            case NOT_CHECKED -> Optional.of(Outlook.not(Finding.NOT_KNOWN, WindowsObstacles.of(ruling)));
+            case NO -> Optional.of(Outlook.forbidden(WindowsObstacles.of(ruling)));
+        };
     }
 
     private static long preemptible(ClusterView view, NodeId lost, Priority priority) {
@@ -312,11 +328,23 @@ public record Validation(
                 .toList();
     }
 
-    private static Outlook drain(ClusterView view, NodeView node, WhatIf moves, Protections protections) {
-        List<VmRecord> vms = wanted(view, node.id());
-        if (!vms.isEmpty() && !NodeStates.isHeard(node, view.now())) {
+    private static Outlook drain(
+            ClusterView view, NodeView node, WhatIf moves, Protections protections, WindowsClusters windows) {
+        if (!NodeStates.isHeard(node, view.now())) {
             return Outlook.forbidden(Obstacles.outOfContact(node.id()));
         }
+        Optional<Outlook> ofRoles = windows.clearance(node)
+                .map(clearance -> objection(clearance.canBeEmptied()))
+                .orElseGet(() -> Optional.of(Outlook.not(Finding.NOT_KNOWN, WindowsObstacles.unanswered()))
+                        .filter(unused -> WindowsClusters.isMember(node)));
+        if (ofRoles.filter(outlook -> outlook.finding() != Finding.NOT_KNOWN).isPresent()) {
+            return ofRoles.get();
+        }
+        Outlook ofVms = drainOfVms(view, node, moves, protections);
+        return ofVms.finding() == Finding.HOSTS_LACK ? ofVms : ofRoles.orElse(ofVms);
+    }
+
+    private static Outlook drainOfVms(ClusterView view, NodeView node, WhatIf moves, Protections protections) {
         // A dry run asks every host about every VM, which is too slow for all hosts of a large cluster.
         List<Obstacle> staying = moves.placesAllOf(node.id())
                 ? immovable(view, node.id())

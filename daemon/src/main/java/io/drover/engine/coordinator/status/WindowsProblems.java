@@ -1,27 +1,33 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.VmId;
+import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.SignalFaults;
 import io.drover.model.problem.WindowsFaults;
 import io.drover.model.report.NodeReport;
 import io.drover.model.vm.Vitals;
+import io.drover.model.windows.ClusterConcerns;
+import io.drover.model.windows.Concern;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
+import io.drover.model.windows.WindowsPicture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds the problems of the Windows failover clusters that hosts belong to. A host has one at most. Pure. */
-final class WindowsProblems {
+public final class WindowsProblems {
     private WindowsProblems() {}
 
     static List<Fault> of(ClusterView view, WindowsClusters windows) {
@@ -36,6 +42,11 @@ final class WindowsProblems {
                             ? fault.affecting(List.of(), stalled(cluster, windows))
                             : fault)
                     .forEach(problems::add);
+            boolean isUpdating = isUpdating(view);
+            new ClusterConcerns(windows.picture(cluster))
+                    .all()
+                    .forEach(concern ->
+                            SignalFaults.of(concern, cluster, isUpdating).ifPresent(problems::add));
         }
         for (NodeView host : view.nodes().values()) {
             host.report()
@@ -48,6 +59,24 @@ final class WindowsProblems {
                     .ifPresent(problems::add);
         }
         return problems;
+    }
+
+    /** Returns the concerns of a cluster that are no problem, or not yet. */
+    public static List<String> notices(ClusterView view, WindowsPicture picture) {
+        boolean isUpdating = isUpdating(view);
+        return new ClusterConcerns(picture)
+                .all().stream()
+                        .filter(concern -> !SignalFaults.isToldElsewhere(concern.kind())
+                                && SignalFaults.of(concern, picture.cluster(), isUpdating)
+                                        .isEmpty())
+                        .map(Concern::why)
+                        .toList();
+    }
+
+    /** Returns whether a rolling update runs its commands on a host, or reboots it. */
+    private static boolean isUpdating(ClusterView view) {
+        MaintenanceState state = new MaintenanceState(view);
+        return state.isLed() && !state.run().pending().isEmpty() && state.run().stage() == Maintenance.Stage.WORKING;
     }
 
     /** Windows does not say which roles use a volume, but their guests are Paused-Critical when it is gone. */

@@ -57,30 +57,9 @@ public record WindowsHost(ClusterView view, WindowsClusters windows, NodeView ho
                                 + (cluster.trouble().isEmpty() ? "" : ": " + cluster.trouble())));
     }
 
-    /**
-     * Returns why the Windows cluster cannot spare the host for an update. Requiring all nodes is stricter than Windows'
-     * dynamic quorum, and needs no calculation of it.
-     */
+    /** Returns why the Windows cluster cannot spare the host for an update. */
     public Optional<String> updateHoldup() {
-        return absence()
-                .or(() -> windows.of(host).stream()
-                        .flatMap(cluster -> cluster.nodes().stream())
-                        .flatMap(node -> holdup(node).stream())
-                        .findFirst());
-    }
-
-    private Optional<String> holdup(WindowsCluster.Node node) {
-        String name = "node " + node.name() + " of its Windows cluster";
-        if (node.state().isOut()) {
-            return Optional.of(name + " is " + node.state().text());
-        }
-        boolean isPausedByDrover = windows.host(node.name())
-                .flatMap(known -> known.record().windowsPause())
-                .isPresent();
-        // It may be Cluster-Aware Updating that is about to reboot that node.
-        return node.state().isPaused() && !isPausedByDrover
-                ? Optional.of(name + " was paused outside Drover")
-                : Optional.empty();
+        return new WindowsTurn(this).holdup();
     }
 
     /**

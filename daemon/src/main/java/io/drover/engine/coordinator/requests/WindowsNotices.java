@@ -1,0 +1,67 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.PartState;
+import io.drover.model.windows.WindowsPicture;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Tells a person who drains a host what speaks against that in its Windows failover cluster. Pure. */
+final class WindowsNotices {
+    private WindowsNotices() {}
+
+    /** Refuses a drain that could cost data. A rolling update waits instead, and an evacuation never asks. */
+    static Optional<Verdict> unlessSafe(ClusterView view, Request.Drain request, NodeView host, String what) {
+        if (request.isForUpdate() || request.policy().force()) {
+            return Optional.empty();
+        }
+        return new WindowsClusters(view)
+                .clearance(host).stream()
+                        .flatMap(clearance -> clearance.onDrain(ConcernKind.Effect.BLOCKS).stream())
+                        .findFirst()
+                        .map(concern -> Verdicts.refused(
+                                what,
+                                concern.why(),
+                                "wait until the storage is whole: drover status",
+                                "to ask Windows anyway, add --force"));
+    }
+
+    /** Returns the notes of a drain's plan. Those about its roles are {@link MovePreview}'s. */
+    static List<String> ofDrain(ClusterView view, NodeView host) {
+        WindowsClusters windows = new WindowsClusters(view);
+        Stream<String> warnings = windows.clearance(host).stream()
+                .flatMap(
+                        clearance -> clearance
+                                .onDrain(
+                                        ConcernKind.Effect.BLOCKS,
+                                        ConcernKind.Effect.UNCHECKED,
+                                        ConcernKind.Effect.WARNS)
+                                .stream())
+                .filter(concern -> !concern.part().equalsIgnoreCase("node " + WindowsClusters.nameOf(host)))
+                .map(concern -> (concern.kind().onReboot() == ConcernKind.Effect.BLOCKS
+                                ? "do not reboot it yet: "
+                                : "warning: ")
+                        + concern.why());
+        Stream<String> ofStorage = windows.of(host).map(windows::picture).stream()
+                .flatMap(picture -> ofSpacesDirect(picture, WindowsClusters.nameOf(host)));
+        return Stream.concat(warnings, ofStorage).toList();
+    }
+
+    private static Stream<String> ofSpacesDirect(WindowsPicture picture, String node) {
+        if (picture.has(PartState.SPACES_DIRECT_BEFORE_2022)) {
+            String disks = "Get-StorageFaultDomain -Type StorageScaleUnit | Where-Object FriendlyName -eq '"
+                    + node.replace("'", "''") + "' | ";
+            return Stream.of(
+                    "Storage Spaces Direct has one copy less from the host's shutdown until the repair after its return",
+                    "before the shutdown: " + disks + "Enable-StorageMaintenanceMode",
+                    "before the resume: " + disks + "Disable-StorageMaintenanceMode");
+        }
+        return picture.hasSpacesDirect()
+                ? Stream.of("Storage Spaces Direct has one copy less from the drain until the repair after the resume")
+                : Stream.empty();
+    }
+}

@@ -1,0 +1,97 @@
+package io.drover.engine.coordinator.view;
+
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.settings.Signal;
+import io.drover.model.windows.Clearance;
+import io.drover.model.windows.Concern;
+import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.WindowsPicture;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a host's turn of a rolling update has to wait for in its Windows failover cluster. For the host whose turn it is,
+ * only readings that began at the present {@linkplain ReadingOrders occasion} show that all is well. Reasons are worded to
+ * follow "because". Pure.
+ */
+public final class WindowsTurn {
+    /** The signals that can hold a reboot up. */
+    private static final List<Signal> DECISIVE = List.of(Signal.WITNESS, Signal.NETWORKS, Signal.STORAGE, Signal.POOL);
+
+    private final WindowsHost host;
+    private final Optional<Maintenance.Stage> stage;
+    private final String occasion;
+    private final Optional<WindowsPicture> picture;
+    private final Optional<Clearance> clearance;
+
+    public WindowsTurn(WindowsHost host) {
+        this.host = host;
+        occasion = ReadingOrders.of(host.view()).occasion();
+        stage = host.view()
+                .settings()
+                .maintenanceRun()
+                .filter(run -> !occasion.isEmpty() && run.isAt(host.host().id()))
+                .map(Maintenance::stage);
+        picture = host.windows()
+                .of(host.host())
+                .map(host.windows()::picture)
+                .map(all -> stage.isPresent() ? all.at(occasion) : all);
+        clearance = picture.map(known -> Clearance.of(known, WindowsClusters.nameOf(host.host())));
+    }
+
+    /** Returns why the host must not be drained, updated or rebooted now. */
+    public Optional<String> holdup() {
+        return refusal().or(this::awaitedReading);
+    }
+
+    /** Returns whether the {@link #holdup} is only that something is not known yet. */
+    public boolean awaitsReading() {
+        return refusal().isEmpty() && awaitedReading().isPresent();
+    }
+
+    private Optional<String> refusal() {
+        return host.absence().or(() -> whyNotDown(Clearance.Grade.NO));
+    }
+
+    private Optional<String> awaitedReading() {
+        return picture.filter(known ->
+                        stage.isPresent() && !DECISIVE.stream().allMatch(signal -> known.isRead(signal, occasion)))
+                .map(known -> "its Windows cluster is being read again")
+                .or(() -> whyNotDown(Clearance.Grade.NOT_CHECKED))
+                .or(() -> unsettled().filter(unused -> stage.equals(Optional.of(Maintenance.Stage.WAITING))));
+    }
+
+    private Optional<String> whyNotDown(Clearance.Grade grade) {
+        return clearance
+                .map(Clearance::mayGoDown)
+                .filter(ruling -> ruling.grade() == grade)
+                .flatMap(Clearance.Ruling::why);
+    }
+
+    /** Returns why the storage is not known to be whole again after the host's resume. */
+    public Optional<String> awaitedRepair() {
+        return clearance.stream()
+                .flatMap(known -> known.concerns().stream())
+                .filter(concern -> concern.kind().lacksRedundancy())
+                .map(Concern::why)
+                .findFirst()
+                .or(() -> picture.flatMap(known -> known.trouble(Signal.STORAGE))
+                        .map(trouble -> "its storage could not be checked: " + trouble))
+                .or(this::unsettled)
+                .filter(unused -> stage.equals(Optional.of(Maintenance.Stage.RETURNING)));
+    }
+
+    private Optional<String> unsettled() {
+        return picture.filter(known -> !known.isSettled())
+                .map(known -> "a repair of its storage may be about to begin");
+    }
+
+    /** Returns why a drain could never complete. The memory of the other nodes is Windows' to judge, by trying. */
+    public Optional<String> futility() {
+        return clearance.stream()
+                .flatMap(known -> known.canBeEmptied().reasons().stream())
+                .filter(concern -> concern.kind() == ConcernKind.ROLE_PINNED)
+                .map(Concern::why)
+                .findFirst();
+    }
+}

@@ -1,0 +1,81 @@
+package io.drover.model.problem;
+
+import io.drover.model.windows.Concern;
+import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.WindowsCluster;
+import java.util.Optional;
+
+/**
+ * Says which concerns of a Windows failover cluster are problems of the status, and what to do about them. Its nodes,
+ * roles and inaccessible volumes are {@link WindowsFaults}'. Pure.
+ */
+public final class SignalFaults {
+    private SignalFaults() {}
+
+    private record Filing(Cause cause, FaultRemedy remedy) {}
+
+    /**
+     * Returns a concern's fault; empty if it is only shown, or has not lasted.
+     *
+     * @param isUpdating whether an update's command is running, during which no repair can be expected to advance
+     */
+    public static Optional<Fault> of(Concern concern, WindowsCluster cluster, boolean isUpdating) {
+        return filing(concern.kind())
+                .filter(unused -> concern.isLasting() && !(isUpdating && concern.kind() == ConcernKind.REPAIR_STALLED))
+                .map(filing -> WindowsFaults.fault(cluster, concern.part(), filing.cause(), concern.why())
+                        .withRemedy(filing.remedy()));
+    }
+
+    /** Returns whether a concern of this kind is told in another place of the status. */
+    public static boolean isToldElsewhere(ConcernKind kind) {
+        return kind == ConcernKind.NODE_OUT
+                || kind == ConcernKind.NODE_PAUSED
+                || kind == ConcernKind.VOLUME_WITHOUT_ACCESS;
+    }
+
+    private static Optional<Filing> filing(ConcernKind kind) {
+        return switch (kind) {
+            case STORAGE_INACCESSIBLE -> filed(Cause.STORAGE_INACCESSIBLE, FaultRemedy.CHECK_POOL);
+            case REDUNDANCY_LOST, REPAIR_STALLED -> filed(Cause.NO_REDUNDANCY, FaultRemedy.AWAIT_REPAIR);
+            case POOL_DISK_LOST, POOL_WARNING -> filed(Cause.POOL_FAULT, FaultRemedy.CHECK_POOL);
+            case DISKS_LEFT_IN_MAINTENANCE -> filed(Cause.POOL_FAULT, FaultRemedy.END_STORAGE_MAINTENANCE);
+            case NEEDED_WITNESS_FAILED -> filed(Cause.NEEDED_WITNESS_FAILED, FaultRemedy.CHECK_WINDOWS_WITNESS);
+            case WITNESS_FAILED -> filed(Cause.WITNESS_FAILED, FaultRemedy.CHECK_WINDOWS_WITNESS);
+            case NO_WITNESS -> filed(Cause.NO_WITNESS, FaultRemedy.ADD_WINDOWS_WITNESS);
+            case QUORUM_FORCED -> filed(Cause.WINDOWS_QUORUM_FORCED, FaultRemedy.START_WINDOWS_NODES);
+            case VOLUME_FULL -> filed(Cause.VOLUME_FULL, FaultRemedy.FREE_VOLUME_SPACE);
+            case NETWORK_FAULT -> filed(Cause.NETWORK_FAULT, FaultRemedy.CHECK_WINDOWS_NETWORK);
+            case GROUP_FAILED -> filed(Cause.GROUP_FAILED, FaultRemedy.START_ROLE);
+            case NEEDED_SIGNAL_UNKNOWN -> filed(Cause.SIGNAL_UNREADABLE, FaultRemedy.CHECK_SIGNAL);
+            case REDUNDANCY_REDUCED,
+                    VOLUME_WITHOUT_ACCESS,
+                    UNUSED_NETWORK_DOWN,
+                    NODE_OUT,
+                    NODE_PAUSED,
+                    SIGNAL_UNKNOWN,
+                    ROLE_PINNED,
+                    ROLE_WITHOUT_MEMORY,
+                    ROLE_UNKNOWN -> Optional.empty();
+        };
+    }
+
+    private static Optional<Filing> filed(Cause cause, FaultRemedy remedy) {
+        return Optional.of(new Filing(cause, remedy));
+    }
+
+    /** Returns the title of such a fault; empty for any other. */
+    static Optional<String> title(Fault fault) {
+        String part = "The " + fault.subject();
+        return switch (fault.cause()) {
+            case STORAGE_INACCESSIBLE -> Optional.of(part + " cannot be used");
+            case NO_REDUNDANCY -> Optional.of(part + " lacks redundancy");
+            case POOL_FAULT, NETWORK_FAULT -> Optional.of(part + " must be checked");
+            case NEEDED_WITNESS_FAILED, WITNESS_FAILED, GROUP_FAILED -> Optional.of(part + " has failed");
+            case NO_WITNESS -> Optional.of(part + " is missing");
+            case WINDOWS_QUORUM_FORCED -> Optional.of(part + " was forced");
+            case VOLUME_FULL -> Optional.of(part + " is running out");
+            case SIGNAL_UNREADABLE -> Optional.of(part + " cannot be read");
+            default -> Optional.empty();
+        };
+    }
+}

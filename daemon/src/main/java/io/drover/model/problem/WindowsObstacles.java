@@ -1,0 +1,34 @@
+package io.drover.model.problem;
+
+import io.drover.model.text.Summaries;
+import io.drover.model.windows.Clearance;
+import io.drover.model.windows.Concern;
+import java.util.stream.Collectors;
+
+/** Words what a Windows failover cluster has against a drain or a failover. Pure. */
+public final class WindowsObstacles {
+    private WindowsObstacles() {}
+
+    /** Takes a ruling that is no yes. */
+    public static Obstacle of(Clearance.Ruling ruling) {
+        String why = ruling.reasons().stream()
+                .limit(Summaries.NAMES_LISTED)
+                .map(Concern::why)
+                .collect(Collectors.joining("; "));
+        int more = ruling.reasons().size() - Summaries.NAMES_LISTED;
+        return Obstacles.of(
+                ruling.grade() == Clearance.Grade.NO ? ObstacleKind.CLUSTER_ROLE : ObstacleKind.NOT_KNOWN,
+                "",
+                more > 0 ? why + "; and " + more + " more" : why,
+                "drover status");
+    }
+
+    public static Obstacle unanswered() {
+        return Obstacles.of(ObstacleKind.NOT_KNOWN, "", "its Windows cluster does not answer", "drover status");
+    }
+
+    public static Obstacle unreported() {
+        return Obstacles.of(
+                ObstacleKind.NOT_KNOWN, "", "its Windows cluster does not list it on that host", "drover status");
+    }
+}
