@@ -10,6 +10,7 @@ import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.ReplicatedCopy;
 import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationHealth;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
 import io.drover.model.vm.StartAction;
@@ -35,6 +36,7 @@ public final class ReplicationCodec {
                 .setStartAction(copy.startAction().label())
                 .setExtended(copy.isExtended())
                 .setExtendedReplica(copy.isExtendedReplica())
+                .setHypervisorHealth(copy.hypervisorHealth().label())
                 .setTestCopy(copy.hasTestCopy())
                 .setClusterRole(copy.isClusterRole());
         copy.arrivedAt().map(Times::toProto).ifPresent(message::setArrivedAt);
@@ -60,7 +62,9 @@ public final class ReplicationCodec {
                 message.getTestCopy(),
                 message.getClusterRole(),
                 message.hasArrivedAt() ? Optional.of(Times.fromProto(message.getArrivedAt())) : Optional.empty(),
-                message.hasDataAge() ? Optional.of(Times.fromProto(message.getDataAge())) : Optional.empty());
+                message.hasDataAge() ? Optional.of(Times.fromProto(message.getDataAge())) : Optional.empty(),
+                Labelled.find(ReplicationHealth.class, message.getHypervisorHealth())
+                        .orElse(ReplicationHealth.UNKNOWN));
     }
 
     private static StartAction startAction(String label) {

@@ -223,8 +223,8 @@ public enum Assumption {
                     + " drained."),
     WINDOWS_STATES(
             Coverage.SMOKE_TEST,
-            "Nodes, groups and volumes have the documented states. StatusInformation shows an isolated or quarantined"
-                    + " node, and FaultState is a set of flags.",
+            "Nodes, groups and volumes have the documented states. StatusInformation and FaultState are sets of flags,"
+                    + " and only the flags 1 and 2 of the first mean that a node is out.",
             "A state is shown as unknown, and a rolling update waits for such a node."),
     WINDOWS_GROUPS(
             Coverage.SMOKE_TEST,
@@ -235,6 +235,48 @@ public enum Assumption {
             "MSFT_PhysicalDisk lists the whole pool on each node, with the CannotPoolReason \"In a Pool\", and no"
                     + " other failing disk of another node.",
             "One bad disk becomes a hardware fault of every host."),
+    WINDOWS_STORAGE(
+            Coverage.SMOKE_TEST,
+            "With S2DEnabled, each node lists all virtual disks and the clustered pool. A virtual disk has HealthStatus"
+                    + " 1 while a copy is missing or stale, and a repair's name ends in Repair or Regeneration.",
+            "A host may reboot during a repair, or an update waits although the storage is whole."),
+    WINDOWS_SLOW_QUERIES(
+            Coverage.SMOKE_TEST,
+            "A storage query ends within five minutes, and its enumeration outlasts a Pull that times out.",
+            "The storage is unknown, and an update waits."),
+    WINDOWS_WITNESS(
+            Coverage.SMOKE_TEST,
+            "MSCluster_ClusterToQuorumResource names a witness of any kind, whose State is 2 while it works. Without"
+                    + " one, it is empty, and QuorumTypeValue is 1 or 4.",
+            "The witness is unknown, and an update of two nodes waits; or a failed witness is overlooked."),
+    WINDOWS_VOLUME_SPACE(
+            Coverage.SMOKE_TEST,
+            "MSCluster_ClusterSharedVolumeToPartition joins a volume's Name to the Path of a partition, whose sizes are"
+                    + " in megabytes.",
+            "The free space of volumes is unknown."),
+    WINDOWS_NETWORKS(
+            Coverage.SMOKE_TEST,
+            "Cluster networks and interfaces have State 3 while they work, and the documented values otherwise.",
+            "An update waits for a network that works, or overlooks one that has failed."),
+    WINDOWS_POSSIBLE_OWNERS(
+            Coverage.SMOKE_TEST,
+            "GetPossibleOwners lists every node for a resource that nobody has restricted.",
+            "A preview cannot say whether a host can be emptied."),
+    WINDOWS_ROLE_MIGRATION(
+            Coverage.WINDOWS_CLUSTER,
+            "The control code CLUSCTL_RESOURCE_VM_START_MIGRATION, or else MoveToNewNodeParams with the action for a"
+                    + " live migration, moves one role live, also while a pause is refused. A failure leaves an"
+                    + " Msvm_MigrationJob.",
+            "Roles stay on a failing host. Use Move-ClusterVirtualMachineRole -MigrationType Live."),
+    WINDOWS_STORAGE_MAINTENANCE(
+            Coverage.WINDOWS_CLUSTER,
+            "From build 20348 on, a drain puts the node's disks into maintenance mode (OperationalStatus 53270), and"
+                    + " their repair is suspended until the resume.",
+            "An update waits for a repair, or for disks that count as lost, until its time limit."),
+    WINDOWS_ORDERLY_SHUTDOWN(
+            Coverage.WINDOWS_CLUSTER,
+            "Of two nodes without a witness, the one that shuts down in order hands its vote to the other.",
+            "A rolling update stops the Windows cluster and its roles. Configure a witness."),
     WINDOWS_SERVICE_STOPPED(
             Coverage.WINDOWS_CLUSTER,
             "A node whose cluster service is stopped is Down for the other nodes.",
@@ -242,8 +284,7 @@ public enum Assumption {
     WINDOWS_PAUSE_REFUSED(
             Coverage.WINDOWS_CLUSTER,
             "The WMI method Pause is refused during a storage repair, as Suspend-ClusterNode is, and may be repeated.",
-            "A rolling update reboots a host too early, and volumes go offline. Have the update command wait for"
-                    + " Get-StorageJob."),
+            "An evacuation during a repair pauses the node, and from Windows Server 2022 on takes its disks out."),
     WINDOWS_PAUSE_KEPT(
             Coverage.WINDOWS_CLUSTER,
             "A paused node is still paused after its reboot.",

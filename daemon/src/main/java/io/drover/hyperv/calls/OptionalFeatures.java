@@ -44,6 +44,7 @@ public final class OptionalFeatures {
             entry("Msvm_NumaNode", "capacity per NUMA node"),
             entry("Msvm_PartitionableGpu", "placement of VMs with GPU partitions"),
             entry("Msvm_ReplicationRelationship", "Hyper-V Replica monitoring"),
+            entry("Msvm_ReplicationRelationship.ReplicationHealth", "Hyper-V's health check before a planned failover"),
             entry("Msvm_ReplicationServiceSettingData", "Hyper-V Replica monitoring"),
             entry("Msvm_ReplicationSettingData", "Hyper-V Replica monitoring"),
             entry("Msvm_ShutdownComponent", "guest shutdown"),

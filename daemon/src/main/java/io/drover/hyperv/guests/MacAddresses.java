@@ -48,8 +48,8 @@ public final class MacAddresses {
         Map<String, Supplier<List<CimInstance>>> adapters = new LinkedHashMap<>();
         ADAPTERS.forEach(type -> adapters.put(
                 type,
-                ReadAhead.of(() ->
-                        calls.listOptional("the network adapters of a VM", HostCalls.settingsQuery(type, guid)))));
+                ReadAhead.of(
+                        () -> calls.listIfKnown("the network adapters of a VM", HostCalls.settingsQuery(type, guid)))));
         return () -> makeStatic(vm, () -> foreign(adapters, pool.get()));
     }
 

@@ -6,6 +6,7 @@ import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimProperties;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.ReplicationHealth;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class ReplicationCodes {
     public static Set<String> extending(List<CimInstance> relationships) {
         return relationships.stream()
                 .filter(row ->
-                        isOfExtension(row) && row.uint16("ReplicationState").orElse(0) != 0)
+                        isOfExtension(row) && row.uint16("ReplicationState").orElse(-1) != 0)
                 .map(row -> Inventory.guidOf(row.requiredText("InstanceID")))
                 .collect(Collectors.toSet());
     }
@@ -53,14 +54,24 @@ public final class ReplicationCodes {
     /** A replica keeps its mode after a failover, and cannot run before one. */
     static ReplicationRole role(CimProperties system, GuestState state) {
         return switch (system.uint16("ReplicationMode").orElse(-1)) {
-            case -1 -> ReplicationRole.UNKNOWN;
             case 0 -> ReplicationRole.NONE;
             case 1 -> ReplicationRole.PRIMARY;
             case 3 -> ReplicationRole.TEST;
-            default ->
+            case 2, 4 ->
                 state.isInMemory() || state(system) == ReplicationState.FAILED_OVER
                         ? ReplicationRole.PROMOTED
                         : ReplicationRole.STANDBY;
+            default -> ReplicationRole.UNKNOWN;
+        };
+    }
+
+    /** Reads the ReplicationHealth of a relationship, which PowerShell calls Normal, Warning or Critical. */
+    public static ReplicationHealth health(CimProperties row) {
+        return switch (row.uint16("ReplicationHealth").orElse(0)) {
+            case 1 -> ReplicationHealth.OK;
+            case 2 -> ReplicationHealth.WARNING;
+            case 3 -> ReplicationHealth.FAILING;
+            default -> ReplicationHealth.UNKNOWN;
         };
     }
 

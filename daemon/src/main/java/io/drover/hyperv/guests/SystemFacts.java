@@ -1,5 +1,6 @@
 package io.drover.hyperv.guests;
 
+import io.drover.hyperv.calls.HealthStates;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ReplicationRole;
@@ -49,7 +50,6 @@ public record SystemFacts(
     private static final int CRITICAL_IO = 32795;
     private static final int HEARTBEAT = 2;
     private static final int NO_HEARTBEAT = 13;
-    private static final int MAJOR_FAILURE = 20;
     private static final int PERCENT = 100;
     private static final int IN_SERVICE = 11;
 
@@ -156,7 +156,7 @@ public record SystemFacts(
         } else if (hasCriticalIo()) {
             return "its disks report a critical error (OperationalStatus " + CRITICAL_IO
                     + "): check that its storage is available and not full";
-        } else if (health >= MAJOR_FAILURE) {
+        } else if (HealthStates.isFailure(health)) {
             return "Hyper-V reports its health as critical (HealthState " + health + ")";
         }
         return "";

@@ -133,7 +133,7 @@ public final class Capacity {
                 .filter(volume -> inside.startsWith(mountPoint.apply(volume)))
                 .max(Comparator.comparing(mountPoint))
                 .stream()
-                .mapToLong(volume -> volume.uint64("FreeSpace").orElse(0))
+                .flatMapToLong(volume -> volume.count("FreeSpace").stream())
                 .findFirst();
     }
 

@@ -60,7 +60,7 @@ public final class MigrationServiceSettings {
                 .anyMatch(each -> !each.bool("PartOfDomain").orElse(true));
         return new MigrationSettings(
                 settings.bool("EnableVirtualSystemMigration").orElse(false),
-                settings.uint32("AuthenticationType").orElse(0) == 0 ? Authentication.CREDSSP : Authentication.KERBEROS,
+                settings.uint32("AuthenticationType").orElse(0) == 1 ? Authentication.KERBEROS : Authentication.CREDSSP,
                 isInWorkgroup,
                 performance(settings),
                 (int) settings.uint32("MaximumActiveVirtualSystemMigration").orElse(0),

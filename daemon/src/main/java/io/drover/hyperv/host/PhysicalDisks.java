@@ -12,8 +12,10 @@ import java.util.List;
 public record PhysicalDisks(HostCalls calls) {
     private static final CimQuery DISKS = CimQuery.of(
             CimNamespace.STORAGE, "SELECT DeviceId,FriendlyName,HealthStatus,CannotPoolReason FROM MSFT_PhysicalDisk");
+    private static final int HEALTHY = 0;
     private static final int WARNING = 1;
     private static final int UNHEALTHY = 2;
+    private static final int UNKNOWN = 5;
     private static final int IN_A_POOL = 2;
 
     /**
@@ -24,9 +26,13 @@ public record PhysicalDisks(HostCalls calls) {
      */
     public record Disk(String name, int health, boolean isInPool) {
         private HostFinding finding() {
-            return health == UNHEALTHY
-                    ? new HostFinding(HealthLevel.CRITICAL, name + " is unhealthy")
-                    : new HostFinding(HealthLevel.WARNING, name + " has a warning");
+            return switch (health) {
+                case UNHEALTHY -> new HostFinding(HealthLevel.CRITICAL, name + " is unhealthy");
+                case WARNING -> new HostFinding(HealthLevel.WARNING, name + " has a warning");
+                default ->
+                    new HostFinding(
+                            HealthLevel.WARNING, "the health of " + name + " is unknown (HealthStatus " + health + ")");
+            };
         }
     }
 
@@ -35,7 +41,7 @@ public record PhysicalDisks(HostCalls calls) {
                 .map(disk -> new Disk(
                         "disk " + disk.text("DeviceId").orElse("?") + " ("
                                 + disk.text("FriendlyName").orElse("") + ")",
-                        disk.uint16("HealthStatus").orElse(0),
+                        disk.uint16("HealthStatus").orElse(UNKNOWN),
                         disk.uint16s("CannotPoolReason").contains(IN_A_POOL)))
                 .toList();
     }
@@ -48,7 +54,7 @@ public record PhysicalDisks(HostCalls calls) {
         List<HostFinding> own = new ArrayList<>();
         List<HostFinding> pooled = new ArrayList<>();
         for (Disk disk : list()) {
-            if (disk.health() == WARNING || disk.health() == UNHEALTHY) {
+            if (disk.health() != HEALTHY) {
                 (disk.isInPool() ? pooled : own).add(disk.finding());
             }
         }

@@ -1,5 +1,6 @@
 package io.drover.hyperv.host;
 
+import io.drover.hyperv.calls.HealthStates;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
@@ -29,7 +30,6 @@ import java.util.stream.Collectors;
  */
 public final class SwitchHealth {
     private static final int OK = 2;
-    private static final int MAJOR_FAILURE = 20;
 
     private static final CimQuery SWITCHES = CimQuery.of(
                     CimNamespace.VIRTUALIZATION,
@@ -144,15 +144,18 @@ public final class SwitchHealth {
         }
 
         boolean isFailed() {
-            return health >= MAJOR_FAILURE || loss.isLost();
+            return HealthStates.isFailure(health) || loss.isLost();
         }
 
         boolean isIll() {
-            return isFailed() || status != OK || !loss.adapters().isEmpty();
+            return isFailed()
+                    || HealthStates.isDoubtful(health)
+                    || status != OK
+                    || !loss.adapters().isEmpty();
         }
 
         String text() {
-            if (health < MAJOR_FAILURE && !loss.adapters().isEmpty()) {
+            if (!HealthStates.isFailure(health) && !loss.adapters().isEmpty()) {
                 return "switch '" + name + "' has " + (loss.isLost() ? "lost its network" : "another network adapter")
                         + ": no link at " + String.join(", ", loss.adapters());
             }

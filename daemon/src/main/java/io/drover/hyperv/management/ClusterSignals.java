@@ -65,9 +65,10 @@ public record ClusterSignals(HostCalls calls, Supplier<List<SystemFacts>> guests
         return queries.reading(signal);
     }
 
-    /** A cluster whose VMs are on a file share has no volumes. */
+    /** A cluster whose VMs are on a file share has no volumes. The poll judges FaultState, but would list nothing without it. */
     private static void readVolumes(SignalQueries queries) {
-        List<CimInstance> volumes = queries.list(CLUSTER, "Name,BackupState", "MSCluster_ClusterSharedVolume");
+        List<CimInstance> volumes =
+                queries.list(CLUSTER, "Name,FaultState,BackupState", "MSCluster_ClusterSharedVolume");
         if (volumes.isEmpty()) {
             return;
         }

@@ -33,7 +33,8 @@ final class ReplicationReader {
 
     private static final CimQuery RELATIONSHIPS = CimQuery.of(
             CimNamespace.VIRTUALIZATION,
-            "SELECT InstanceID,ReplicationState,LastReplicationTime FROM Msvm_ReplicationRelationship");
+            "SELECT InstanceID,ReplicationState,ReplicationHealth,LastReplicationTime"
+                    + " FROM Msvm_ReplicationRelationship");
 
     /** The batch is small because each included disk may be an embedded instance of several kilobytes. */
     private static final CimQuery SETTINGS = CimQuery.of(
@@ -174,7 +175,8 @@ final class ReplicationReader {
                 false,
                 false,
                 age.flatMap(known -> relationship.instant("LastReplicationTime")),
-                Optional.empty()));
+                Optional.empty(),
+                ReplicationCodes.health(relationship)));
     }
 
     private static StartAction startAction(int value) {

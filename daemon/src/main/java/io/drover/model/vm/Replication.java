@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param arrivedAt when the last copy arrived, by the host's clock; present whenever {@code age} is
  * @param dataAge a replica has all that was written longer ago than this; empty if that is unknown. The node derives it
  *     from successive arrivals, so a survey leaves it empty
+ * @param hypervisorHealth Hyper-V's own assessment, which covers up to twelve hours
  */
 @RecordBuilder
 public record Replication(
@@ -43,7 +44,8 @@ public record Replication(
         boolean hasTestCopy,
         boolean isClusterRole,
         Optional<Instant> arrivedAt,
-        Optional<Duration> dataAge)
+        Optional<Duration> dataAge,
+        ReplicationHealth hypervisorHealth)
         implements ReplicationBuilder.With {
     public Replication {
         peer = Printable.line(peer);
@@ -70,7 +72,8 @@ public record Replication(
                 false,
                 false,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                ReplicationHealth.UNKNOWN);
     }
 
     /** Returns what can still be said once this description is out of date. */

@@ -12,6 +12,7 @@ import io.drover.model.VmId;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.PlannedFailover.Stage;
+import io.drover.model.vm.ReplicationHealth;
 import io.drover.model.vm.ReplicationState;
 import java.time.Duration;
 import java.util.List;
@@ -79,6 +80,23 @@ class PlannedFailoverRequestsTest {
         assertThat(cluster.refused(Requests.migrateTo("db", "hv2", MoveKind.RESTART))
                         .why())
                 .contains("logs.vhdx");
+    }
+
+    @Test
+    void aHealthThatHyperVRatesAsCriticalIsAnObstacleAndAWarningIsShown() {
+        permitAll();
+        pair.rehearse();
+        pair.primaryIs("db", primary -> primary.withHypervisorHealth(ReplicationHealth.WARNING));
+        assertThat(drainPreview().moves())
+                .hasSize(2)
+                .anyMatch(move -> move.why().endsWith("as Warning"));
+
+        pair.primaryIs("db", primary -> primary.withHypervisorHealth(ReplicationHealth.FAILING));
+        cluster.ticks(2);
+
+        assertThat(cluster.refused(Requests.migrateTo("db", "hv2", MoveKind.RESTART))
+                        .why())
+                .contains("as Critical");
     }
 
     @Test

@@ -49,7 +49,8 @@ class ReplicationsTest {
             false,
             false,
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            ReplicationHealth.OK);
     private static final Replication STANDBY =
             PRIMARY.withRole(ReplicationRole.STANDBY).withPeer("hv1.example");
     private static final Optional<Duration> OLD = Optional.of(Duration.ofHours(2));

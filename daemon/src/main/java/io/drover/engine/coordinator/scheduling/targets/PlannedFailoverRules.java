@@ -25,6 +25,8 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationFindingKind;
+import io.drover.model.vm.ReplicationHealth;
 import io.drover.model.vm.ReplicationState;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
@@ -56,8 +58,11 @@ public final class PlannedFailoverRules {
         return obstacle.<MovePlanner.Decision>map(found -> new MovePlanner.Blocked(found.holding(vm.id())))
                 .orElseGet(() -> {
                     NodeId target = Replicas.of(view, vm).get(0).host().id();
+                    String warning = isRated(view, vm, ReplicationHealth.WARNING)
+                            ? "; Hyper-V rates the health of its replication as Warning"
+                            : "";
                     return new MovePlanner.Target(
-                            target, "restarts on " + target + " from its replica; no data is lost");
+                            target, "restarts on " + target + " from its replica; no data is lost" + warning);
                 });
     }
 
@@ -109,7 +114,23 @@ public final class PlannedFailoverRules {
                 .filter(finding -> !passes(view, vm, finding))
                 .findFirst()
                 .map(finding -> PlannedFailoverObstacles.finding(finding.kind(), finding.text(), finding.remedy()))
-                .or(() -> replicas.isEmpty() ? Optional.of(ReplicaObstacles.noReplica()) : Optional.empty());
+                .or(() -> replicas.isEmpty() ? Optional.of(ReplicaObstacles.noReplica()) : Optional.empty())
+                .or(() -> own(view, vm)
+                        .filter(unused -> isRated(view, vm, ReplicationHealth.FAILING))
+                        .map(side -> PlannedFailoverObstacles.finding(
+                                ReplicationFindingKind.NOT_REPLICATING,
+                                "Hyper-V rates the health of its replication as Critical",
+                                ReplicaObstacles.run(vm.spec(), side.node().id(), "Measure-VMReplication"))));
+    }
+
+    /** Microsoft asks for the health Normal before a planned failover. In other states, the findings say more. */
+    private static boolean isRated(ClusterView view, VmRecord vm, ReplicationHealth health) {
+        return !wasJustMoved(view, vm)
+                && own(view, vm)
+                        .map(Side::copy)
+                        .filter(copy -> copy.state() == ReplicationState.REPLICATING)
+                        .filter(copy -> copy.hypervisorHealth() == health)
+                        .isPresent();
     }
 
     /** Returns what the guest should not be stopped for yet, although it should pass by itself. */
