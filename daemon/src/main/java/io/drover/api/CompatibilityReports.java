@@ -54,7 +54,7 @@ final class CompatibilityReports {
     static CompletionStage<Optional<CompatibilityReport>> of(
             Plan plan, MigrateVmRequest request, Function<NodeId, Optional<Channel>> agents, Duration limit) {
         List<PlannedMove> live = plan.getMovesList().stream()
-                .filter(move -> move.getKind() == MoveKind.MOVE_KIND_LIVE)
+                .filter(move -> move.getKind() == MoveKind.MOVE_KIND_LIVE && !move.hasRole())
                 .toList();
         if (live.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());

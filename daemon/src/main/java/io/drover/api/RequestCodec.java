@@ -492,6 +492,15 @@ public final class RequestCodec {
                         .setMemory(move.memory())
                         .setCopiedBytes(move.copiedBytes())
                         .setReason(move.why())));
+        plan.roles()
+                .forEach(move -> message.addMoves(PlannedMove.newBuilder()
+                        .setVm(move.step().step().vm().value())
+                        .setRole(move.step().group())
+                        .setKind(Enums.MOVE_KIND.toProto(move.step().step().kind()))
+                        .setSource(move.step().source().value())
+                        .setTarget(move.target().map(NodeId::value).orElse(""))
+                        .setMemory(move.memory())
+                        .setReason(move.why())));
         plan.blocked()
                 .forEach(blocked -> message.addBlocked(BlockedMove.newBuilder()
                         .setVm(blocked.vm().orElseThrow().value())

@@ -340,6 +340,7 @@ final class Reporting {
         shares.check(orders.shares(), orders.disks());
         storage.ifPresent(inspections -> inspections.refresh(orders.shares().keySet()));
         windows.ifPresent(node -> node.orderIs(orders.windows()));
+        windows.ifPresent(node -> node.roleOrdersAre(orders.roles()));
         windows.ifPresent(node -> node.signals().orderIs(orders.reading()));
         replicas.ifPresent(tasks -> tasks.obey(orders.replicas()));
         plannedFailovers.ifPresent(tasks -> tasks.obey(orders.replicas()));

@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.windows.RoleOrder;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsOrder;
@@ -39,6 +40,7 @@ final class WindowsNode {
     private final Log log;
     private final Runnable onChange;
     private final SignalReader signals;
+    private final RoleMoves moves;
     private Optional<WindowsMembership> membership = Optional.empty();
     private Optional<WindowsOrder> wanted = Optional.empty();
     private Optional<WindowsOrder> obeyed = Optional.empty();
@@ -50,6 +52,7 @@ final class WindowsNode {
 
     WindowsNode(NodeId self, Loop loop, Management host, Log log, Runnable onChange, Runnable onSignal) {
         this.signals = new SignalReader(loop, host, onSignal);
+        this.moves = new RoleMoves(loop, host);
         this.onChange = onChange;
         this.self = self;
         this.loop = loop;
@@ -66,6 +69,11 @@ final class WindowsNode {
         wanted = order;
     }
 
+    /** Notes the roles that the coordinator wants migrated. */
+    void roleOrdersAre(List<RoleOrder> orders) {
+        moves.ordersAre(orders);
+    }
+
     /** Notes that a guest has come or gone, which Windows may have done. */
     void guestsChanged() {
         changedAt = loop.instant();
@@ -73,7 +81,7 @@ final class WindowsNode {
 
     /** Returns empty if the host is in no Windows cluster. */
     Optional<WindowsMembership> membership() {
-        return membership.map(known -> known.withSignals(signals.reports()));
+        return membership.map(known -> known.withSignals(signals.reports()).withRoleAnswers(moves.answers()));
     }
 
     SignalReader signals() {
@@ -82,7 +90,10 @@ final class WindowsNode {
 
     private boolean mayRest() {
         Instant now = loop.instant();
-        return wanted.isEmpty() && now.isAfter(changedAt.plus(IDLE_AFTER)) && now.isBefore(polledAt.plus(WHILE_IDLE));
+        return wanted.isEmpty()
+                && !moves.hasOrders()
+                && now.isAfter(changedAt.plus(IDLE_AFTER))
+                && now.isBefore(polledAt.plus(WHILE_IDLE));
     }
 
     private void next() {
@@ -140,6 +151,7 @@ final class WindowsNode {
             Optional<WindowsMembership> before = membership;
             if (failure == null) {
                 membership = found.map(cluster -> new WindowsMembership(withLeaving(cluster), obeyed, refusal));
+                found.ifPresent(cluster -> moves.clusterIs(cluster, obeyed));
                 lastRoles = found.map(WindowsCluster::roles).orElse(List.of());
             } else {
                 // The last answer must not pass for the present state.

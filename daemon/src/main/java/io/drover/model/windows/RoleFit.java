@@ -50,6 +50,18 @@ public record RoleFit(WindowsCluster.Role role, long memoryBytes, Optional<Strin
                 .toList();
     }
 
+    /**
+     * Judges one role for one node, whatever state that is in.
+     *
+     * @param arrivingBytes the memory of the roles that are on their way to it
+     */
+    public static RoleFit on(WindowsPicture picture, WindowsCluster.Role role, String node, long arrivingBytes) {
+        ObservedPart read = owners(picture, role.owner()).get(role.group());
+        Map<String, Long> free = new HashMap<>();
+        picture.member(node).ifPresent(member -> free.put(node, member.freeBytes() - arrivingBytes));
+        return read == null ? unread(picture, role, List.of(node)) : place(role, read, List.of(node), free);
+    }
+
     /** A role that has just arrived is known only from the reading of the node that it has left. */
     private static Map<String, ObservedPart> owners(WindowsPicture picture, String node) {
         Map<String, ObservedPart> owners = new HashMap<>();

@@ -13,5 +13,10 @@ public enum RoleState implements WindowsState {
     /** It is starting, stopping or moving. */
     PENDING,
     /** The cluster does not say. */
-    UNKNOWN
+    UNKNOWN;
+
+    /** Returns whether no guest runs or is about to. */
+    public boolean isAtRest() {
+        return this == OFFLINE || this == FAILED;
+    }
 }

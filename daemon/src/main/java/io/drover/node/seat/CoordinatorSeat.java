@@ -16,6 +16,7 @@ import io.drover.engine.coordinator.requests.AwaitedReports;
 import io.drover.engine.coordinator.requests.GuestNames;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.scheduling.operations.RoleOrders;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.status.BlockedProbes;
@@ -304,7 +305,7 @@ public final class CoordinatorSeat implements Election.Listener {
                 separations.due(node),
                 report.windows().flatMap(unused -> WindowsDrains.order(view.get(), node)),
                 report.windows().map(unused -> ReadingOrders.of(view.get())).orElse(ReadingOrder.NONE),
-                List.of(),
+                report.windows().map(unused -> RoleOrders.of(view.get(), node)).orElse(List.of()),
                 StartOrder.cleared(view, report),
                 GuestResets.due(view, report),
                 ResumeOrders.due(view, report),

@@ -1,21 +1,32 @@
 package io.drover.engine.coordinator;
 
 import io.drover.api.StatusResponses;
+import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
+import io.drover.model.NodeId;
+import io.drover.model.settings.Signal;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmTraits;
+import io.drover.model.windows.ObservedPart;
+import io.drover.model.windows.PartState;
+import io.drover.model.windows.RoleAnswer;
 import io.drover.model.windows.RoleState;
+import io.drover.model.windows.SignalReading;
+import io.drover.model.windows.SignalReport;
 import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsCluster.Role;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
+import io.drover.model.windows.WindowsOrder;
 import io.drover.proto.v1.GetStatusResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -27,6 +38,10 @@ public final class WindowsModel {
 
     private final Map<String, WindowsNodeState> nodes = new TreeMap<>();
     private final Map<String, Role> roles = new TreeMap<>();
+    private final Map<NodeId, WindowsOrder> obeyed = new TreeMap<>();
+    private final Map<NodeId, String> refusals = new TreeMap<>();
+    private List<RoleAnswer> answers = List.of();
+    private List<SignalReport> signals = List.of();
     private VolumeState volume = VolumeState.ONLINE;
 
     public WindowsModel(int hosts) {
@@ -73,6 +88,29 @@ public final class WindowsModel {
         report();
     }
 
+    /** Has a host pass its standing order on to Windows, which accepts it if the refusal is empty. */
+    public void obey(String host, String refusal) {
+        NodeId id = new NodeId(host);
+        cluster.until(() -> WindowsDrains.order(cluster.view(), id).isPresent(), Duration.ofSeconds(30));
+        obeyed.put(id, WindowsDrains.order(cluster.view(), id).orElseThrow());
+        refusals.put(id, refusal);
+        report();
+    }
+
+    /** Sets what the hosts say about the roles that were to leave them. */
+    public void answer(RoleAnswer... said) {
+        answers = List.of(said);
+        report();
+    }
+
+    /** Limits a role to these nodes. */
+    public void possibleOwners(String role, String... owners) {
+        ObservedPart part = ObservedPart.of(PartState.ROLE_OWNERS, role + " group", owners);
+        signals = List.of(new SignalReport(
+                SignalReading.of(Signal.OWNERS, List.of(part)), "", Set.of(), SignalReport.Course.CHANGING));
+        report();
+    }
+
     public void volume(VolumeState state) {
         volume = state;
         report();
@@ -98,7 +136,12 @@ public final class WindowsModel {
         cluster.hosts().forEach((id, host) -> {
             String self = id.value().toUpperCase(Locale.ROOT);
             WindowsCluster seen = nodes.get(self).isOut() ? WindowsCluster.unknown(self, "no service") : seenBy(self);
-            host.windows(new WindowsMembership(seen, Optional.empty(), ""));
+            host.windows(new WindowsMembership(
+                    seen,
+                    Optional.ofNullable(obeyed.get(id)),
+                    refusals.getOrDefault(id, ""),
+                    signals,
+                    Optional.of(answers)));
         });
     }
 

@@ -10,8 +10,10 @@ import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
-import io.drover.model.windows.RoleState;
+import io.drover.model.report.GuestReport;
+import io.drover.model.report.NodeReport;
 import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsNotes;
 import io.drover.model.windows.WindowsNotes.NotedRole;
 import io.drover.model.windows.WindowsNotes.RoleLoss;
@@ -25,7 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * Records which roles of a Windows failover cluster run on each host, and which went down with it. A role that leaves a
- * node while that takes part in its cluster has been moved. One that is still there when the node is out fails over.
+ * node while that takes part in its cluster has been moved. One that is still there when the node is out fails over,
+ * unless the node is quarantined: Windows live migrates the roles of such a node.
  */
 public final class RoleNotes {
     /** A new agent reports no Windows cluster until it has asked. */
@@ -60,7 +63,7 @@ public final class RoleNotes {
         WindowsNotes next = hasLeftForGood()
                 ? WindowsNotes.NONE
                 : windows.stateOf(host)
-                        .map(state -> state.isOut() ? whileOut() : whileIn())
+                        .map(state -> state.isOut() ? whileOut(state) : whileIn(state))
                         .orElse(before);
         if (!next.equals(before)) {
             round.node(host.id())
@@ -74,10 +77,10 @@ public final class RoleNotes {
                 && host.heard().orElseThrow().at().isAfter(since.plus(FIRST_ANSWER));
     }
 
-    private WindowsNotes whileIn() {
+    private WindowsNotes whileIn(WindowsNodeState state) {
         Optional<WindowsCluster> answer = WindowsClusters.answerOf(host, view);
         List<NotedRole> roles = answer.map(seen -> seen.roles().stream()
-                        .filter(role -> role.state() != RoleState.OFFLINE && role.state() != RoleState.FAILED)
+                        .filter(role -> !role.state().isAtRest())
                         .map(role -> new NotedRole(role.vm(), role.group()))
                         .filter(role -> isRunningHere(role) || !isElsewhere(role)))
                 .orElseGet(() -> before.roles().stream().filter(role -> !isElsewhere(role)))
@@ -88,26 +91,47 @@ public final class RoleNotes {
                 answer.isPresent() ? host.record().incarnation() : before.incarnation(),
                 roles,
                 before.loss().map(loss -> followed(loss, false)),
-                before.away(),
-                before.isEmptied());
+                new AwayRoles(view, windows).of(host, roles),
+                state.isPaused() && roles.isEmpty());
     }
 
-    private WindowsNotes whileOut() {
+    private WindowsNotes whileOut(WindowsNodeState state) {
         // Of a host that has restarted since, nobody knows when and how its roles left.
         List<NotedRole> had = before.incarnation() == host.record().incarnation() ? before.roles() : List.of();
         // The VMs of a node that Windows has isolated go on running for a while.
         List<NotedRole> kept = had.stream()
-                .filter(role -> isRunningHere(role) && !isElsewhere(role))
+                .filter(role -> (isRunningHere(role) || isLeavingLive(role, state)) && !isElsewhere(role))
                 .toList();
-        List<NotedRole> lost = had.stream().filter(role -> !kept.contains(role)).toList();
+        List<NotedRole> lost = had.stream()
+                .filter(role -> !kept.contains(role) && !isLeavingLive(role, state) && !hasLeftInItsDrain(role))
+                .toList();
         Optional<RoleLoss> loss = lost.isEmpty() ? before.loss() : Optional.of(lose(lost));
         return new WindowsNotes(
                 WindowsClusters.nameOf(host),
                 before.incarnation(),
                 kept,
                 loss.map(known -> followed(known, known.isNodeOut())),
-                before.away(),
+                new AwayRoles(view, windows).of(host, kept),
                 before.isEmptied());
+    }
+
+    /** The host is heard and has not seen the guest stop, and Windows has not given the role up. */
+    private boolean isLeavingLive(NotedRole role, WindowsNodeState state) {
+        return state == WindowsNodeState.QUARANTINED
+                && NodeStates.isHeard(host, view.now())
+                && host.guest(role.vm()).map(GuestReport::isInMemory).orElse(true)
+                && windows.role(role, host)
+                        .filter(found -> found.state().isAtRest())
+                        .isEmpty();
+    }
+
+    /** A host may shut down just after its last role has left, and before a poll has shown where that went. */
+    private boolean hasLeftInItsDrain(NotedRole role) {
+        return host.guest(role.vm()).isEmpty()
+                && host.report()
+                        .flatMap(NodeReport::windows)
+                        .filter(said -> said.cluster().ownState().isPaused())
+                        .isPresent();
     }
 
     private RoleLoss lose(List<NotedRole> lost) {

@@ -52,7 +52,7 @@ public final class Intake {
         } else if (request instanceof Request.FailOverReplicas replicas) {
             return ReplicaRequests.answer(view, replicas);
         } else if (request instanceof Request.MigrateVm migrate) {
-            return MigrateRequests.migrate(view, migrate);
+            return RoleRequests.migrate(view, migrate).orElseGet(() -> MigrateRequests.migrate(view, migrate));
         } else if (request instanceof Request.SetVm set) {
             return VmSettings.set(view, set);
         } else if (request instanceof Request.Configure configure) {

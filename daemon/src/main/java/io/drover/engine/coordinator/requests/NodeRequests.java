@@ -7,9 +7,11 @@ import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
+import io.drover.engine.coordinator.scheduling.targets.RolePlans;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
@@ -26,6 +28,7 @@ import io.drover.model.operation.OperationBuilder;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
+import io.drover.model.operation.RoleStep;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.settings.FailbackMode;
@@ -69,15 +72,16 @@ final class NodeRequests {
                 .policy(request.policy())
                 .purpose(request.isForUpdate() ? Purpose.ROLLING_UPDATE : Purpose.REQUEST)
                 .build();
+        operation = RolePlans.withLeaving(view, new WindowsClusters(view), operation);
         round.put(found.get().record().pausedFor(operation));
-        Plan plan = MovePreview.of(round, operation);
+        Plan plan = RolePlans.preview(round, operation, MovePreview.of(round, operation));
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
         }
         if (request.isForUpdate()) {
             HostTurns.recordDrain(round, operation);
         }
-        int count = plan.moves().size() + plan.blocked().size();
+        int count = plan.moves().size() + plan.blocked().size() + plan.roles().size();
         round.put(
                 operation,
                 reason(
@@ -196,9 +200,11 @@ final class NodeRequests {
                     request.context().actor()));
         }
         List<OperationStep> steps = MovePlanner.returning(round, node.id(), request.failback());
+        List<RoleStep> roles = RolePlans.returning(round, node.id(), request.failback());
         List<String> notes = staying(round, node.id(), request.failback(), steps);
-        if (isInService
-                && (request.failback() != FailbackMode.IMMEDIATE || steps.isEmpty() || isBusy(round, node.id()))) {
+        RolePlans.notReturning(view, found.get(), request.failback()).ifPresent(notes::add);
+        int count = steps.size() + roles.size();
+        if (isInService && (request.failback() != FailbackMode.IMMEDIATE || count == 0 || isBusy(round, node.id()))) {
             return new Verdict.Refused(new RequestError(
                     ErrorKind.REFUSED,
                     "node '" + node.id() + "' is not resumed",
@@ -208,8 +214,10 @@ final class NodeRequests {
         Operation operation = operation(view, OperationKind.RESUME, node.id(), request.context())
                 .failback(request.failback())
                 .steps(steps)
+                .roles(roles)
                 .build();
-        Plan plan = MovePreview.of(round, operation).withNotes(notes);
+        Plan plan = RolePlans.preview(round, operation, MovePreview.of(round, operation))
+                .withNotes(notes);
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
         }
@@ -218,8 +226,8 @@ final class NodeRequests {
                 reason(
                         EventKind.NODE_RESUMED,
                         operation,
-                        (isInService ? "is in service, " : "is taken back into service, ") + steps.size()
-                                + " VMs return" + because(request.context())));
+                        (isInService ? "is in service, " : "is taken back into service, ") + count + " VMs return"
+                                + because(request.context())));
         return Verdicts.accepted(round, operation, plan);
     }
 
@@ -242,6 +250,7 @@ final class NodeRequests {
                 .reason(why)
                 .failback(failback)
                 .steps(MovePlanner.returning(round, node.id(), failback))
+                .roles(RolePlans.returning(round, node.id(), failback))
                 .build();
         round.putTogether(
                 resumed,
@@ -311,7 +320,8 @@ final class NodeRequests {
 
         Operation operation = operation(view, OperationKind.EVACUATE, request.node(), request.context())
                 .build();
-        Plan plan = MovePreview.of(round, operation);
+        operation = RolePlans.withLeaving(view, new WindowsClusters(view), operation);
+        Plan plan = RolePlans.preview(round, operation, MovePreview.of(round, operation));
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
         }

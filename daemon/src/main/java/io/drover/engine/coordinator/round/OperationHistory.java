@@ -54,7 +54,7 @@ public final class OperationHistory {
         Instant oldest = round.view().now().minus(round.view().settings().operationsKept());
         int steps = 0;
         for (int i = 0; i < finished.size(); i++) {
-            steps += finished.get(i).steps().size();
+            steps += finished.get(i).steps().size() + finished.get(i).roles().size();
             boolean old = endOf(finished.get(i)).isBefore(oldest);
             if ((old || i >= OPERATIONS_KEPT || steps > STEPS_KEPT) && !isNewest(round, finished.get(i))) {
                 round.forget(finished.get(i).id());

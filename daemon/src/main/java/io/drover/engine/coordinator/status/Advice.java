@@ -3,17 +3,22 @@ package io.drover.engine.coordinator.status;
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
+import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.Replicas;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.MaintenanceWindow;
 import io.drover.model.node.NodeMode;
+import io.drover.model.operation.Operation;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.Summaries;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsNodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +34,7 @@ public final class Advice {
                         onWitness(view).filter(unused -> needsQuorum),
                         onLease(view.settings().lease()).filter(unused -> needsQuorum),
                         onRoles(view),
+                        onAwayRoles(view),
                         new Replications(view).advice(),
                         onFaults(view),
                         onSpareRoom(view),
@@ -62,6 +68,28 @@ public final class Advice {
                 : Optional.of("the uptime of " + Summaries.count(count, "role")
                         + " is not recorded; to monitor all roles, which Windows goes on managing: "
                         + FaultCatalog.MONITOR_ROLES);
+    }
+
+    /** Windows brings roles back after a failure only if their policy says so. */
+    private static Optional<String> onAwayRoles(ClusterView view) {
+        List<NodeView> homes = view.nodes().values().stream()
+                .filter(host -> !host.record().windows().away().isEmpty())
+                .filter(host -> NodeStates.closed(host, view).isEmpty())
+                .toList();
+        if (homes.isEmpty() || view.operations().values().stream().anyMatch(Operation::hasOpenRoles)) {
+            return Optional.empty();
+        }
+        WindowsClusters windows = new WindowsClusters(view);
+        return homes.stream()
+                .filter(host -> windows.stateOf(host).equals(Optional.of(WindowsNodeState.UP)))
+                .filter(host -> !windows.awayFrom(host).isEmpty())
+                .findFirst()
+                .map(host -> host.id() + " is in service without "
+                        + Summaries.names(windows.awayFrom(host).stream()
+                                .map(WindowsCluster.Role::vm)
+                                .toList())
+                        + ", which had to leave it; to fail back: drover node resume " + host.id()
+                        + " --failback immediate");
     }
 
     private static Optional<String> onLease(LeaseTerms lease) {

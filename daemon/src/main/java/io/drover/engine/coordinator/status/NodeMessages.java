@@ -118,16 +118,16 @@ public final class NodeMessages {
 
     /** Describes an operation's progress. */
     private static String progress(Operation operation) {
-        long done = operation.steps().stream()
+        long done = operation.shownSteps().stream()
                 .filter(step -> step.state().isFinal())
                 .count();
-        String waits = operation.steps().stream()
+        String waits = operation.shownSteps().stream()
                 .filter(step -> !step.state().isFinal() && !step.message().isEmpty())
                 .map(step -> step.vm() + " " + step.message())
                 .findFirst()
                 .map(text -> " (" + text + ")")
                 .orElse("");
         return operation.kind().text() + " " + operation.id() + ": " + done + " of "
-                + operation.steps().size() + " VMs" + waits;
+                + operation.shownSteps().size() + " VMs" + waits;
     }
 }

@@ -147,6 +147,23 @@ public final class WindowsClusters {
                 .or(() -> role(noted.vm()));
     }
 
+    /** Returns the roles that a host has, in any state. */
+    public List<Role> rolesOn(NodeView host) {
+        return of(host).stream()
+                .flatMap(cluster -> cluster.roles().stream())
+                .filter(role -> role.owner().equalsIgnoreCase(nameOf(host)))
+                .toList();
+    }
+
+    /** Returns the roles that had to leave a host, and run on another. */
+    public List<Role> awayFrom(NodeView host) {
+        return host.record().windows().away().stream()
+                .flatMap(away -> role(away.role(), host).stream())
+                .filter(role -> role.state() == RoleState.ONLINE || role.state() == RoleState.PENDING)
+                .filter(role -> !role.owner().equalsIgnoreCase(nameOf(host)))
+                .toList();
+    }
+
     /** Returns whether the node that has a role is out. */
     public boolean isStranded(Role role) {
         return clusters.stream()

@@ -136,17 +136,20 @@ class WindowsDrainsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UP, access denied, refused (access denied)", "DRAIN_FAILED, '', could not move all its roles"})
+    @CsvSource({
+        "UP, access denied, refused (access denied); run: Suspend-ClusterNode -Name HV1 -Drain",
+        "DRAIN_FAILED, '', Get-ClusterNode HV1 | Get-ClusterGroup"
+    })
     void aDrainThatItDoesNotCarryOutFailsWithTheCmdlet(WindowsNodeState state, String answer, String why) {
-        windowsSays(WindowsNodeState.UP, "role");
+        windowsSays(WindowsNodeState.UP);
         OperationId drain = drainUntilOrdered();
 
         refusal = answer;
-        windowsSays(state, "role");
+        windowsSays(state);
 
         Operation ended = cluster.end(drain);
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
-        assertThat(ended.message()).contains(why, "Suspend-ClusterNode -Name HV1 -Drain");
+        assertThat(ended.message()).contains(why);
     }
 
     @ParameterizedTest

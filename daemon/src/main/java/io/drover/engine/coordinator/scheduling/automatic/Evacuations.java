@@ -11,7 +11,6 @@ import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.placement.Choice;
 import io.drover.model.NodeId;
@@ -26,6 +25,7 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
+import io.drover.model.report.NodeReport;
 import io.drover.model.settings.HealthPolicy;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
@@ -132,12 +132,14 @@ public final class Evacuations {
 
     /** Pausing the last node of a Windows cluster would only keep its roles from being restarted there. */
     private static int rolesThatCanLeave(ClusterView view, NodeId node) {
-        int roles = OtherVms.roles(view, node).size();
-        return roles > 0
-                        && new WindowsClusters(view)
-                                .hasOtherNodeUp(view.node(node).orElseThrow())
-                ? roles
-                : 0;
+        NodeView host = view.node(node).orElseThrow();
+        // The pause that Drover has asked for takes along the roles that do not run.
+        boolean isPauseAsked = host.record().windowsPause().isPresent();
+        long roles = host.report().flatMap(NodeReport::windows).stream()
+                .flatMap(windows -> windows.cluster().roles().stream())
+                .filter(role -> !isPauseAsked || !role.state().isAtRest())
+                .count();
+        return roles > 0 && new WindowsClusters(view).hasOtherNodeUp(host) ? (int) roles : 0;
     }
 
     /** Cancels a node's automatic evacuation. */

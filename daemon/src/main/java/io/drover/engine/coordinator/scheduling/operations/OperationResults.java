@@ -5,6 +5,7 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationState;
 import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.RoleStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.text.Summaries;
 import java.time.Instant;
@@ -12,7 +13,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Computes an operation's final state from its steps. */
 final class OperationResults {
@@ -31,15 +34,17 @@ final class OperationResults {
      */
     static Operation of(
             Operation operation, Map<String, List<VmId>> staying, WindowsDrains.Progress windows, Instant now) {
-        List<OperationStep> left = operation.steps().stream()
+        List<OperationStep> left = operation.shownSteps().stream()
                 .filter(step -> step.state() == StepState.FAILED)
                 .toList();
-        List<OperationStep> cancelled = operation.steps().stream()
+        List<OperationStep> cancelled = operation.shownSteps().stream()
                 .filter(step -> step.state() == StepState.CANCELLED)
                 .toList();
         long done = operation.steps().stream()
-                .filter(step -> step.state() == StepState.DONE && !step.isKept() && !hasStopped(operation, step))
-                .count();
+                        .filter(step ->
+                                step.state() == StepState.DONE && !step.isKept() && !hasStopped(operation, step))
+                        .count()
+                + roles(operation, StepState.DONE).count();
         if (operation.cancelRequested()) {
             return operation.ended(
                     OperationState.CANCELLED, now, "cancelled with " + done + " of " + total(operation) + " done");
@@ -48,23 +53,31 @@ final class OperationResults {
         if (!left.isEmpty() || staying.values().stream().anyMatch(vms -> !vms.isEmpty())) {
             failures.add(failure(operation, done, left, staying));
         }
-        if (windows instanceof WindowsDrains.Progress.Failed failed) {
+        Optional<OperationStep> role = roles(operation, StepState.FAILED).findFirst();
+        role.map(OperationStep::remedy)
+                .filter(remedy -> !remedy.isEmpty() && operation.vm().isEmpty())
+                .ifPresent(remedy -> failures.add("for " + role.get().vm() + ": " + remedy));
+        if (windows instanceof WindowsDrains.Progress.Failed failed && (!failed.hasTried() || role.isEmpty())) {
             failures.add(failed.text());
         } else if (windows instanceof WindowsDrains.Progress.Pending pending) {
             failures.add(pending.outcome());
         }
         if (!failures.isEmpty()) {
-            return operation.ended(OperationState.FAILED, now, String.join("; ", failures));
+            return operation.ended(OperationState.FAILED, now, String.join("; ", failures) + notMoved(operation));
         }
         if (!cancelled.isEmpty() && done == 0 && operation.vm().isPresent()) {
             return operation.ended(
                     OperationState.CANCELLED, now, cancelled.get(0).message());
         }
-        boolean hadOnlyRoles = operation.steps().isEmpty() && windows instanceof WindowsDrains.Progress.Emptied;
+        boolean isUnpaused = windows instanceof WindowsDrains.Progress.Emptied emptied && !emptied.isPaused();
         return operation.ended(
                 OperationState.COMPLETED,
                 now,
-                hadOnlyRoles ? "its Windows cluster has no role left on it" : success(operation, done));
+                success(operation, done) + (isUnpaused ? "; its Windows cluster refuses to pause it" : ""));
+    }
+
+    private static Stream<OperationStep> roles(Operation operation, StepState state) {
+        return operation.roles().stream().filter(role -> role.is(state)).map(RoleStep::step);
     }
 
     private static String failure(
@@ -72,8 +85,7 @@ final class OperationResults {
         int others = staying.values().stream().mapToInt(List::size).sum();
         return operation.vm().isPresent()
                 ? left.get(0).message()
-                : done + " of " + (total(operation) + others) + verb(operation) + "; left: " + reasons(left, staying)
-                        + notMoved(operation);
+                : done + " of " + (total(operation) + others) + verb(operation) + "; left: " + reasons(left, staying);
     }
 
     private static String success(Operation operation, long done) {
@@ -88,7 +100,7 @@ final class OperationResults {
                 .map(OperationStep::vm)
                 .toList();
         String staying = kept.isEmpty() ? "" : "; staying: " + Summaries.names(kept);
-        return operation.steps().isEmpty()
+        return total(operation) == 0
                 ? "nothing had to move"
                 : done + " of " + total(operation) + verb(operation) + staying + notMoved(operation);
     }
@@ -101,10 +113,11 @@ final class OperationResults {
     }
 
     private static String notMoved(Operation operation) {
-        List<OperationStep> stopped = operation.steps().stream()
-                .filter(step -> hasStopped(operation, step))
+        List<OperationStep> stopped = Stream.concat(
+                        operation.steps().stream().filter(step -> hasStopped(operation, step)),
+                        roles(operation, StepState.CANCELLED))
                 .toList();
-        return stopped.isEmpty() ? "" : "; not moved: " + reasons(stopped, Map.of());
+        return stopped.isEmpty() || operation.vm().isPresent() ? "" : "; not moved: " + reasons(stopped, Map.of());
     }
 
     private static String reasons(List<OperationStep> steps, Map<String, List<VmId>> others) {
@@ -121,7 +134,7 @@ final class OperationResults {
     }
 
     private static int total(Operation operation) {
-        return operation.steps().size();
+        return operation.steps().size() + operation.roles().size();
     }
 
     private static String verb(Operation operation) {

@@ -95,6 +95,7 @@ public final class Operations {
             KeptSteps.settleOutsideActs(round, operation);
         }
         current = current.mapSteps(step -> settle(round, operation, SlowShutdowns.extend(round, operation, step)));
+        current = RoleSteps.advance(round, current);
         if (current.isPastDeadline(round.view().now())) {
             current = current.mapSteps(
                     step -> giveUp(round, step, "the deadline passed", OperationResults.LONGER_DEADLINE));
@@ -277,7 +278,8 @@ public final class Operations {
     }
 
     private static void finish(Round round, Operation operation) {
-        boolean open = operation.steps().stream().anyMatch(step -> !step.state().isFinal());
+        boolean open =
+                operation.shownSteps().stream().anyMatch(step -> !step.state().isFinal());
         List<VmId> onTheirWay = operation.emptiesNode() ? onTheirWay(round, operation) : List.of();
         boolean waits = !operation.cancelRequested()
                 && !operation.isPastDeadline(round.view().now());

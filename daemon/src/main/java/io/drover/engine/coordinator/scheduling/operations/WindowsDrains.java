@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Resumes;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.TimeOrder;
@@ -13,6 +14,7 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationState;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
 import io.drover.model.report.NodeReport;
@@ -50,8 +52,12 @@ public final class WindowsDrains {
         /** It has nothing to do, or has resumed the node. */
         record Done() implements Progress {}
 
-        /** It has no role left on the node, and gives it none. */
-        record Emptied() implements Progress {}
+        /**
+         * It has no role left on the node.
+         *
+         * @param isPaused false if it refuses to pause an evacuated node, which keeps the roles that do not run
+         */
+        record Emptied(boolean isPaused) implements Progress {}
 
         /**
          * It is at work, or is asked again.
@@ -64,8 +70,16 @@ public final class WindowsDrains {
             }
         }
 
-        /** It will not do it. The text ends with the cmdlet to run. */
-        record Failed(String text) implements Progress {}
+        /**
+         * It will not do it. The text ends with the cmdlet to run.
+         *
+         * @param hasTried whether it has drained the node, and something has stayed
+         */
+        record Failed(String text, boolean hasTried) implements Progress {
+            Failed(String text) {
+                this(text, false);
+            }
+        }
     }
 
     /** Notes in the records which nodes Drover pauses, and which it has resumed. */
@@ -108,12 +122,28 @@ public final class WindowsDrains {
             return emptying.filter(unused -> pause.equals(emptying) || state != WindowsNodeState.UP)
                     .map(WindowsOrder::drain);
         }
+        // Until it is paused, Windows may give roles to a host that has been evacuated without a pause.
+        if (state == WindowsNodeState.UP && isEvacuated(view, node)) {
+            return pause.map(WindowsOrder::drain);
+        }
         // A refused resume is repeated after its operation has ended, with the same failback.
         Optional<Operation> resume = pause.flatMap(id -> Resumes.after(view, node.id(), id));
         FailbackMode failback = resume.map(Operation::failback).orElse(FailbackMode.POLICY);
         return pause.filter(unused -> isInService(node, view)
                         && resume.filter(WindowsDrains::isMoving).isEmpty())
                 .map(id -> new WindowsOrder(id, Optional.of(failback)));
+    }
+
+    private static boolean isEvacuated(ClusterView view, NodeView node) {
+        return node.record()
+                        .windowsPause()
+                        .map(id -> view.operations().get(id))
+                        .filter(last ->
+                                last.kind() == OperationKind.EVACUATE && last.state() == OperationState.COMPLETED)
+                        .isPresent()
+                && HostHealth.isCritical(node, view)
+                && view.settings().failover().isArmed(view.now())
+                && new WindowsClusters(view).hasOtherNodeUp(node);
     }
 
     /** Roles return after Drover's own VMs, which would otherwise find the host's migration slots taken. */
@@ -168,7 +198,7 @@ public final class WindowsDrains {
         WindowsCluster cluster = windows.cluster();
         boolean isDone = operation.emptiesNode() ? cluster.isEmptied() : !isPaused || !isInService(node, view);
         if (isDone) {
-            return operation.emptiesNode() ? new Progress.Emptied() : new Progress.Done();
+            return operation.emptiesNode() ? new Progress.Emptied(true) : new Progress.Done();
         } else if (!cluster.trouble().isEmpty()) {
             return silent(view, operation, cluster.trouble());
         }
@@ -177,12 +207,18 @@ public final class WindowsDrains {
         if (obeyed.isEmpty() || (windows.refusal().isEmpty() && !hasFailed)) {
             return new Progress.Pending();
         }
-        String why =
-                windows.refusal().isEmpty() ? "could not move all its roles" : "refused (" + windows.refusal() + ")";
-        String text = "the Windows cluster " + why + "; run: " + obeyed.get().cmdlet(cluster.self());
-        return !windows.refusal().isEmpty() && waitsOutRefusal(view, operation)
-                ? new Progress.Pending(text)
-                : new Progress.Failed(text);
+        if (windows.refusal().isEmpty()) {
+            return new Progress.Failed(
+                    "the Windows cluster could not move all its groups; to see which have stayed: Get-ClusterNode "
+                            + cluster.self() + " | Get-ClusterGroup",
+                    true);
+        } else if (operation.kind() == OperationKind.EVACUATE
+                && cluster.roles().stream().allMatch(role -> role.state().isAtRest())) {
+            return new Progress.Emptied(false);
+        }
+        String text = "the Windows cluster refused (" + windows.refusal() + "); run: "
+                + obeyed.get().cmdlet(cluster.self());
+        return waitsOutRefusal(view, operation) ? new Progress.Pending(text) : new Progress.Failed(text);
     }
 
     /**
@@ -195,7 +231,7 @@ public final class WindowsDrains {
         }
         // Only a new evacuation tries again to move a VM that this one has given up.
         return view.now().isBefore(operation.createdAt().plus(REFUSAL_OF_EVACUATION))
-                && operation.steps().stream().noneMatch(step -> step.state() == StepState.FAILED);
+                && operation.shownSteps().stream().noneMatch(step -> step.state() == StepState.FAILED);
     }
 
     /** Returns why the Windows cluster refuses the node's standing order, worded to follow "because". */

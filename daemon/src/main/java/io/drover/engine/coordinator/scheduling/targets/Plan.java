@@ -2,9 +2,11 @@ package io.drover.engine.coordinator.scheduling.targets;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.operation.RoleStep;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.vm.MoveKind;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What an operation is about to do.
@@ -13,8 +15,14 @@ import java.util.List;
  * @param blocked the obstacle of each VM that cannot move; each names its VM
  * @param notes what else the operator should know, one sentence each
  * @param replicas the VMs of a failover to replicas, or of a test of those
+ * @param roles the roles that a Windows failover cluster is to move
  */
-public record Plan(List<Move> moves, List<Obstacle> blocked, List<String> notes, List<ReplicaRecovery> replicas) {
+public record Plan(
+        List<Move> moves,
+        List<Obstacle> blocked,
+        List<String> notes,
+        List<ReplicaRecovery> replicas,
+        List<RoleMove> roles) {
     public static final Plan EMPTY = new Plan(List.of(), List.of());
 
     public Plan {
@@ -22,11 +30,12 @@ public record Plan(List<Move> moves, List<Obstacle> blocked, List<String> notes,
         blocked = List.copyOf(blocked);
         notes = List.copyOf(notes);
         replicas = List.copyOf(replicas);
+        roles = List.copyOf(roles);
     }
 
     /** Creates a plan of moves. */
     public Plan(List<Move> moves, List<Obstacle> blocked, List<String> notes) {
-        this(moves, blocked, notes, List.of());
+        this(moves, blocked, notes, List.of(), List.of());
     }
 
     /** Creates a plan without notes. */
@@ -35,12 +44,28 @@ public record Plan(List<Move> moves, List<Obstacle> blocked, List<String> notes,
     }
 
     public Plan withNotes(List<String> notes) {
-        return new Plan(moves, blocked, notes, replicas);
+        return new Plan(moves, blocked, notes, replicas, roles);
     }
 
     public Plan withReplicas(List<ReplicaRecovery> replicas) {
-        return new Plan(moves, blocked, notes, replicas);
+        return new Plan(moves, blocked, notes, replicas, roles);
     }
+
+    public Plan withRoles(List<RoleMove> roles) {
+        return new Plan(moves, blocked, notes, replicas, roles);
+    }
+
+    public Plan withBlocked(List<Obstacle> blocked) {
+        return new Plan(moves, blocked, notes, replicas, roles);
+    }
+
+    /**
+     * The planned move of a role.
+     *
+     * @param target empty if Windows chooses it
+     * @param memory in bytes
+     */
+    public record RoleMove(RoleStep step, Optional<NodeId> target, long memory, String why) {}
 
     /**
      * A planned move.

@@ -1,0 +1,104 @@
+package io.drover.model.problem;
+
+import io.drover.model.NodeId;
+import io.drover.model.text.Summaries;
+import io.drover.model.windows.Concern;
+import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.RoleAnswer;
+import io.drover.model.windows.RoleOrder;
+import io.drover.model.windows.RoleState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Words what keeps a role of a Windows failover cluster from moving. Pure. */
+public final class RoleObstacles {
+    private RoleObstacles() {}
+
+    // Why one host does not take a role, worded to follow the host's name.
+
+    /** Takes the host's state, worded to follow its name. */
+    public static Obstacle closed(String state, NodeId host) {
+        return of(ObstacleKind.HOST_CLOSED, state, "drover node show " + host);
+    }
+
+    public static Obstacle notAnOwner() {
+        return of(
+                ObstacleKind.NOT_AN_OWNER,
+                "is not among its possible owners",
+                "add a possible owner to the role's resources in Failover Cluster Manager");
+    }
+
+    public static Obstacle noMemory() {
+        return of(ObstacleKind.NO_MEMORY, "has too little free memory", "free memory on another node");
+    }
+
+    /** Sums up why none of these hosts takes a role. Each obstacle names its host. */
+    public static Obstacle noHost(List<Obstacle> ofHosts) {
+        if (ofHosts.isEmpty()) {
+            return of(
+                    ObstacleKind.CLUSTER_ROLE,
+                    "no other node of its Windows cluster has an agent",
+                    "move it in Failover Cluster Manager");
+        }
+        String why = ofHosts.stream()
+                .limit(Summaries.NAMES_LISTED)
+                .map(each -> each.host().orElseThrow() + " " + each.why())
+                .collect(Collectors.joining(", "));
+        return of(
+                ObstacleKind.CLUSTER_ROLE,
+                ofHosts.size() == 1 ? why : "no host takes it: " + why,
+                ofHosts.get(0).remedy());
+    }
+
+    /** Takes why a role fits on no other node. */
+    public static Obstacle of(Concern concern) {
+        Obstacle alike = concern.kind() == ConcernKind.ROLE_PINNED ? notAnOwner() : noMemory();
+        return of(ObstacleKind.CLUSTER_ROLE, concern.why(), alike.remedy());
+    }
+
+    public static Obstacle notOnline(RoleState state) {
+        return of(
+                ObstacleKind.CLUSTER_ROLE,
+                "it is " + state.text() + " in its Windows cluster, and only a running role is live migrated",
+                "move it in Failover Cluster Manager");
+    }
+
+    public static Obstacle unreported(NodeId host) {
+        return of(ObstacleKind.CLUSTER_ROLE, host + " does not report it", "drover node show " + host);
+    }
+
+    public static Obstacle oldAgent(NodeId host) {
+        return of(
+                ObstacleKind.CLUSTER_ROLE,
+                "the agent of " + host + " is too old to migrate a role",
+                "upgrade Drover on " + host + ", or move the role in Failover Cluster Manager");
+    }
+
+    public static Obstacle notPassedOn(NodeId host, RoleOrder order) {
+        return of(ObstacleKind.CLUSTER_ROLE, host + " has not passed the order on to Windows", order.cmdlet());
+    }
+
+    public static Obstacle refused(RoleAnswer answer, RoleOrder order) {
+        return of(
+                ObstacleKind.CLUSTER_ROLE,
+                "Windows refused its live migration to " + order.node() + ": " + answer.error(),
+                order.cmdlet());
+    }
+
+    /** Takes Hyper-V's error, which may be empty, and the computer that has the role. */
+    public static Obstacle stayed(String error, String computer) {
+        return of(
+                ObstacleKind.CLUSTER_ROLE,
+                error.isEmpty()
+                        ? "Windows did not move it, and Hyper-V gives no error"
+                        : "its live migration failed: " + error,
+                "fix the cause, which this event log explains, and repeat the request: Get-WinEvent -ComputerName "
+                        + computer + " -LogName Microsoft-Windows-Hyper-V-VMMS-Admin -MaxEvents 10");
+    }
+
+    private static Obstacle of(ObstacleKind kind, String why, String remedy) {
+        return new Obstacle(
+                kind, Optional.empty(), Optional.empty(), "", List.of(), new Obstacle.Wording(why, why, remedy));
+    }
+}
