@@ -40,7 +40,7 @@ async function assertNothingIsCalledUnprotected() {
 /** Windows gets a witness, and Drover none. */
 async function startWindowsCluster(hosts) {
   const pages = await startCluster(`--nodes=${hosts.length}`, "--hypervisor=hyperv-emulated", "--vms=0", "--windows-cluster");
-  await emulate("cluster", { resiliency: RESILIENCY_SECONDS });
+  await emulate("cluster", { resiliency: RESILIENCY_SECONDS, version: "s2d-2022", repair: 1 });
   for (const host of hosts) {
     for (const vm of ROLES[host]) {
       await emulate("vm/create", { vm, host, mib: 2048, folder: `C:\\ClusterStorage\\Volume1\\${vm.replace("/", "-")}` });
@@ -71,7 +71,9 @@ test("a sound Windows cluster is green, and its roles are on their hosts before 
   await shows("[data-node=node3] .role", "Dev_Test");
   assert.equal(await page.locator(".host.good .role.good").count(), 6);
   assert.equal(await page.locator(".host .empty").count(), 0);
-  await shows("[aria-label='Cluster Shared Volumes']", "online");
+  await shows("[aria-label='Cluster Shared Volumes']", /free of.*online/s);
+  await shows("[aria-label='Quorum and networks'] li", /witness.*online/s);
+  await shows("[aria-label=Storage] li", /virtual disk.*healthy/s);
   await assertNothingIsCalledUnprotected();
   await inspect("windows-sound");
 });
@@ -139,6 +141,21 @@ test("a failed role is a problem, and stays on its host", async () => {
   await shows("#verdict", "No problems");
 });
 
+test("a repair is a problem with its progress, and no host can be emptied meanwhile", async () => {
+  await emulate("cluster", { repair: 100 });
+  await emulate("cluster/repair", { host: "hv3" });
+  await shows("#problems li", /lacks redundancy.*left.*Keep all nodes up/s);
+  await shows("[aria-label=Storage] li", /repair.*left of.*running/s);
+  await inspect("windows-repair");
+  await open("node1");
+  await shows("dl", /Can be emptied\s*no.*lacks redundancy/s);
+  await inspect("windows-repair-host");
+  await open("Hosts");
+  await emulate("cluster", { repair: 1 });
+  await emulate("cluster/repair", { host: "hv3" });
+  await shows("#verdict", "No problems");
+});
+
 test("a dead node is one problem, and its roles wait on it until Windows has restarted them", async () => {
   await cutPower();
   await shows("[data-node=node2] .role.warn", "awaiting failover");
@@ -155,7 +172,7 @@ test("a dead node is one problem, and its roles wait on it until Windows has res
   await inspect("windows-dead-node");
 });
 
-test("the survivor of two hosts has no coordinator, and still shows the dead node and the roles", async () => {
+test("two nodes with a witness are green", async () => {
   await page.goto("about:blank");
   await drover("local", "down", "--yes");
   rmSync(CLUSTER, { recursive: true, force: true });
@@ -163,6 +180,22 @@ test("the survivor of two hosts has no coordinator, and still shows the dead nod
   await shows(".verdict.good #verdict", "No problems. 5 roles protected by Windows.");
   await inspect("windows-two-hosts");
   await screenshot("windows-cluster");
+});
+
+test("the failed witness of two nodes is critical, and no role is called protected", async () => {
+  await emulate("cluster/witness", { state: "failed" });
+  await shows(".verdict.bad #verdict", /witness of .* has failed/);
+  await shows("[aria-label='Quorum and networks'] li", /witness.*not online/s);
+  await inspect("windows-failed-witness");
+  await open("Capacity");
+  await shows("[aria-labelledby=of-roles] tr", /hv1.*no.*witness/is);
+  await inspect("windows-failed-witness-capacity");
+  await open("Hosts");
+  await emulate("cluster/witness", { state: "online" });
+  await shows("#verdict", "No problems");
+});
+
+test("the survivor of two hosts has no coordinator, and still shows the dead node and the roles", async () => {
   await cutPower();
   await shows("#verdict", "Drover has no coordinator. Windows still fails over its roles.");
   await shows("[aria-label=Failover]", /Windows restarted 2 roles.*Now running on node1: DC02, ERP/s);

@@ -7,12 +7,16 @@ import io.drover.model.windows.Concern;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
 import io.drover.model.windows.RoleFit;
+import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsPicture;
 import io.drover.proto.v1.WindowsClusterPart;
 import io.drover.proto.v1.WindowsNodeLoss;
 import io.drover.proto.v1.WindowsRuling;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -48,6 +52,14 @@ final class SignalResponses {
             }
         }
         shown.addAllNotices(notices);
+        Map<String, Clearance.Ruling> failovers = new HashMap<>();
+        for (WindowsCluster.Node node : picture.cluster().nodes()) {
+            Clearance clearance = Clearance.of(picture, node.name());
+            clearance.roles().forEach(fit -> failovers.put(fit.role().group(), clearance.failsOver(fit)));
+        }
+        shown.getRolesBuilderList()
+                .forEach(role -> Optional.ofNullable(failovers.get(role.getGroup()))
+                        .ifPresent(ruling -> role.setFailOver(toProto(ruling))));
     }
 
     static WindowsRuling toProto(Clearance.Ruling ruling) {

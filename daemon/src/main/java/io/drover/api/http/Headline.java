@@ -13,6 +13,7 @@ import io.drover.model.problem.FaultTitles;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.Protection;
+import io.drover.model.windows.Clearance;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.VmProtection;
 import io.drover.proto.v1.DesiredState;
@@ -35,7 +36,7 @@ final class Headline {
     /**
      * Returns the numbers {@code guarded}, {@code recoverable} and {@code unguarded} of the VMs that should run, the number that should be
      * {@code off}, and the first {@code causes} of {@code problems} in all. The {@code roles} of Windows clusters are counted
-     * apart, whether or not they are monitored.
+     * apart, whether or not they are monitored; the {@code guardedRoles} are known to fail over.
      */
     static ObjectNode of(GetStatusResponse status) {
         List<VmStatus> own =
@@ -65,6 +66,12 @@ final class Headline {
                                 .count())
                 .put("outside", outside)
                 .put("roles", roles)
+                .put(
+                        "guardedRoles",
+                        status.getWindowsClustersList().stream()
+                                .flatMap(cluster -> cluster.getRolesList().stream())
+                                .filter(role -> role.getFailOver().getAnswer().equals(Clearance.Grade.YES.text()))
+                                .count())
                 .put("problems", groups.size());
         ArrayNode causes = tree.putArray("causes");
         groups.stream().limit(CAUSES_MAX).forEach(group -> describe(group, causes.addObject()));

@@ -22,6 +22,7 @@ final class PageFiles {
             "overview",
             "hosts",
             "host",
+            "windows",
             "eviction",
             "eviction-plan",
             "vm",

@@ -2,6 +2,7 @@
 import { html, nothing } from "./lit-html.js";
 import { badge, counted, section, size, some, table, whenLoaded } from "./format.js";
 import { load } from "./live.js";
+import { nodeLosses } from "./windows.js";
 
 /** The cluster tries many failures for each answer. */
 const RELOAD_MILLIS = 10_000;
@@ -52,13 +53,14 @@ function ofManualRecoveries({ manualRecoveries: hosts, noAutomaticFailover }) {
   ]);
 }
 
-const ofRoles = ({ windowsRoles, quorumUnneeded }) =>
+const ofRoles = ({ windowsRoles, windowsLosses, quorumUnneeded }) =>
   section(
     "of-roles",
     `Windows fails over ${counted(windowsRoles, "role")}`,
     nothing,
-    html`<p>Windows uses its own quorum and placement. Drover does not check that the roles would fit on the remaining nodes.
-      ${quorumUnneeded ? "No VM depends on Drover's quorum or spare capacity." : "The figures below leave the roles out."}</p>`,
+    html`<p>Windows uses its own quorum and placement.
+      ${quorumUnneeded ? "No VM depends on Drover's quorum or spare capacity." : "The figures below leave the roles out."}</p>
+      ${windowsLosses.length ? nodeLosses(windowsLosses) : nothing}`,
   );
 
 const ofOwnVms = ({ tolerated, toleratedByRoom, toleratedByQuorum, spareHosts, worst, places, manualRecoveries }) => [

@@ -23,6 +23,7 @@ import { hostButtons, roleState, roles, rolesOn, stateBadge, states, withoutRole
 import { vmTable } from "./vms.js";
 import { eventTable } from "./timeline.js";
 import { recovery } from "./replicas.js";
+import { withReasons } from "./windows.js";
 import * as actions from "./actions.js";
 
 const EVENTS_LISTED = 15;
@@ -70,12 +71,13 @@ function roleTable({ status }, { name }) {
   ]);
 }
 
-const inWindows = ({ cluster, node, state, stateInCluster, trouble, refusal, updateHoldup }) => ({
+const inWindows = ({ cluster, node, state, stateInCluster, trouble, refusal, canBeEmptied, mayGoDown }) => ({
   "Windows cluster": cluster,
   "Windows node": node && `${node}, ${stateInCluster || state}`,
   "No answer": plain(trouble),
   "Waits because": plain(refusal),
-  "Cannot be updated": plain(updateHoldup),
+  "Can be emptied": withReasons(canBeEmptied),
+  "May go down once drained": withReasons(mayGoDown),
 });
 
 const checks = ({ name, probes, faults }) =>

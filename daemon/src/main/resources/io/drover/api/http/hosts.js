@@ -8,7 +8,6 @@ import {
   counted,
   filter,
   hostLink,
-  isOut,
   mood,
   pager,
   size,
@@ -17,11 +16,11 @@ import {
   words,
 } from "./format.js";
 import { recent } from "./operations.js";
+import { nodeMood, windowsCluster } from "./windows.js";
 import * as actions from "./actions.js";
 
 const ROLES_LISTED = 24;
 const ROLE_MOODS = { online: "good", offline: "idle", failed: "bad", pending: "busy" };
-const VOLUME_MOODS = { online: "good", redirected: "good", "no access": "bad", "in maintenance": "idle" };
 const MOOD_ORDER = ["bad", "warn", "busy", "idle", "good"];
 
 const worstFirst = (one, other) => MOOD_ORDER.indexOf(one) - MOOD_ORDER.indexOf(other);
@@ -122,32 +121,12 @@ function unclustered({ name, state, otherVms }) {
     : html`<p><a href=${address({ view: "discover", filter: name })}>${count}</a></p>`;
 }
 
-const nodeMood = (state) => (state === "up" ? "good" : state === "draining" ? "busy" : isOut(state) ? "bad" : "warn");
-
 /** Whether a host is away as a normal part of a rolling update. */
 const isUpdating = ({ causes }, host) =>
   causes.some(({ isPlanned, subject, nodes }) => isPlanned && (subject === host || nodes.includes(host)));
 
-/** Lets a path wrap after a backslash. */
-const breakable = (path) => path.split(/(?<=\\)/).map((part) => html`${part}<wbr>`);
-
-function windowsCluster(snapshot, cluster) {
-  const { name, nodes, volumes } = cluster;
-  const roles = windowsRoles({ windowsClusters: [cluster] });
-  const node = ({ name, host, state }) => html`
-    <li>
-      <span>${name} <small>${host ? (host.toLowerCase() === name.toLowerCase() ? nothing : host) : "no agent"}</small></span>
-      ${badge(state, host && isUpdating(snapshot, host) ? "busy" : nodeMood(state))}
-    </li>`;
-  return html`
-    <section class="card windows" aria-label="Windows cluster ${name}">
-      <h2>Windows cluster ${name}</h2>
-      <ul class="parts" aria-label="Nodes">${nodes.map(node)}</ul>
-      ${volumes.length ? html`<ul class="parts" aria-label="Cluster Shared Volumes">${volumes.map(({ name, state }) => html`<li><span>${breakable(name)}</span> ${badge(state, VOLUME_MOODS[state] ?? "warn")}</li>`)}</ul>` : nothing}
-      ${nodes.every(({ host }) => host) ? nothing : html`<p class="muted">Drover sees the roles of a node without an agent only if they are down.</p>`}
-      <div class="buttons">${actions.monitorRoles(roles)}</div>
-    </section>`;
-}
+const clusterCard = (snapshot, cluster) =>
+  windowsCluster(cluster, (host) => isUpdating(snapshot, host), actions.monitorRoles(windowsRoles({ windowsClusters: [cluster] })));
 
 const gauge = (label, share, text) => html`
   <div class="gauge"><span>${label}</span><span>${text}</span>
@@ -245,7 +224,7 @@ export function hosts(snapshot, place) {
         ${pager(snapshot, place)}
       </section>
       <div class="side">
-        ${windowsClusters.map((cluster) => windowsCluster(snapshot, cluster))}
+        ${windowsClusters.map((cluster) => clusterCard(snapshot, cluster))}
         <section class="card" aria-labelledby="recent">
           <h2 id="recent">Operations</h2>
           ${latest.length ? latest.map((each) => each.summary()) : html`<p class="muted">No recent operations.</p>`}

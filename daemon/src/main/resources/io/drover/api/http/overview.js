@@ -62,6 +62,15 @@ const IN_SIGHT = {
   check_windows_node: "Check that the host is on, and that its cluster service is running.",
   start_role: "Find the cause in Failover Cluster Manager, and start the role there.",
   check_volume: "Check the storage and the paths to it.",
+  check_pool: "Find the disks that are not healthy, and replace failed ones.",
+  await_repair: "Keep all nodes up and resumed until the repair has ended.",
+  end_storage_maintenance: "If nobody works on the disks, take them out of storage maintenance mode.",
+  check_windows_witness: "Check that the nodes reach its share, disk or cloud account, and bring it online.",
+  add_windows_witness: "Add a file share, disk or cloud witness in Failover Cluster Manager.",
+  start_windows_nodes: "Start the missing nodes where they can reach the others, without a quorum of their own.",
+  free_volume_space: "Delete old checkpoints, move disks to another volume, or extend it.",
+  check_windows_network: "Check the cables, switches and adapters.",
+  check_signal: "Fix the cause. If Drover misreads a sound cluster, ignore the signal in the settings.",
 };
 
 function nextStep({ kind, cause, remedy, toDo, vmCount }, hasButton) {
@@ -74,6 +83,7 @@ function nextStep({ kind, cause, remedy, toDo, vmCount }, hasButton) {
 /** Returns why the first VM waits, why a drain has left it, or why the first host was not updated. */
 function reason({ kind, subject, why, details }, { operations }) {
   if (kind === "update_missed" || kind === "conflicting_copy") return details[0];
+  if (kind === "windows_cluster_degraded" && details.length === 1) return sentence(details[0]);
   const drain = kind === "drain_failed" && operations.find((each) => each.kind === "Drain" && each.node === subject);
   const left = drain && drain.steps.find((step) => step.state === "Failed");
   return left ? `${left.vm} was not migrated: ${left.message}` : why;
@@ -118,7 +128,7 @@ function line(cause, snapshot, isHeadline) {
     </li>`;
 }
 
-function protection({ guarded, recoverable, unguarded, off, roles }) {
+function protection({ guarded, recoverable, unguarded, off, roles, guardedRoles }) {
   const kinds = [
     (guarded || !recoverable) && [guarded, "highly available"],
     recoverable && [recoverable, recoverable === 1 ? "recoverable from its replica" : "recoverable from replicas"],
@@ -128,7 +138,7 @@ function protection({ guarded, recoverable, unguarded, off, roles }) {
   const own = kinds.map(([count, kind], at) => `${at ? count.toLocaleString("en") : counted(count, "VM")} ${kind}`).join(", ") + ".";
   if (!roles) return own;
   const others = guarded || recoverable ? own : unguarded ? `${counted(unguarded, "other VM")} without failover.` : "";
-  return `${counted(roles, "role")} protected by Windows. ${others}`.trim();
+  return `${guardedRoles === roles ? "" : guardedRoles.toLocaleString("en") + " of "}${counted(roles, "role")} protected by Windows. ${others}`.trim();
 }
 
 /** Returns the mood and a sentence, and the cause that is the headline in place of that sentence, if there is one. */

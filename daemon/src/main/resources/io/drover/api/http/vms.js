@@ -52,9 +52,11 @@ function note(vm) {
 /** Says whether a VM that does not fail over automatically could be failed over to its replica. */
 export const manualFailover = ({ protection }) => (protection === "replica" ? "manually, to its replica" : badge("no", "warn"));
 
-/** A role's note says if Windows has no node for it. */
-const failover = (vm) =>
-  vm.windowsRole ? "by Windows" : vm.failover && (vm.failover.possible ? "to " + vm.failover.target : manualFailover(vm));
+function failover(vm) {
+  const { possible, byWindows, notChecked, target } = vm.failover ?? {};
+  if (possible) return byWindows ? "by Windows" : "to " + target;
+  return notChecked ? badge("not checked", "idle") : vm.failover && manualFailover(vm);
+}
 
 export const replicationHealth = ({ health }) => badge(health, { ok: "good", failing: "bad" }[health] ?? "warn");
 
