@@ -79,8 +79,8 @@ function Restore-AutomaticAction {
     [CmdletBinding(SupportsShouldProcess, ConfirmImpact = 'High')]
     param()
 
-    $note = '(?m)^Drover: the automatic (start|recovery) action was (\d) .*\n?'
-    $properties = @{ start = 'AutomaticStartupAction'; recovery = 'AutomaticRecoveryAction' }
+    $note = '(?m)^Drover: the automatic (start action|recovery action|start delay) was (\d{1,4}) .*\n?'
+    $properties = @{ 'start action' = 'AutomaticStartupAction'; 'recovery action' = 'AutomaticRecoveryAction' }
     foreach ($vm in @(Get-VM | Where-Object { $_.Notes -match $note })) {
         # Its definition is gone, so it may be what a failover has left behind.
         if ("$($vm.State)" -like '*Critical') {
@@ -105,7 +105,13 @@ function Restore-AutomaticAction {
             continue
         }
         $values = [regex]::Matches($vm.Notes, $note) | ForEach-Object {
-            "<PROPERTY NAME=""$($properties[$_.Groups[1].Value])"" TYPE=""uint16""><VALUE>$($_.Groups[2].Value)</VALUE></PROPERTY>"
+            $setting, $value = $_.Groups[1].Value, $_.Groups[2].Value
+            if ($setting -eq 'start delay') {
+                $interval = '00000000{0:hhmmss}.000000:000' -f [timespan]::FromSeconds([int] $value)
+                "<PROPERTY NAME=""AutomaticStartupActionDelay"" TYPE=""datetime""><VALUE>$interval</VALUE></PROPERTY>"
+            } else {
+                "<PROPERTY NAME=""$($properties[$setting])"" TYPE=""uint16""><VALUE>$value</VALUE></PROPERTY>"
+            }
         }
         $key = "<PROPERTY NAME=""InstanceID"" TYPE=""string""><VALUE>Microsoft:$id</VALUE></PROPERTY>"
         # Set-VM has no parameter for the recovery action.

@@ -10,6 +10,6 @@ timeline:
   - {at: 60s, shutdown: {node: witness}}
   - {at: 90s, shutdown: {node: node2}}
   - {at: 3m, power: {node: node1, on: true}}
-until: 10m
+until: 12m
 expect:
-  maxOutage: {db: 4m}
+  maxOutage: {db: 9m}

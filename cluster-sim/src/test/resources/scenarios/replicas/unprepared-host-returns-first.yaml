@@ -1,4 +1,4 @@
-name: a host that has returned keeps the VM that Hyper-V started there
+name: a host that has returned keeps its VM
 nodes: {count: 2}
 registrations: true
 featureLevel: newest
@@ -11,4 +11,4 @@ timeline:
   - {at: 110s, replicaFailover: {node: node1}}
 until: 240s
 expect:
-  vms: {db: {node: node1, state: running, restarts: 0}}
+  vms: {db: {node: node1, state: running, restarts: 1}}

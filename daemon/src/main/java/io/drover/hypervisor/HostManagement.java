@@ -1,11 +1,13 @@
 package io.drover.hypervisor;
 
+import io.drover.model.VmId;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.HandleAccess;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.Signal;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.RoleRemoval;
@@ -62,6 +64,13 @@ public interface HostManagement {
 
     /** Returns the definition on record or, if that is gone or replaced, the one to start the VM from. Only reads. */
     DefinitionImport.Result locate(VmSpec vm);
+
+    /**
+     * Gives a guest of the last poll its former settings back.
+     *
+     * @throws HypervisorException also for a stale registration, which has to stay off
+     */
+    void undo(VmId vm, BootChange change);
 
     /**
      * Removes this host's registration of a definition that the VM's own has replaced. Does nothing if there is none.

@@ -9,6 +9,9 @@ public interface HostReplicas {
     /** Sets the automatic start action of this host's copy to nothing, and notes the former value for the uninstaller. */
     void disableAutomaticStart(String guid);
 
+    /** Has Hyper-V wait for at least {@link io.drover.model.vm.BootChange#START_DELAY} after a boot, and notes the former delay. */
+    void delayAutomaticStart(String guid);
+
     /**
      * Fails over to the replica's latest recovery point, and leaves it off. Does nothing if that has been done.
      *

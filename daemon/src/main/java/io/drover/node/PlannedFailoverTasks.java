@@ -138,7 +138,7 @@ final class PlannedFailoverTasks {
                 irreversible
                         .reverseReplication(host, task.order.vm(), guid, () -> stands(task))
                         .thenApply(done -> 0);
-            case PREPARE, FAIL_OVER, SAVE_OLD_COPY, CONFIRM_OFF, TEST ->
+            case PREPARE, DELAY_START, FAIL_OVER, SAVE_OLD_COPY, CONFIRM_OFF, TEST ->
                 throw new AssertionError("not of a planned failover: " + task.order);
         };
     }

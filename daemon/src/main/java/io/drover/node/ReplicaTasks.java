@@ -65,6 +65,7 @@ final class ReplicaTasks {
         begin(orders, ReplicaOrder.Kind.FAIL_OVER, host::failOver, RETRY_FAILOVER);
         begin(orders, ReplicaOrder.Kind.CONFIRM_OFF, host::confirmOff, RETRY_FAILOVER);
         begin(orders, ReplicaOrder.Kind.PREPARE, host::disableAutomaticStart, RETRY_PREPARATION);
+        begin(orders, ReplicaOrder.Kind.DELAY_START, host::delayAutomaticStart, RETRY_PREPARATION);
     }
 
     /** The order that has waited longest goes first, so that those which keep failing do not hold up the others. */

@@ -45,6 +45,11 @@ class ReplicaTasksTest {
         }
 
         @Override
+        public CompletionStage<Void> delayAutomaticStart(String guid) {
+            throw new AssertionError();
+        }
+
+        @Override
         public CompletionStage<Void> disableAutomaticStart(String guid) {
             throw new AssertionError();
         }

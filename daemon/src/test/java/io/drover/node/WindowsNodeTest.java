@@ -6,12 +6,14 @@ import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.VmId;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.Signal;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.RoleState;
@@ -57,6 +59,11 @@ class WindowsNodeTest {
                     .toList();
             seen = CompletableFuture.completedFuture(Optional.of(new WindowsCluster(
                     "HV1", "WIN", List.of(new WindowsCluster.Node("hv1", state)), own, List.of(), List.of(), "")));
+        }
+
+        @Override
+        public CompletionStage<Void> undo(VmId vm, BootChange change) {
+            throw new AssertionError();
         }
 
         @Override

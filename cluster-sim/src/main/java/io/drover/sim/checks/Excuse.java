@@ -50,7 +50,7 @@ public enum Excuse {
     NEWS_DELAYED("the cluster acts on outdated reports while messages, reads or calls fail at random"),
     OLD_FEATURE_LEVEL("the feature level is too low to follow a guest that somebody has started or moved"),
     RULES_LIMIT_ROOM("a move takes room that is kept for VMs which rules or possible owners may keep from using it"),
-    OLD_COPY_STARTED("Hyper-V has started the old copy of a replicated VM that was not prepared"),
+    OLD_COPY_STARTED("Hyper-V has started an old copy whose host stayed cut off, or died before its start was delayed"),
     REPLICA_UNHEARD("a VM waits for its replica's host, because the cluster had gone on with a single voter"),
     OLD_MAJORITY("voters that had kept their majority form the old cluster again after a forced quorum"),
     HANGS_UNSEEN("up to ten seconds count as uptime, because the disks of a guest without a heartbeat hang");

@@ -9,6 +9,7 @@ import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.AutomaticActions;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.GuestEvent;
 import io.drover.sim.world.Machine;
@@ -89,12 +90,10 @@ final class LocalVmsRun extends Invariant {
             Boot boot = awaited.get(vm);
             if (boot != null && hasHappened(boot)) {
                 awaited.remove(vm);
+                AutomaticActions hyperv =
+                        cluster.machine(boot.host).hypervisor().automaticActions();
                 // A start that fails would have failed without Drover.
-                if (!optedOut.contains(vm)
-                        && !cluster.machine(boot.host)
-                                .hypervisor()
-                                .automaticActions()
-                                .isStartedAtBoot(vm)) {
+                if (!optedOut.contains(vm) && !hyperv.isStartedAtBoot(vm) && !hyperv.isDelayed(vm)) {
                     broken(vm + " stays off after the boot of " + boot.host
                             + ", although Hyper-V alone would start it");
                 }

@@ -154,7 +154,9 @@ public final class LivenessCheck {
             return Optional.of(vm.id() + " " + vm.replica().underWay().get().text());
         }
         return cluster.world().replication().sides(vm.id()).stream()
-                .filter(side -> vm.spec().prepareReplica() && side.startAction() != StartAction.NOTHING)
+                .filter(side -> side.startAction() != StartAction.NOTHING)
+                .filter(side -> vm.spec().prepareReplica()
+                        || (vm.isReplicated() && !vm.spec().isWatched() && side.isRunning() && !side.isDelayed()))
                 .findFirst()
                 .map(side -> vm.id() + " is not prepared on " + side.node());
     }

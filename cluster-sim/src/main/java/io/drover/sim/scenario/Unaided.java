@@ -130,7 +130,7 @@ final class Unaided {
             return Optional.of(Excuse.DISARMED);
         } else if (settings.failover().mode() == FailoverPolicy.Mode.SAFE_MODE
                 && cluster.world().eras().hasForked()
-                && (vm.spec().prepareReplica() || !hasItsMemory(vm))) {
+                && (vm.isStartedForHyperv() || !hasItsMemory(vm))) {
             return Optional.of(Excuse.DISARMED);
         }
         return Optional.of(Excuse.VOTERS_LOST).filter(unused -> areVotersLost());
@@ -142,8 +142,7 @@ final class Unaided {
 
     /** Drover stands in for the start action of a prepared VM. Only the first agent after the boot knows that it is due. */
     private boolean isOwedByItsHost(VmRecord vm) {
-        return vm.spec().prepareReplica()
-                && !vm.spec().isProtected()
+        return vm.isStartedForHyperv()
                 && !vm.failed()
                 && vm.stopRequest().isEmpty()
                 && vm.phase()

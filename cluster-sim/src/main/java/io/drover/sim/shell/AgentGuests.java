@@ -16,6 +16,7 @@ import io.drover.model.report.DiskAccess;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.Signal;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestControl;
@@ -279,6 +280,11 @@ final class AgentGuests implements Guests, GuestMoves {
 
     private final class Replicated implements ReplicaCalls {
         @Override
+        public CompletionStage<Void> delayAutomaticStart(String guid) {
+            return call(done -> hypervisor.replicas().delayAutomaticStart(program, guid, done));
+        }
+
+        @Override
         public CompletionStage<Void> disableAutomaticStart(String guid) {
             return call(done -> hypervisor.replicas().disableAutomaticStart(program, guid, done));
         }
@@ -358,6 +364,11 @@ final class AgentGuests implements Guests, GuestMoves {
         public CompletionStage<Void> retire(VmSpec vm, RemovalUrgency urgency, Announcer acts) {
             hypervisor.replicas().noteCall(vm.id(), "removes");
             return call(done -> failovers.retire(vm, urgency, acts, done));
+        }
+
+        @Override
+        public CompletionStage<Void> undo(VmId vm, BootChange change) {
+            return call(done -> hypervisor.replicas().undo(program, vm, change, done));
         }
 
         @Override

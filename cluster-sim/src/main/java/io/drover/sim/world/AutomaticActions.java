@@ -1,12 +1,14 @@
 package io.drover.sim.world;
 
 import io.drover.model.VmId;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.StartAction;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What Hyper-V does by itself when its host shuts down or boots. It saves the guests on the host's own disks, and starts
@@ -16,6 +18,9 @@ public final class AutomaticActions {
     private final SimHypervisor host;
     private final Set<VmId> wereRunning = new HashSet<>();
     private final Set<VmId> startedAtBoot = new HashSet<>();
+
+    /** The VMs whose delayed start is still to come. */
+    private final Set<VmId> delayed = new HashSet<>();
 
     AutomaticActions(SimHypervisor host) {
         this.host = host;
@@ -39,6 +44,16 @@ public final class AutomaticActions {
         return startedAtBoot.contains(vm);
     }
 
+    /** Returns whether Hyper-V will start a guest once its delay is over. */
+    public boolean isDelayed(VmId vm) {
+        return delayed.contains(vm);
+    }
+
+    /** Drops the delayed start of a guest that somebody else starts. */
+    void runs(VmId vm) {
+        delayed.remove(vm);
+    }
+
     /** Saves the guests of a host that shuts down, and returns whether there were any. */
     public boolean saveGuests() {
         List<Guest> guests = host.guests.values().stream()
@@ -55,6 +70,7 @@ public final class AutomaticActions {
         host.guests.keySet().forEach(this::noteIfRunning);
         host.world.replication().on(host.self).forEach(side -> noteIfRunning(side.spec.id()));
         startedAtBoot.clear();
+        delayed.clear();
     }
 
     private void noteIfRunning(VmId vm) {
@@ -64,35 +80,54 @@ public final class AutomaticActions {
     }
 
     void booted() {
-        for (Guest guest : List.copyOf(host.guests.values())) {
-            if (applyTo(guest.spec.id()) && starts(guest.spec.id())) {
-                GuestEvent how =
-                        guest.state == GuestState.SAVED ? GuestEvent.RESTORED_AT_BOOT : GuestEvent.STARTS_AT_BOOT;
-                var unused = host.execute(guest.spec, guest, how, true);
-            }
-        }
-        for (ReplicaSide side : host.world.replication().on(host.self)) {
-            VmId vm = side.spec.id();
-            if (host.guest(vm) == null && starts(vm)) {
-                host.world.journal().note("the old copy of " + vm + " starts with " + host.self);
-                host.definitions().runCopy(vm, true);
+        List<VmId> own = Stream.concat(
+                        host.guests.keySet().stream().filter(this::applyTo),
+                        host.world.replication().on(host.self).stream().map(side -> side.spec.id()))
+                .distinct()
+                .filter(vm -> mayStart(vm) && (startAction(vm) == StartAction.START || wereRunning.contains(vm)))
+                .toList();
+        for (VmId vm : own) {
+            if (host.world
+                    .replication()
+                    .side(vm, host.self)
+                    .filter(ReplicaSide::isDelayed)
+                    .isPresent()) {
+                startLater(vm);
+            } else {
+                start(vm);
             }
         }
         wereRunning.clear();
     }
 
-    private boolean starts(VmId vm) {
-        boolean cannotStart = host.world
-                .replication()
-                .side(vm, host.self)
-                .filter(side -> side.role == ReplicationRole.STANDBY || side.isPrepared)
-                .isPresent();
-        StartAction action = startAction(vm);
-        if (!cannotStart
-                && (action == StartAction.START
-                        || (action == StartAction.START_IF_RUNNING && wereRunning.contains(vm)))) {
-            startedAtBoot.add(vm);
+    private void startLater(VmId vm) {
+        int boot = host.machine.powerCycles();
+        delayed.add(vm);
+        host.kernel.after(BootChange.START_DELAY.toNanos(), () -> {
+            if (host.machine.powerCycles() == boot && delayed.remove(vm) && mayStart(vm)) {
+                start(vm);
+            }
+        });
+    }
+
+    private void start(VmId vm) {
+        startedAtBoot.add(vm);
+        Guest guest = host.guest(vm);
+        if (guest == null) {
+            host.world.journal().note("the old copy of " + vm + " starts with " + host.self);
+            host.definitions().runCopy(vm, true);
+        } else if (!guest.state.isInMemory()) {
+            GuestEvent how = guest.state == GuestState.SAVED ? GuestEvent.RESTORED_AT_BOOT : GuestEvent.STARTS_AT_BOOT;
+            var unused = host.execute(guest.spec, guest, how, true);
         }
-        return isStartedAtBoot(vm);
+    }
+
+    private boolean mayStart(VmId vm) {
+        return startAction(vm) != StartAction.NOTHING
+                && host.world
+                        .replication()
+                        .side(vm, host.self)
+                        .filter(side -> side.role == ReplicationRole.STANDBY || side.isPrepared)
+                        .isEmpty();
     }
 }

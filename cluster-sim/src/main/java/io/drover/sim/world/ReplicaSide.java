@@ -1,6 +1,7 @@
 package io.drover.sim.world;
 
 import io.drover.model.NodeId;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Replication;
@@ -10,8 +11,11 @@ import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 
 /** One of the two copies of a replicated VM, on its host's own disk. Times are virtual, in nanoseconds. */
 public final class ReplicaSide {
@@ -22,6 +26,11 @@ public final class ReplicaSide {
     final VmSpec spec;
     ReplicationRole role;
     StartAction startAction;
+
+    /** The action that Drover has replaced. */
+    Optional<StartAction> formerAction = Optional.empty();
+
+    boolean isDelayed;
     boolean isFailingOver;
     long backupEndsAt;
     /** Whether it is a primary that cannot start, because a planned failover was begun. */
@@ -61,6 +70,26 @@ public final class ReplicaSide {
 
     public StartAction startAction() {
         return startAction;
+    }
+
+    public boolean isDelayed() {
+        return isDelayed;
+    }
+
+    void clearStartAction() {
+        if (startAction != StartAction.NOTHING) {
+            formerAction = Optional.of(startAction);
+            startAction = StartAction.NOTHING;
+        }
+    }
+
+    Set<BootChange> bootChanges() {
+        Set<BootChange> changes = EnumSet.noneOf(BootChange.class);
+        formerAction.ifPresent(former -> changes.add(BootChange.ACTIONS));
+        if (isDelayed) {
+            changes.add(BootChange.DELAY);
+        }
+        return changes;
     }
 
     public boolean isRunning() {
@@ -169,7 +198,7 @@ public final class ReplicaSide {
                 .age(Duration.ofNanos(now - arrivedAt))
                 .arrivedAt(arrivalTime)
                 .isReplicaServer(true)
-                .startAction(startAction)
+                .startAction(isDelayed && startAction.isImmediate() ? StartAction.DELAYED : startAction)
                 .build();
     }
 

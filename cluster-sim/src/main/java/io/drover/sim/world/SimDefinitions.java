@@ -115,7 +115,9 @@ public final class SimDefinitions {
                         .withComputer(host.self.value())
                         .withHasRehearsedPlannedFailover(
                                 host.world.replication().isUsed())
-                        .withReplications(host.replicas().describe()));
+                        .withReplications(host.replicas().describe()),
+                false,
+                host.replicas().bootChanges());
     }
 
     private HostedVm hosted(Guest guest) {

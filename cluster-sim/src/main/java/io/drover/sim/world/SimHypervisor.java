@@ -264,6 +264,7 @@ public final class SimHypervisor {
 
     /** Opens a guest's disks and runs it. This is the only way a guest starts running here. */
     Optional<HypervisorException> execute(VmSpec vm, @Nullable Guest now, GuestEvent what, boolean isLate) {
+        automaticActions.runs(vm.id());
         boolean isServed = (now != null && now.holdsDisks()) ? shares.serves(now) : shares.opens(vm);
         if (!machine.reachesStorage() && SimShares.nameOf(vm).isEmpty()) {
             // A real agent learns this by a look at the share, which a VM without disks does not name.

@@ -5,11 +5,11 @@ import static io.drover.sim.world.SimHypervisor.failure;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.VmId;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
-import io.drover.model.vm.StartAction;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.SimHypervisor.Done;
 import io.drover.sim.world.SimReplication.Event;
@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A host's calls for Hyper-V Replica, with the promises of {@link io.drover.hypervisor.HostReplicas}. Times are in nanoseconds. */
@@ -38,9 +39,36 @@ public final class SimReplicaService {
 
     public void disableAutomaticStart(Program caller, String guid, Done done) {
         calls.call(caller, calls.quickTime(), unreliable(done), () -> {
-            side(guid).startAction = StartAction.NOTHING;
+            side(guid).clearStartAction();
             return Optional.empty();
         });
+    }
+
+    public void delayAutomaticStart(Program caller, String guid, Done done) {
+        calls.call(caller, calls.quickTime(), unreliable(done), () -> {
+            side(guid).isDelayed = true;
+            return Optional.empty();
+        });
+    }
+
+    public void undo(Program caller, VmId vm, BootChange change, Done done) {
+        calls.call(caller, calls.quickTime(), unreliable(done), () -> {
+            host.world.replication().side(vm, host.self).ifPresent(side -> {
+                if (change == BootChange.DELAY) {
+                    side.isDelayed = false;
+                } else {
+                    side.startAction = side.formerAction.orElse(side.startAction);
+                    side.formerAction = Optional.empty();
+                }
+            });
+            return Optional.empty();
+        });
+    }
+
+    Map<String, Set<BootChange>> bootChanges() {
+        return sides().stream()
+                .filter(side -> !side.bootChanges().isEmpty())
+                .collect(Collectors.toMap(ReplicaSide::guid, ReplicaSide::bootChanges));
     }
 
     public void saveOldCopy(Program caller, String guid, Done done) {
@@ -51,7 +79,7 @@ public final class SimReplicaService {
                 host.world.truth().savesOldCopy(side.spec.id(), host.self);
                 host.definitions().saveCopy(side.spec.id());
             }
-            side.startAction = StartAction.NOTHING;
+            side.clearStartAction();
             return Optional.empty();
         });
     }

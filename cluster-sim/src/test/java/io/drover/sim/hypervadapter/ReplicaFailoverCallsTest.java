@@ -3,8 +3,11 @@ package io.drover.sim.hypervadapter;
 import static io.drover.sim.hypervadapter.TwoHosts.GUID;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.HostReplicas;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.VmId;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +51,45 @@ class ReplicaFailoverCallsTest extends ReplicaFixture {
                 .abilities()
                 .replications()
                 .get(GUID));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDelayedPrimaryStartsLateUnlessThatIsCalledOff(boolean isCalledOff) throws IOException {
+        HostReplicas primary = site.one.replicas().orElseThrow();
+        primary.delayAutomaticStart(GUID);
+        site.hosts.powerOff("HV1");
+        site.hosts.powerOn("HV1");
+        site.hosts.advance(Duration.ofMinutes(4));
+        Vm vm = hv1.vm(GUID).orElseThrow();
+        assertThat(vm.state()).isEqualTo(EnabledState.OFF);
+
+        if (isCalledOff) {
+            primary.disableAutomaticStart(GUID);
+        }
+        site.hosts.advance(Duration.ofMinutes(2));
+
+        assertThat(vm.state()).isEqualTo(isCalledOff ? EnabledState.OFF : EnabledState.RUNNING);
+    }
+
+    @Test
+    void eachChangeOfThePrimarysStartCanBeUndone() {
+        HostManagement host = EstateFixture.management(site.one);
+        Supplier<StartAction> action = () -> Objects.requireNonNull(
+                        host.survey(false).abilities().replications().get(GUID))
+                .startAction();
+        VmId vm = EstateFixture.polled(site.one).vm();
+        StartAction former = action.get();
+        site.one.replicas().orElseThrow().delayAutomaticStart(GUID);
+        site.one.replicas().orElseThrow().disableAutomaticStart(GUID);
+        assertThat(host.survey(false).bootChanges()).containsEntry(GUID, Set.of(BootChange.values()));
+
+        host.undo(vm, BootChange.ACTIONS);
+        assertThat(action.get()).isEqualTo(StartAction.DELAYED);
+        host.undo(vm, BootChange.DELAY);
+
+        assertThat(action.get()).isEqualTo(former).matches(StartAction::isImmediate);
+        assertThat(host.survey(false).bootChanges()).isEmpty();
     }
 
     @Test

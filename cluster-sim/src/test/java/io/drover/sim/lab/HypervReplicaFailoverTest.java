@@ -38,6 +38,8 @@ class HypervReplicaFailoverTest {
         aTestLeavesNothingBehind();
         cluster.until(() -> assertThat(cluster.vms().findValues("safeUntil")).hasSameSizeAs(VMS));
 
+        cluster.until(
+                () -> assertThat(cluster.vms().findValuesAsText("startAction")).containsOnly("delayed"));
         cluster.crash("node1");
         forceQuorum();
         JsonNode atDeath = counters();
@@ -50,10 +52,10 @@ class HypervReplicaFailoverTest {
         reversingClearsTheProblem();
     }
 
-    /** Two voters are too few for prepareReplica, so the administrator has set the start actions to nothing. */
+    /** Every setting has its default. Two voters are too few for prepareReplica. */
     private void replicate() throws Exception {
         for (String vm : VMS) {
-            cluster.create(vm, "node1", "&start=2&folder=D:\\vms\\" + vm);
+            cluster.create(vm, "node1", "&folder=D:\\vms\\" + vm);
             cluster.control("vm/copy?as=replica&to=hv2&seconds=30&vm=" + vm);
             cluster.control("vm/replication?host=hv2&do=connect&vm=" + vm);
         }
@@ -108,7 +110,7 @@ class HypervReplicaFailoverTest {
             String vm = recovery.path("vm").asText();
             long kept = copyOn("HV2", vm, counters).path("counter").asLong();
             assertThat(recovery.path("obstacles")).isEmpty();
-            assertThat(recovery.path("startAction").asText()).isEqualTo("nothing");
+            assertThat(recovery.path("startAction").asText()).isEqualTo("delayed");
             Instant safeUntil = Instant.parse(recovery.path("safeUntil").asText());
             assertThat(ticks(vm))
                     .filteredOn(tick -> tick.counter() > kept)
@@ -141,6 +143,12 @@ class HypervReplicaFailoverTest {
         cluster.revive("node1");
         cluster.awaitStatus("(?s)2 of 2 answer.*nodes +2: 2 Up");
         cluster.awaitStatus("has no replica");
+        cluster.until(() -> assertThat(JSON.readTree(cluster.report("vms").get(0))
+                        .path("HV1")
+                        .findValuesAsText("AutomaticStartupAction"))
+                .as("the start actions of the old copies")
+                .hasSameSizeAs(VMS)
+                .containsOnly("2"));
 
         cluster.until(
                 () -> assertThat(cluster.status().replaceAll("\\s+", " ")).contains("for the steps: drover vm show"));
@@ -161,8 +169,9 @@ class HypervReplicaFailoverTest {
             assertThat(cluster.touches(vm))
                     .filteredOn(touch -> !touch.startsWith("- Test "))
                     .contains("CALLER InitiateFailover 1")
-                    .allMatch(touch ->
-                            touch.matches("CALLER (InitiateFailover|TestReplicaSystem|RequestStateChange) \\d+"));
+                    .allMatch(
+                            touch -> touch.matches(
+                                    "CALLER (InitiateFailover|TestReplicaSystem|RequestStateChange|ModifySystemSettings) \\d+"));
         }
         assertThat(cluster.report("truth")).noneMatch(line -> line.startsWith("LOST") || line.startsWith("DOUBLE"));
     }

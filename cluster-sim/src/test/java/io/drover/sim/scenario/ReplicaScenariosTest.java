@@ -62,6 +62,7 @@ class ReplicaScenariosTest {
     @ParameterizedTest
     @CsvSource({
         "prepared-copy-stays-off, false",
+        "delayed-old-copy-stays-off, false",
         "volume-fails-on-a-live-host, false",
         "unprepared-copy-conflicts, true",
         "unprepared-copy-starts-later, false"
@@ -73,6 +74,16 @@ class ReplicaScenariosTest {
                 .map(ReplicaSide::isRunning)
                 .contains(runs);
         assertThat(problems(cluster).contains(FaultKind.CONFLICTING_COPY)).isEqualTo(runs);
+    }
+
+    @Test
+    void theDelayedStartOfAnOldCopyIsCalledOff() {
+        assertThat(play(read("delayed-old-copy-stays-off"))
+                        .world()
+                        .replication()
+                        .side(DB, new NodeId("node1")))
+                .map(ReplicaSide::isStartedAtBoot)
+                .contains(false);
     }
 
     @Test

@@ -178,6 +178,7 @@ public record RecoveryView(Instant now, ZoneId zone, boolean colours) {
             case NOTHING -> "stays off";
             case START_IF_RUNNING -> "starts if it was running";
             case START -> "starts";
+            case DELAYED -> "stays off if its host rejoins";
             case UNKNOWN -> "may start";
         };
     }

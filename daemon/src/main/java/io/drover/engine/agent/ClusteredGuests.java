@@ -183,10 +183,13 @@ final class ClusteredGuests {
 
     /** Unlists a guest whose record was not found, unless one is expected. */
     void hasNoRecord(TrackedVm vm) {
+        // A VM may have been removed while this host was away.
+        boolean isUnread = vm.known.isUnknown();
         vm.known.notFound();
         if (isExpected(vm.id)) {
             vm.known.expected();
         } else {
+            vm.wasLastHere |= isUnread && listed.contains(vm.id);
             vm.memory = LocalGuest.UNKNOWN;
             vm.suspension.unmanaged(vm.is(GuestState.PAUSED));
             unlist(vm.id);

@@ -136,9 +136,9 @@ public final class Duties {
         };
     }
 
-    /** In safe mode, the records may have missed that a prepared VM failed over while its host was down. */
+    /** In safe mode, the records may have missed that a replicated VM failed over while its host was down. */
     private static boolean mayBeOldCopy(VmRecord record, LocalGuest guest, ClusterSettings settings) {
-        return record.spec().prepareReplica()
+        return record.isStartedForHyperv()
                 && guest.isLostWithHost()
                 && !guest.startable()
                 && settings.failover().mode() == FailoverPolicy.Mode.SAFE_MODE;
@@ -214,7 +214,7 @@ public final class Duties {
                     hasRegistrations ? off.withOutsideAct(OutsideAct.Kind.SHUT_DOWN, self, now) : off,
                     "was shut down from inside the guest or on its host, and stays off"));
         }
-        boolean startsWithHost = guest.isLostWithHost() && record.spec().startsWhileDisarmed(settings.failover());
+        boolean startsWithHost = guest.isLostWithHost() && record.startsWhileDisarmed(settings.failover());
         if (!settings.failover().isArmed(now) && !startsWithHost) {
             // The operator who disarmed the cluster may have turned the guest off manually.
             return Optional.empty();

@@ -87,6 +87,12 @@ public record GuestCall(
         SEPARATE(LEASE, "", "its configuration could not be moved away from another host's stale registration"),
         /** Deletes the files that earlier failovers of a running VM left behind. */
         TIDY(LEASE, "", "has files or checkpoints from earlier failovers that could not be cleaned up"),
+        /** Restores the automatic actions of a VM that Drover no longer starts. */
+        RESTORE_ACTIONS(NONE, "", "its automatic actions could not be restored"),
+
+        /** Restores the start delay of a VM that Drover no longer fails over to a replica. */
+        RESTORE_DELAY(NONE, "", "its automatic start delay could not be restored"),
+
         /** Has the file servers close the files that the VM's fenced host holds open. */
         CLOSE_HANDLES(LEASE, "", "could not be closed"),
         /** The same, but only on the servers that have a WinRM address in the agent's configuration. */
@@ -215,7 +221,11 @@ public record GuestCall(
 
     /** Returns whether the core lets other calls for the VM proceed meanwhile. */
     public boolean isBackground() {
-        return kind == Kind.SEPARATE || kind == Kind.TIDY || closesHandles();
+        return kind == Kind.SEPARATE
+                || kind == Kind.TIDY
+                || kind == Kind.RESTORE_ACTIONS
+                || kind == Kind.RESTORE_DELAY
+                || closesHandles();
     }
 
     public boolean closesHandles() {

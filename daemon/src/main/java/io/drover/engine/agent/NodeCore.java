@@ -93,7 +93,7 @@ public final class NodeCore {
         watched = new WatchedRecords(core);
         clustered = new ClusteredGuests(core);
         Actions actions = new Actions(core);
-        reads = new RecordReads(core, clustered, new UnrecordedRestarts(core, actions));
+        reads = new RecordReads(core, clustered);
         surveys = new Surveys(core);
         polls = new GuestPolls(core, clustered, reads, surveys);
         Recoveries recoveries = new Recoveries(core, actions);

@@ -12,10 +12,8 @@ final class RecordReads {
 
     private final CoreState core;
     private final ClusteredGuests clustered;
-    private final UnrecordedRestarts restarts;
 
-    RecordReads(CoreState core, ClusteredGuests clustered, UnrecordedRestarts restarts) {
-        this.restarts = restarts;
+    RecordReads(CoreState core, ClusteredGuests clustered) {
         this.core = core;
         this.clustered = clustered;
     }
@@ -88,7 +86,15 @@ final class RecordReads {
         if (vm.reading.awaits(id)) {
             vm.reading.end();
             vm.reading.plan(core.in(BACK_OFF));
-            restarts.recordsAreAway(vm);
+            noteFailure(vm);
+        }
+    }
+
+    /** See {@link UnrecordedRestarts}. */
+    private void noteFailure(TrackedVm vm) {
+        if (vm.is(GuestState.OFF)) {
+            vm.hasReadFailed = true;
+            core.changed(vm);
         }
     }
 
@@ -144,7 +150,7 @@ final class RecordReads {
     void tick(TrackedVm vm) {
         if (!core.now.isBefore(vm.reading.dueAt())) {
             if (vm.reading.isUnderWay()) {
-                restarts.recordsAreAway(vm);
+                noteFailure(vm);
             }
             begin(vm);
         }

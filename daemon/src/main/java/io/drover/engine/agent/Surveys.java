@@ -4,6 +4,7 @@ import io.drover.model.TimeOrder;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.HostedVm;
 import io.drover.model.report.Survey;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +36,7 @@ final class Surveys {
 
     private final CoreState core;
     private HostAbilities abilities;
+    private Map<String, Set<BootChange>> bootChanges = Map.of();
     private long asked;
     private long answered;
     private int inVain;
@@ -91,6 +94,7 @@ final class Surveys {
             answered = id;
             inVain = 0;
             abilities = found.abilities();
+            bootChanges = found.bootChanges();
             Map<String, HostedVm> byIdentifier = new HashMap<>();
             found.vms().forEach(vm -> byIdentifier.put(vm.hypervisorId(), vm));
             for (TrackedVm vm : core.vms.values()) {
@@ -130,6 +134,10 @@ final class Surveys {
                 .filter(found -> isCurrent(vm)
                         && vm.guest() != null
                         && found.definition().equalsIgnoreCase(vm.guest().definition()));
+    }
+
+    Set<BootChange> bootChanges(GuestStatus guest) {
+        return bootChanges.getOrDefault(guest.hypervisorId(), Set.of());
     }
 
     /** Has the next survey come sooner. */

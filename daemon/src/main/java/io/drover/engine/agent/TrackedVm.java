@@ -30,6 +30,9 @@ final class TrackedVm {
     final Reading reading = new Reading();
     final Confirmation confirmation = new Confirmation();
 
+    /** Whether a read has failed since the last evaluation, while the guest was off. */
+    boolean hasReadFailed;
+
     // ---- its guest
     final Presence presence = new Presence();
     final GuestMatch identity = new GuestMatch(known, presence);
@@ -75,6 +78,11 @@ final class TrackedVm {
 
     /** Whether it is a newcomer that has not been told of yet. */
     boolean isToBeAnnounced;
+
+    /** Whether the guest was the VM itself when the cluster last had it. See {@link LettingGo}. */
+    boolean wasLastHere;
+
+    final Repetition lettingGo = new Repetition(new BackOff(Duration.ofSeconds(5), Duration.ofHours(1)));
 
     /** Whether this core has started the guest, or seen it run. */
     boolean hasRun;

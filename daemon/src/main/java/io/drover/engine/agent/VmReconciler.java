@@ -32,6 +32,8 @@ final class VmReconciler {
     private final Surveys surveys;
     private final StartConditions startConditions;
     private final RecordUpdates recordUpdates;
+    private final UnrecordedRestarts unrecorded;
+    private final LettingGo lettingGo;
 
     /** In the order in which they are asked. */
     final List<VmRule> rules;
@@ -72,6 +74,8 @@ final class VmReconciler {
         this.surveys = surveys;
         this.startConditions = new StartConditions(core, starts, copies, closing, imports);
         this.recordUpdates = new RecordUpdates(core, closing, surveys);
+        this.unrecorded = new UnrecordedRestarts(core);
+        this.lettingGo = new LettingGo(core, clustered, surveys);
         this.rules = List.of(
                 clustered.rule(selfFencing::hasStopped),
                 new LostDefinitions(core),
@@ -102,6 +106,7 @@ final class VmReconciler {
         for (TrackedVm vm = core.nextChanged(); vm != null; vm = core.nextChanged()) {
             evaluate(vm);
             vm.confirmation.evaluated();
+            vm.hasReadFailed = false;
         }
     }
 
@@ -136,6 +141,7 @@ final class VmReconciler {
         if (seen != null) {
             reviewStop(vm, seen);
         }
+        lettingGo.observe(vm);
         if (untilCurrent(vm).isFinal()) {
             return;
         } else if (seen == null) {
@@ -194,16 +200,31 @@ final class VmReconciler {
     Decision decide(TrackedVm vm) {
         SeenVm seen = vm.record();
         if (seen == null) {
-            return new Decision(untilCurrent(vm).or(() -> removed.decide(vm)));
+            return new Decision(
+                    untilCurrent(vm).or(() -> removed.decide(vm)).orWhileWaiting(() -> lettingGo.decide(vm)));
+        } else if (vm.hasReadFailed) {
+            return new Decision(withoutRecords(vm, seen));
         }
         Answer wanted = untilCurrent(vm)
                 // That must not wait for the next attempt to start, because the VM may have another owner by then.
                 .or(() -> Answer.of(closing.recordReopening(vm, seen)))
                 .or(() -> untilNextAttempt(vm))
-                .or(() -> firstAnswer(vm, seen).orWhileWaiting(() -> recordUpdates.decide(vm, seen)));
+                .or(() -> firstAnswer(vm, seen)
+                        .orWhileWaiting(() -> recordUpdates.decide(vm, seen))
+                        .orWhileWaiting(() -> lettingGo.decide(vm)));
         return new Decision(
                 wanted.duty(),
                 wanted.subjectTo(duty -> untilSurelyOff(vm, duty).or(() -> startConditions.decide(vm, seen, duty))));
+    }
+
+    private Answer withoutRecords(TrackedVm vm, SeenVm seen) {
+        if (!unrecorded.applies(vm, seen)) {
+            return Answer.waitFor(Wait.Reason.CURRENT_STATE);
+        }
+        return untilNextAttempt(vm)
+                .or(() -> firstAnswer(vm, seen))
+                .subjectTo(duty -> unrecorded.inPlaceOf(vm, seen, duty))
+                .subjectTo(start -> startConditions.decide(vm, seen, start));
     }
 
     private Answer firstAnswer(TrackedVm vm, SeenVm seen) {
@@ -246,6 +267,9 @@ final class VmReconciler {
         answer.duty().ifPresent(duty -> {
             if (StartConditions.isStart(duty)) {
                 vm.warmUp.starts();
+                if (vm.hasReadFailed) {
+                    unrecorded.begins(vm);
+                }
             }
             dispatch.perform(vm, duty);
         });

@@ -13,6 +13,7 @@ import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.StepState;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.ReplicaOrder;
+import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
@@ -51,6 +52,11 @@ public final class ReplicaOrders {
                     failingOver.add(vm);
                 }
             } else if (needsPreparation(vm, report)) {
+                orders.add(ReplicaOrder.prepare(vm.spec()));
+            } else if (needsDelay(vm, report)) {
+                orders.add(ReplicaOrder.delayStart(vm.spec()));
+            }
+            if (hasOldCopyThatWouldStart(vm, report)) {
                 orders.add(ReplicaOrder.prepare(vm.spec()));
             }
         }
@@ -94,6 +100,30 @@ public final class ReplicaOrders {
         return copy.role() == ReplicationRole.PRIMARY && copy.state() == ReplicationState.ERROR;
     }
 
+    private static boolean needsDelay(VmRecord vm, NodeReport report) {
+        return vm.isReplicated()
+                && !vm.spec().isWatched()
+                && !(vm.phase() instanceof Phase.Migrating)
+                && Replicas.isOn(vm, report.node())
+                && startAction(vm, report).isImmediate();
+    }
+
+    /** One that runs already is left to {@link OldCopies}. */
+    private static boolean hasOldCopyThatWouldStart(VmRecord vm, NodeReport report) {
+        return vm.copyOn(report.node())
+                        .filter(copy -> copy.isToBeSavedIfRunning() && copy.state() == OtherCopy.State.OUTDATED)
+                        .isPresent()
+                && startAction(vm, report).starts();
+    }
+
+    private static StartAction startAction(VmRecord vm, NodeReport report) {
+        return report.abilities()
+                .host()
+                .replicationOf(vm.spec())
+                .map(Replication::startAction)
+                .orElse(StartAction.UNKNOWN);
+    }
+
     /** A copy that is neither the VM nor its standby replica is left alone. */
     private static boolean needsPreparation(VmRecord vm, NodeReport report) {
         return vm.spec().prepareReplica()
@@ -102,8 +132,7 @@ public final class ReplicaOrders {
                 && report.abilities()
                         .host()
                         .replicationOf(vm.spec())
-                        .filter(copy -> copy.startAction() == StartAction.START
-                                || copy.startAction() == StartAction.START_IF_RUNNING)
+                        .filter(copy -> copy.startAction().starts())
                         .filter(copy -> copy.role() == ReplicationRole.STANDBY || Replicas.isOn(vm, report.node()))
                         .isPresent();
     }

@@ -4,6 +4,7 @@ import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.files.CopyMonitor;
 import io.drover.hyperv.guests.ExpectedRegistrations;
 import io.drover.hyperv.guests.Registration;
+import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.moves.HypervMigration;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
@@ -83,6 +84,11 @@ public final class HypervFailovers {
 
     public DefinitionImport.Result locate(VmSpec vm) {
         return files.locate(vm);
+    }
+
+    /** Refuses a stale registration. */
+    public void requireCurrent(SystemFacts here) {
+        files.refuseSuperseded(here.vm(), parts.known().definitionOf(here.guid()));
     }
 
     public LostConfigurations lost() {

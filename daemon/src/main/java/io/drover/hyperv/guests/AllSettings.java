@@ -5,6 +5,7 @@ import io.drover.hyperv.calls.MoveSettings;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
+import io.drover.model.vm.BootChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public final class AllSettings {
         systems = byVm(
                 calls,
                 "Msvm_VirtualSystemSettingData",
-                "ConfigurationDataRoot,ConfigurationFile,Version",
+                "ConfigurationDataRoot,ConfigurationFile,Version,Notes," + BootSettings.DELAY,
                 "VirtualSystemType = '" + REALIZED + "'");
         memories = byVm(calls, "Msvm_MemorySettingData", "VirtualQuantity,DynamicMemoryEnabled", "");
         processors = byVm(calls, "Msvm_ProcessorSettingData", "VirtualQuantity", "");
@@ -90,6 +91,18 @@ public final class AllSettings {
     /** Returns whether the host has read a VM's configuration file. */
     public boolean isReadable(String guid) {
         return !definition(guid).isEmpty() && startupMemory(guid) > 0;
+    }
+
+    /** Returns what Drover has changed, by the GUID of each VM that has a change. */
+    public Map<String, Set<BootChange>> bootChanges() {
+        Map<String, Set<BootChange>> changes = new TreeMap<>();
+        systems.forEach((guid, rows) -> changes.put(guid, BootSettings.changes(rows.get(0))));
+        changes.values().removeIf(Set::isEmpty);
+        return changes;
+    }
+
+    public boolean isStartDelayed(String guid) {
+        return first(systems, guid).filter(BootSettings::isDelayed).isPresent();
     }
 
     public String version(String guid) {

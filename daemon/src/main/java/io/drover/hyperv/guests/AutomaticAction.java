@@ -14,8 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The settings by which Hyper-V starts a VM by itself, and so without a lease. */
 public enum AutomaticAction {
@@ -112,24 +110,29 @@ public enum AutomaticAction {
         }
     }
 
-    /** The former value goes into the VM's notes, which follow it from host to host. Uninstall-Drover.ps1 reads it. */
     private Optional<String> notesWithFormerValue(CimInstance settings) {
         int value = settings.uint16(property).orElse(0);
-        String start = "Drover: the " + title() + " was ";
-        Stream<String> others =
-                settings.texts("Notes").stream().flatMap(String::lines).filter(line -> !line.startsWith(start));
         return value > NOTHING
-                ? Optional.of(Stream.concat(others, Stream.of(start + text(value) + "."))
-                        .collect(Collectors.joining("\n")))
+                ? Optional.of(
+                        FormerValues.of(settings).with(title(), text(value)).text())
                 : Optional.empty();
     }
 
     private void change(String what, HostCalls calls, SystemFacts here, Optional<String> notes) {
-        InstanceText.Builder wanted = InstanceText.of("Msvm_VirtualSystemSettingData")
-                .uint16(property, NOTHING)
-                .string("InstanceID", "Microsoft:" + here.guid());
-        // Hyper-V keeps only the first element.
+        InstanceText.Builder wanted = changeOf(here).uint16(property, NOTHING);
         notes.ifPresent(text -> wanted.strings("Notes", List.of(text)));
+        modify(what, calls, wanted);
+    }
+
+    String property() {
+        return property;
+    }
+
+    static InstanceText.Builder changeOf(SystemFacts here) {
+        return InstanceText.of("Msvm_VirtualSystemSettingData").string("InstanceID", "Microsoft:" + here.guid());
+    }
+
+    static void modify(String what, HostCalls calls, InstanceText.Builder wanted) {
         calls.run(
                 what,
                 CimInvocation.of(HostCalls.management(), "ModifySystemSettings")
@@ -138,7 +141,7 @@ public enum AutomaticAction {
                 CHANGE);
     }
 
-    private static Optional<CimInstance> settingsOf(HostCalls calls, SystemFacts here) {
+    static Optional<CimInstance> settingsOf(HostCalls calls, SystemFacts here) {
         return calls.get("the settings of a VM", HostCalls.settingsOf(here.guid()));
     }
 

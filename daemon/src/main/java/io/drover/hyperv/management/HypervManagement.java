@@ -7,6 +7,7 @@ import io.drover.hyperv.failover.Retirement;
 import io.drover.hyperv.failover.ServiceRestart;
 import io.drover.hyperv.files.DiskHandles;
 import io.drover.hyperv.files.DiskNames;
+import io.drover.hyperv.guests.BootSettings;
 import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Definitions;
 import io.drover.hyperv.guests.Inventory;
@@ -24,6 +25,7 @@ import io.drover.model.report.HostedVm;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.Signal;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.Vitals;
@@ -105,7 +107,8 @@ public final class HypervManagement implements HostManagement {
         return new Survey(
                 survey.vms(),
                 survey.abilities().withLostConfigurations(failovers.lost().vms()),
-                countRequests(survey.vms()));
+                countRequests(survey.vms()),
+                survey.bootChanges());
     }
 
     /** Counters can take seconds to read, which a poll must not. Returns whether any guest had to be counted. */
@@ -221,6 +224,16 @@ public final class HypervManagement implements HostManagement {
     @Override
     public void retire(VmSpec vm, RemovalUrgency urgency, Announcer acts) {
         retirement.run(vm, urgency, acts);
+    }
+
+    @Override
+    public void undo(VmId vm, BootChange change) {
+        for (SystemFacts here : lastPoll.get()) {
+            if (here.vm().equals(vm)) {
+                failovers.requireCurrent(here);
+                BootSettings.undo(calls, here, change);
+            }
+        }
     }
 
     @Override

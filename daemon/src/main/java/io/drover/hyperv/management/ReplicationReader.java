@@ -89,6 +89,9 @@ final class ReplicationReader {
             answers.flatMap(host -> attempt(
                             () -> describe(system, host, vms.disksById(guid), switches.getOrDefault(guid, Set.of()))))
                     .orElseGet(() -> Optional.of(Replication.unknown(system.replicationRole())))
+                    .map(copy -> copy.startAction().isImmediate() && vms.isStartDelayed(guid)
+                            ? copy.withStartAction(StartAction.DELAYED)
+                            : copy)
                     // A host that cannot read a VM's configuration shows defaults in its place.
                     .map(copy -> vms.isReadable(guid) ? copy : copy.withStartAction(StartAction.UNKNOWN))
                     .map(copy -> copy.withHasTestCopy(hasTests && hasForeignTest(system)))

@@ -106,7 +106,9 @@ public final class Surveyor {
                 vms,
                 host.abilities()
                         .withUnread(unread)
-                        .withReplications(replication.read(systems, settings, switches, roles.keySet())));
+                        .withReplications(replication.read(systems, settings, switches, roles.keySet())),
+                false,
+                settings.bootChanges());
     }
 
     /** Returns whether each TPM and device of a VM has come out as a need, and no disk's parent is hidden. */

@@ -3,6 +3,7 @@ package io.drover.hyperv.replica;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.guests.AutomaticAction;
+import io.drover.hyperv.guests.BootSettings;
 import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
@@ -46,6 +47,11 @@ public final class HypervReplicas implements HostReplicas {
     @Override
     public void disableAutomaticStart(String guid) {
         AutomaticAction.START.disable(calls, service.find("cannot change the automatic start action", guid));
+    }
+
+    @Override
+    public void delayAutomaticStart(String guid) {
+        BootSettings.delayStart(calls, service.find("cannot delay the automatic start", guid));
     }
 
     @Override

@@ -20,6 +20,9 @@ public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<Ope
     public enum Kind implements Labelled {
         /** Set the copy's automatic start action to nothing. */
         PREPARE,
+        /** Delay the copy's automatic start. */
+        DELAY_START,
+
         /** Fail over to the replica, and leave it off. */
         FAIL_OVER,
         /** Save the copy that a failover has left behind, and set its automatic start action to nothing. */
@@ -43,13 +46,17 @@ public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<Ope
         public boolean isOfPlannedFailover() {
             return switch (this) {
                 case CHECK, SYNCHRONIZE, READ, CANCEL, REVERSE -> true;
-                case PREPARE, FAIL_OVER, SAVE_OLD_COPY, CONFIRM_OFF, TEST -> false;
+                case PREPARE, DELAY_START, FAIL_OVER, SAVE_OLD_COPY, CONFIRM_OFF, TEST -> false;
             };
         }
     }
 
     public static ReplicaOrder prepare(VmSpec vm) {
         return new ReplicaOrder(Kind.PREPARE, vm.id(), Replication.keyOf(vm), Optional.empty(), 0);
+    }
+
+    public static ReplicaOrder delayStart(VmSpec vm) {
+        return new ReplicaOrder(Kind.DELAY_START, vm.id(), Replication.keyOf(vm), Optional.empty(), 0);
     }
 
     public static ReplicaOrder failOver(VmSpec vm) {

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param isFailoverPending whether the replica has been chosen, and Hyper-V has yet to fail over to it. The VM is
  *     {@linkplain Phase.Stopped stopped} on the replica's host meanwhile
  * @param planned the current or last planned failover; a failover that was not planned ends it
- * @param mayOldCopyStart whether Hyper-V may start the copy that the last failover left behind when its host boots
+ * @param mayOldCopyStart whether Hyper-V may start the copy that the last failover left behind as soon as its host boots
  */
 @RecordBuilder
 public record ReplicaRecord(
@@ -31,7 +31,11 @@ public record ReplicaRecord(
     /** Returns the record from the moment at which the replica is chosen. */
     public ReplicaRecord failingOver() {
         return new ReplicaRecord(
-                StartAction.UNKNOWN, true, Optional.empty(), Optional.empty(), startAction != StartAction.NOTHING);
+                StartAction.UNKNOWN,
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                startAction.isImmediate() || startAction == StartAction.UNKNOWN);
     }
 
     /** Returns the planned failover that has not ended yet. */

@@ -10,6 +10,19 @@ public enum StartAction implements Labelled {
     START_IF_RUNNING,
     /** The VM always starts. */
     START,
+    /** The VM starts after five minutes or more, unless Drover has called that off. */
+    DELAYED,
+
     /** The host has not reported it. */
-    UNKNOWN
+    UNKNOWN;
+
+    /** Returns whether Hyper-V is known to start the VM at some time. */
+    public boolean starts() {
+        return isImmediate() || this == DELAYED;
+    }
+
+    /** Returns whether Hyper-V is known to start the VM before an agent could prevent that. */
+    public boolean isImmediate() {
+        return this == START || this == START_IF_RUNNING;
+    }
 }

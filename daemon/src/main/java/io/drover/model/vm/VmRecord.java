@@ -3,6 +3,7 @@ package io.drover.model.vm;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
+import io.drover.model.settings.FailoverPolicy;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -358,6 +359,17 @@ public record VmRecord(
 
     public Optional<OtherCopy> copyOn(NodeId node) {
         return otherCopies.stream().filter(copy -> copy.node().equals(node)).findFirst();
+    }
+
+    /** Returns whether Drover stands in for Hyper-V's automatic start action, which it has cleared or delayed for a replica's sake. */
+    public boolean isStartedForHyperv() {
+        return !spec.isProtected()
+                && (spec.prepareReplica() || (replica.startAction() == StartAction.DELAYED && !spec.isWatched()));
+    }
+
+    /** Returns whether it starts on its own host although the cluster is disarmed. In safe mode the records may have missed its failover. */
+    public boolean startsWhileDisarmed(FailoverPolicy policy) {
+        return policy.mode() == FailoverPolicy.Mode.DISARMED && isStartedForHyperv();
     }
 
     /** Returns whether the VM is known to have had a Hyper-V replica, and has no other way to fail over. */

@@ -4,7 +4,6 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.report.LocalFolder;
 import io.drover.model.settings.FailbackMode;
-import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.settings.ReadySign;
 import io.drover.model.settings.Setting;
 import io.drover.model.settings.SettingTable;
@@ -308,14 +307,6 @@ public record VmSpec(
     /** Whether it can migrate live when it has to, with its files if they are local. */
     public boolean leavesLive() {
         return carryingFiles().movesLive();
-    }
-
-    /**
-     * Returns whether it starts on its own host although the cluster is disarmed. For a prepared VM, Drover stands in for
-     * Hyper-V's automatic start action. In safe mode the records may have missed its failover.
-     */
-    public boolean startsWhileDisarmed(FailoverPolicy policy) {
-        return policy.mode() == FailoverPolicy.Mode.DISARMED && prepareReplica && !isProtected();
     }
 
     /** Whether the node is among the possible owners. */

@@ -22,6 +22,7 @@ import io.drover.model.node.LeaseAction;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.Assignments;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.ShutdownProgress;
@@ -280,6 +281,8 @@ final class ActionRunner {
             case RETIRE_TO_START ->
                 irreversible.retire(management(), decision.spec(), RemovalUrgency.HOST_NEEDED, permit);
             case RETIRE_URGENTLY -> irreversible.retire(management(), decision.spec(), RemovalUrgency.VM_DOWN, permit);
+            case RESTORE_ACTIONS -> management().undo(vm, BootChange.ACTIONS);
+            case RESTORE_DELAY -> management().undo(vm, BootChange.DELAY);
             case SEPARATE -> management().separate(decision.spec(), decision.generation());
             case TIDY -> irreversible.tidy(management(), decision.spec(), decision.generation(), permit);
             case CLOSE_HANDLES, CLOSE_HANDLES_BY_WINRM -> {

@@ -2,11 +2,13 @@ package io.drover.node.port;
 
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.RemovalUrgency;
+import io.drover.model.VmId;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.Signal;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.SignalReading;
@@ -29,6 +31,8 @@ public interface Management {
     CompletionStage<Void> prepareImport(VmSpec vm, Permit permit);
 
     CompletionStage<DefinitionImport.Result> locate(VmSpec vm);
+
+    CompletionStage<Void> undo(VmId vm, BootChange change);
 
     CompletionStage<Void> retire(VmSpec vm, RemovalUrgency urgency, Announcer acts);
 

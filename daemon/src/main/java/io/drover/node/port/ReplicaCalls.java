@@ -7,6 +7,8 @@ import java.util.concurrent.CompletionStage;
 public interface ReplicaCalls {
     CompletionStage<Void> disableAutomaticStart(String guid);
 
+    CompletionStage<Void> delayAutomaticStart(String guid);
+
     CompletionStage<Void> failOver(String guid);
 
     CompletionStage<Void> saveOldCopy(String guid);

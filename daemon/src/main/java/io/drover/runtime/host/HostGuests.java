@@ -20,6 +20,7 @@ import io.drover.model.report.DiskAccess;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.Signal;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestControl;
@@ -309,6 +310,11 @@ public final class HostGuests implements Guests, GuestMoves {
         @Override
         public CompletionStage<Void> retire(VmSpec vm, RemovalUrgency urgency, Announcer acts) {
             return call(() -> host.retire(vm, urgency, acts));
+        }
+
+        @Override
+        public CompletionStage<Void> undo(VmId vm, BootChange change) {
+            return on(checks, Permit.NOT_NEEDED, () -> host.undo(vm, change));
         }
 
         @Override

@@ -9,6 +9,11 @@ import java.util.concurrent.CompletionStage;
 /** Runs a host's blocking calls for Hyper-V Replica on workers. */
 record WorkerReplicaCalls(HostReplicas host, Workers workers) implements ReplicaCalls {
     @Override
+    public CompletionStage<Void> delayAutomaticStart(String guid) {
+        return workers.run(() -> host.delayAutomaticStart(guid));
+    }
+
+    @Override
     public CompletionStage<Void> disableAutomaticStart(String guid) {
         return workers.run(() -> host.disableAutomaticStart(guid));
     }

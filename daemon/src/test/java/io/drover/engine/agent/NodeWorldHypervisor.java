@@ -61,7 +61,12 @@ final class NodeWorldHypervisor {
                 yield new NodeEvent.Done(vm, id);
             }
             case PREPARE_IMPORT -> new NodeEvent.Done(vm, id);
+            case RESTORE_ACTIONS -> {
+                world.tell("restored the actions of " + vm);
+                yield new NodeEvent.Done(vm, id);
+            }
             case COPY_DEFINITION,
+                    RESTORE_DELAY,
                     LOCATE,
                     RETIRE,
                     RETIRE_TO_START,

@@ -30,8 +30,7 @@ class RecordReadsTest {
 
     private final CoreState core = new CoreState(SELF, 1, false, false, Optional.empty());
     private final ClusteredGuests clustered = new ClusteredGuests(core);
-    private final RecordReads readings =
-            new RecordReads(core, clustered, new UnrecordedRestarts(core, new Actions(core)));
+    private final RecordReads readings = new RecordReads(core, clustered);
     private final TrackedVm vm = core.tracked(VM);
 
     RecordReadsTest() {

@@ -6,6 +6,7 @@ import io.drover.model.report.HostAbilities;
 import io.drover.model.report.Survey;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class SurveysTest {
 
     @Test
     void aHostIsSurveyedOftenWhileTheDisksOfAGuestWithoutAHeartbeatAreWatched() {
-        world.surveyed = Optional.of(new Survey(List.of(), HostAbilities.UNKNOWN, true));
+        world.surveyed = Optional.of(new Survey(List.of(), HostAbilities.UNKNOWN, true, Map.of()));
         world.pass(Duration.ofMinutes(5));
 
         assertThat(surveysIn(Duration.ofMinutes(1))).isEqualTo(6);

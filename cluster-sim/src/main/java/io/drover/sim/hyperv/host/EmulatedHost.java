@@ -397,6 +397,7 @@ public final class EmulatedHost implements Repository, Methods {
 
     void tick() {
         follow();
+        startThoseDue();
         for (Vm vm : vms.values()) {
             if (vm.isExecuting
                     && !vm.isPlanned
@@ -469,10 +470,22 @@ public final class EmulatedHost implements Repository, Methods {
             for (Vm vm : vms.values()) {
                 // Only its cluster starts a role.
                 boolean isRole = site.cluster().role(this, vm).isPresent();
-                if (vm.startsWithHost() && !isRole && !vm.isPlanned && !vm.state.isInMemory()) {
-                    var unused = new PowerMethods(this).request(vm, EnabledState.RUNNING.enabledState());
-                }
+                vm.startsAt = Optional.of(bootedAt.plus(vm.startDelay()))
+                        .filter(at -> vm.startsWithHost() && !isRole && !vm.isPlanned);
                 vm.wasRunning = false;
+            }
+            startThoseDue();
+        }
+    }
+
+    /** A start that waits is dropped once the VM has run, or its action has been set to nothing. */
+    private void startThoseDue() {
+        for (Vm vm : vms.values()) {
+            if (!isUp || vm.state.isInMemory() || vm.settings.number("AutomaticStartupAction") == 2) {
+                vm.startsAt = Optional.empty();
+            } else if (vm.startsAt.filter(at -> !at.isAfter(now())).isPresent()) {
+                vm.startsAt = Optional.empty();
+                var unused = new PowerMethods(this).request(vm, EnabledState.RUNNING.enabledState());
             }
         }
     }

@@ -5,6 +5,7 @@ import io.drover.sim.hyperv.schema.Schema;
 import io.drover.sim.hyperv.schema.SchemaClass;
 import io.drover.sim.hyperv.storage.Sharing;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -85,6 +86,9 @@ public final class Vm {
 
     /** Whether it was in memory when its host lost power. */
     boolean wasRunning;
+
+    /** When its automatic start is due; empty if none is waiting. */
+    Optional<Instant> startsAt = Optional.empty();
 
     long processId;
     /** The processor features the guest saw when it started. */
@@ -196,6 +200,10 @@ public final class Vm {
     boolean startsWithHost() {
         long action = settings.number("AutomaticStartupAction");
         return action == 4 || (action == 3 && wasRunning);
+    }
+
+    Duration startDelay() {
+        return (Duration) settings.value("AutomaticStartupActionDelay").orElse(Duration.ZERO);
     }
 
     boolean hasTpm() {

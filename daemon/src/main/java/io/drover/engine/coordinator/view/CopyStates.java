@@ -275,8 +275,11 @@ public final class CopyStates {
 
     /** An agent reports only once its hypervisor has listed the guests, which can be long after it has joined. */
     private static boolean isNew(ClusterView view, NodeView node) {
-        return isRecent(
-                view, view.findings().reportingSince().getOrDefault(node.id(), SignsOfLife.knownSince(node, view)));
+        return isRecent(view, reportingSince(view, node));
+    }
+
+    static Instant reportingSince(ClusterView view, NodeView node) {
+        return view.findings().reportingSince().getOrDefault(node.id(), SignsOfLife.knownSince(node, view));
     }
 
     private static boolean isRecent(ClusterView view, Instant time) {

@@ -4,6 +4,7 @@ import io.drover.model.VmId;
 import io.drover.model.report.CopyReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.ReplicaOrder;
+import io.drover.model.vm.BootChange;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
@@ -52,14 +53,24 @@ public final class OldCopies {
      */
     public static StartAction atBoot(ClusterView view, VmRecord vm) {
         StartAction action = vm.replica().startAction();
-        return action == StartAction.NOTHING && UnheardReplicas.areMostVotersSilent(view)
+        return (action == StartAction.NOTHING || action == StartAction.DELAYED)
+                        && UnheardReplicas.areMostVotersSilent(view)
                 ? StartAction.UNKNOWN
                 : action;
+    }
+
+    /** Microsoft does not say whether a changed action calls off a start that is already waiting. Drover adds to shorter delays. */
+    private static boolean isPastDelay(ClusterView view, OtherCopy copy) {
+        return view.node(copy.node())
+                .map(host -> CopyStates.reportingSince(view, host).plus(BootChange.START_DELAY.multipliedBy(2)))
+                .filter(view.now()::isAfter)
+                .isPresent();
     }
 
     /** Ends the watch over an old copy that Hyper-V will not start again, so that a person may start it to rescue data. */
     static OtherCopy reviewed(ClusterView view, VmRecord vm, OtherCopy copy) {
         boolean staysAtRest = copy.isToBeSavedIfRunning()
+                && (vm.spec().prepareReplica() || isPastDelay(view, copy))
                 && CopyStates.report(view, vm, copy.node())
                         .map(CopyReport::state)
                         .filter(state -> !state.isInMemory())

@@ -137,12 +137,16 @@ class ReplicaRequestsTest {
                 .toList();
     }
 
+    /** Leaves out the delay of starts, which these hosts never carry out. */
     private List<ReplicaOrder> orders(String host) {
         return ReplicaOrders.due(
-                cluster::view,
-                cluster.view().vms(),
-                cluster.operations().values(),
-                cluster.host(host).report());
+                        cluster::view,
+                        cluster.view().vms(),
+                        cluster.operations().values(),
+                        cluster.host(host).report())
+                .stream()
+                .filter(order -> order.kind() != ReplicaOrder.Kind.DELAY_START)
+                .toList();
     }
 
     @Test

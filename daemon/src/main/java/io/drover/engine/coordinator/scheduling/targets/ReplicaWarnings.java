@@ -103,8 +103,13 @@ final class ReplicaWarnings {
                     "the nodes that are off can form the old cluster again, which may start the old copy; switch "
                             + host + " on only while it can reach this cluster");
         }
+        if (vm.replica().startAction() == StartAction.DELAYED && !Reports.isHeard(view, host)) {
+            return Optional.of(
+                    "switch " + host
+                            + " on only while it can reach this cluster; otherwise Hyper-V starts the old copy after five minutes");
+        }
         Optional<String> risk = switch (vm.replica().startAction()) {
-            case NOTHING -> Optional.empty();
+            case NOTHING, DELAYED -> Optional.empty();
             case START -> Optional.of("Hyper-V will start the old copy when " + host + " boots");
             case START_IF_RUNNING ->
                 Optional.of("Hyper-V will start the old copy when " + host + " boots, if it was running");
@@ -118,10 +123,8 @@ final class ReplicaWarnings {
     private static String precaution(ClusterView view, VmSpec vm, NodeId host) {
         if (!Reports.isHeard(view, host)) {
             return FaultCatalog.KEEP_OLD_COPIES_OFF;
-        } else if (!vm.prepareReplica()) {
-            return "to prevent that, set prepareReplica=true for the VM";
         }
-        return Replicas.result(view, host, ReplicaOrder.prepare(vm))
+        return Replicas.result(view, host, vm.prepareReplica() ? ReplicaOrder.prepare(vm) : ReplicaOrder.delayStart(vm))
                 .filter(result -> !result.isSuccess())
                 .map(result -> "it could not be prepared: " + result.text())
                 .orElse("it is being prepared");

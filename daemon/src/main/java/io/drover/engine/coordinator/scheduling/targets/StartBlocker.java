@@ -49,9 +49,8 @@ public enum StartBlocker {
             case DISARMED ->
                 when(
                         !round.isArmed()
-                                && !vm.spec()
-                                        .startsWhileDisarmed(
-                                                round.view().settings().failover()),
+                                && !vm.startsWhileDisarmed(
+                                        round.view().settings().failover()),
                         () -> Obstacles.disarmed().holding(vm.id()));
             case NO_AUTO_START ->
                 when(vm.spec().priority() == Priority.NO_AUTO_START, () -> Obstacles.noAutoStart(vm.id()));
