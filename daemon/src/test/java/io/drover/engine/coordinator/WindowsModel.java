@@ -3,17 +3,15 @@ package io.drover.engine.coordinator;
 import io.drover.api.StatusResponses;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.model.NodeId;
-import io.drover.model.settings.Signal;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmTraits;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
+import io.drover.model.windows.PictureDraft;
 import io.drover.model.windows.RoleAnswer;
 import io.drover.model.windows.RoleState;
-import io.drover.model.windows.SignalReading;
-import io.drover.model.windows.SignalReport;
 import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsCluster.Role;
@@ -26,8 +24,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A Windows failover cluster on the hosts of a {@link ClusterModel}, which a test plays by hand. Host hv1 is node HV1 and
@@ -41,7 +39,7 @@ public final class WindowsModel {
     private final Map<NodeId, WindowsOrder> obeyed = new TreeMap<>();
     private final Map<NodeId, String> refusals = new TreeMap<>();
     private List<RoleAnswer> answers = List.of();
-    private List<SignalReport> signals = List.of();
+    private final PictureDraft signals = new PictureDraft();
     private VolumeState volume = VolumeState.ONLINE;
 
     public WindowsModel(int hosts) {
@@ -51,6 +49,7 @@ public final class WindowsModel {
         }
         for (int i = 1; i <= hosts; i++) {
             role("r" + i, "HV" + i, RoleState.ONLINE);
+            possibleOwners("r" + i, nodes.keySet().toArray(String[]::new));
         }
         cluster.ticks(3);
     }
@@ -105,10 +104,15 @@ public final class WindowsModel {
 
     /** Limits a role to these nodes. */
     public void possibleOwners(String role, String... owners) {
-        ObservedPart part = ObservedPart.of(PartState.ROLE_OWNERS, role + " group", owners);
-        signals = List.of(new SignalReport(
-                SignalReading.of(Signal.OWNERS, List.of(part)), "", Set.of(), SignalReport.Course.CHANGING));
+        signals.with(ObservedPart.of(PartState.ROLE_OWNERS, role + " group", owners));
         report();
+    }
+
+    /** Changes what all agents have read, and lets the coordinator hear it. */
+    public void signals(Consumer<PictureDraft> change) {
+        change.accept(signals);
+        report();
+        cluster.tick();
     }
 
     public void volume(VolumeState state) {
@@ -140,7 +144,7 @@ public final class WindowsModel {
                     seen,
                     Optional.ofNullable(obeyed.get(id)),
                     refusals.getOrDefault(id, ""),
-                    signals,
+                    signals.reports(),
                     Optional.of(answers)));
         });
     }

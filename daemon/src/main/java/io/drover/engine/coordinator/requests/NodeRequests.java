@@ -56,6 +56,7 @@ final class NodeRequests {
         String what = "node '" + request.node() + "' is not drained";
         Optional<Verdict> refusal = Verdicts.unlessRunning(view, what)
                 .or(() -> refusal(view, request, found.get(), what))
+                .or(() -> WindowsNotices.unlessSafe(view, request, found.get(), what))
                 .or(() -> request.isForUpdate() && !request.context().dryRun()
                         ? HostTurns.unlessDue(view, found.get(), what)
                         : Optional.empty())
@@ -74,7 +75,8 @@ final class NodeRequests {
                 .build();
         operation = RolePlans.withLeaving(view, new WindowsClusters(view), operation);
         round.put(found.get().record().pausedFor(operation));
-        Plan plan = RolePlans.preview(round, operation, MovePreview.of(round, operation));
+        Plan plan = WindowsNotices.addedTo(
+                RolePlans.preview(round, operation, MovePreview.of(round, operation)), view, found.get());
         if (request.context().dryRun()) {
             return new Verdict.Planned(plan);
         }

@@ -1,13 +1,14 @@
 package io.drover.engine.coordinator.requests;
 
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.PartState;
 import io.drover.model.windows.WindowsPicture;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Tells a person who drains a host what speaks against that in its Windows failover cluster. Pure. */
@@ -30,8 +31,8 @@ final class WindowsNotices {
                                 "to ask Windows anyway, add --force"));
     }
 
-    /** Returns the notes of a drain's plan. Those about its roles are {@link MovePreview}'s. */
-    static List<String> ofDrain(ClusterView view, NodeView host) {
+    /** Adds the warnings about the whole Windows cluster to a drain's plan. */
+    static Plan addedTo(Plan plan, ClusterView view, NodeView host) {
         WindowsClusters windows = new WindowsClusters(view);
         Stream<String> warnings = windows.clearance(host).stream()
                 .flatMap(
@@ -48,7 +49,9 @@ final class WindowsNotices {
                         + concern.why());
         Stream<String> ofStorage = windows.of(host).map(windows::picture).stream()
                 .flatMap(picture -> ofSpacesDirect(picture, WindowsClusters.nameOf(host)));
-        return Stream.concat(warnings, ofStorage).toList();
+        return plan.withNotes(Stream.of(plan.notes().stream(), ofStorage, warnings)
+                .flatMap(Function.identity())
+                .toList());
     }
 
     private static Stream<String> ofSpacesDirect(WindowsPicture picture, String node) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
@@ -34,6 +35,9 @@ public final class WindowsClusters {
     private final Map<String, NodeView> hosts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final List<WindowsCluster> clusters;
     private final Map<VmId, Role> roles = new HashMap<>();
+
+    /** Made on first use, because most rounds need none. */
+    private final Map<String, WindowsPicture> pictures = new ConcurrentHashMap<>();
 
     /** A role as one host reports it. */
     private record Claim(Role role, boolean isOwnerIn, boolean isRunningThere, boolean isOwn) {
@@ -100,6 +104,10 @@ public final class WindowsClusters {
 
     /** Returns one of {@link #all} with what the agents of its members have read. */
     public WindowsPicture picture(WindowsCluster cluster) {
+        return pictures.computeIfAbsent(cluster.name(), unused -> withReadings(cluster));
+    }
+
+    private WindowsPicture withReadings(WindowsCluster cluster) {
         List<WindowsPicture.Member> members = new ArrayList<>();
         List<String> paused = new ArrayList<>();
         for (WindowsCluster.Node node : cluster.nodes()) {
