@@ -8,7 +8,6 @@ import io.drover.model.windows.SignalReport;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.node.port.Failures;
 import io.drover.node.port.Loop;
-import io.drover.node.port.Management;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -16,6 +15,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +36,7 @@ final class SignalReader {
     private static final Duration OVERDUE = Duration.ofMinutes(4);
 
     private final Loop loop;
-    private final Management host;
+    private final Function<Signal, CompletionStage<SignalReading>> host;
     private final Runnable onChange;
     private final List<Lane> lanes = List.of(new Lane(false, EVERY), new Lane(true, SLOW_EVERY));
     private final Map<Signal, SignalHistory> histories = new EnumMap<>(Signal.class);
@@ -44,7 +45,7 @@ final class SignalReader {
     private Optional<WindowsCluster> cluster = Optional.empty();
     private SignalHistory.Absences absences = SignalHistory.Absences.NONE;
 
-    SignalReader(Loop loop, Management host, Runnable onChange) {
+    SignalReader(Loop loop, Function<Signal, CompletionStage<SignalReading>> host, Runnable onChange) {
         this.loop = loop;
         this.host = host;
         this.onChange = onChange;
@@ -142,7 +143,7 @@ final class SignalReader {
                 return;
             }
             Signal signal = left.next();
-            loop.when(host.readSignal(signal), (reading, failure) -> {
+            loop.when(host.apply(signal), (reading, failure) -> {
                 add(failure == null ? reading : unknown(signal, failure), begunAt, occasion);
                 read(left, occasion);
             });

@@ -51,7 +51,7 @@ final class WindowsNode {
     private List<WindowsCluster.Role> lastRoles = List.of();
 
     WindowsNode(NodeId self, Loop loop, Management host, Log log, Runnable onChange, Runnable onSignal) {
-        this.signals = new SignalReader(loop, host, onSignal);
+        this.signals = new SignalReader(loop, host::readSignal, onSignal);
         this.moves = new RoleMoves(loop, host);
         this.onChange = onChange;
         this.self = self;
