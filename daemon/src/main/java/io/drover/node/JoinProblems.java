@@ -28,7 +28,8 @@ final class JoinProblems {
                                 + ", and that host is not fenced yet, still owns VMs, or has a vote that the quorum"
                                 + " needs",
                         "wait: the cluster fences that host automatically ('drover node show " + self.id() + "')",
-                        "drover node confirm-dead " + self.id() + " --reason TEXT, if that host is permanently off",
+                        "drover node confirm-dead " + self.id() + " --reason TEXT, if that host is permanently off; add"
+                                + " --force if the node's fencing device or address is this host's",
                         "otherwise, give this host a name of its own",
                         "add the line 'replaces: " + refused.folder() + "' to "
                                 + self.folder().file()

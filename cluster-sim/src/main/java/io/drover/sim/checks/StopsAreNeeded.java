@@ -79,7 +79,7 @@ final class StopsAreNeeded extends Invariant {
         }
         Collection<VmRecord> vms = records.truth(RecordKind.VMS);
         Optional<Priority> highestDown = vms.stream()
-                .filter(vm -> vm.desired() == DesiredState.RUNNING && !cluster.isWorking(vm.id()))
+                .filter(vm -> vm.desired() == DesiredState.RUNNING && (!cluster.isWorking(vm.id()) || isLeftBehind(vm)))
                 .map(vm -> vm.spec().priority())
                 .min(Comparator.naturalOrder());
         for (VmRecord vm : vms) {
@@ -91,6 +91,14 @@ final class StopsAreNeeded extends Invariant {
                             .isPresent());
         }
         restarts.observe(vms);
+    }
+
+    /** Such a guest is about to lose its disks. {@link OwnerExecutes} judges whether its VM was allowed to fail over. */
+    private boolean isLeftBehind(VmRecord vm) {
+        return cluster.world().machines().stream()
+                .anyMatch(host -> host.isUnguarded()
+                        && host.hypervisor().isExecuting(vm.id())
+                        && !vm.phase().nodes().contains(host.id()));
     }
 
     @Override

@@ -134,7 +134,11 @@ final class Operator {
                 .filter(node ->
                         windows.pause(node).filter(pause -> !pause.isByDrover()).isPresent())
                 .forEach(node -> acts.add(new WindowsActs.WindowsPause(node, false)));
-        cluster.namesakes().ended().forEach(node -> acts.add(new Act.ConfirmDead(node, false)));
+        // The signs of life are those of the host that waits to get its name back. Its log advises force for that.
+        cluster.namesakes()
+                .ended()
+                .forEach(node ->
+                        acts.add(new Act.ConfirmDead(node, cluster.machine(node).isPowered())));
         // Only the host that has a VM can say where its definition is.
         boolean areAllHeard = view.nodes().values().stream().allMatch(node -> NodeStates.isHeard(node, view.now()));
         for (VmSpec vm : areAllHeard ? LivenessCheck.missing(cluster) : List.<VmSpec>of()) {

@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.NodeId;
+import io.drover.model.node.NodeState;
 import io.drover.model.node.ProofKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,12 +51,14 @@ public final class IdleRounds {
     /**
      * What decisions make of the ages of a node's reports and renewals.
      *
+     * @param state decides what is due for its VMs, so that need not stay due beyond it
      * @param isDue whether it is to be fenced; empty unless it is suspected
      * @param isSpared whether it is suspected and may not be fenced. Voters may change only while that lasts
      * @param isPowerOffDue whether its silence calls for a power-off that is not stored yet
      * @param liveness empty unless the node has VMs and an expired lease
      */
     private record Silence(
+            NodeState state,
             boolean isOff,
             boolean hasStoppedReporting,
             Optional<Boolean> isDue,
@@ -133,6 +136,7 @@ public final class IdleRounds {
                     ? Optional.of(new HostEvidence(view, node).liveness())
                     : Optional.empty();
             silences.add(new Silence(
+                    NodeStates.of(node, view),
                     Suspicion.isOff(node, view),
                     NodeStates.hasStoppedReporting(node, view),
                     isDue,

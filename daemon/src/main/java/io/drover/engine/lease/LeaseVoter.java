@@ -214,6 +214,9 @@ public final class LeaseVoter {
             return new Answer.OtherVoters(known);
         } else if (votersVersion == known.version() && !known.members().contains(self)) {
             return new Answer.NotVoting(self + " is not a voter");
+        } else if (VoterSet.eraOf(votersVersion) > known.era()) {
+            // No other voter need be in a majority of that era, so this one must have the revocations.
+            return new Answer.NotVoting(self + " has not been told who votes since quorum was forced");
         }
         return new Answer.Granted();
     }
@@ -290,11 +293,13 @@ public final class LeaseVoter {
     }
 
     /**
-     * Adopts a voter set found in the records. A voter that knows no set yet waits for the coordinator's announcement,
-     * which also carries the revocations.
+     * Adopts a voter set found in the records. A voter that knows no set yet, or is to vote in a later era, waits for
+     * the coordinator's announcement, which also carries the revocations.
      */
     public void learn(VoterSet found) {
-        if (memory.voters().version() > 0) {
+        boolean votesInLaterEra =
+                found.era() > memory.voters().era() && found.members().contains(self);
+        if (memory.voters().version() > 0 && !votesInLaterEra) {
             know(found);
         }
     }

@@ -78,6 +78,10 @@ public record VoterSet(long version, SortedSet<NodeId> members, SortedSet<NodeId
 
     /** Returns how often the voters have been forced. */
     public long era() {
+        return eraOf(version);
+    }
+
+    public static long eraOf(long version) {
         return version / ERA;
     }
 }

@@ -57,6 +57,18 @@ class LeaseVoterTest {
     }
 
     @Test
+    void afterAForcedQuorumItPromisesNothingUntilItHasTheRevocations() {
+        VoterSet forced = THREE.forcedTo(A);
+        voter.learn(forced);
+        assertThat(voter.renew(NODE, 4, forced.version(), Duration.ZERO, 0))
+                .isInstanceOf(LeaseVoter.Answer.NotVoting.class);
+
+        voter.announce(forced, Map.of(NODE, 4L));
+        assertThat(voter.renew(NODE, 4, forced.version(), Duration.ZERO, 0)).isEqualTo(REVOKED);
+        assertThat(voter.renew(NODE, 5, forced.version(), Duration.ZERO, 0)).isEqualTo(GRANTED);
+    }
+
+    @Test
     void aRevocationSurvivesARestartAndIsNeverWeakened() {
         voter.revoke(NODE, 4);
         voter.revoke(NODE, 2);

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.lease.Drift;
 import io.drover.model.NodeId;
@@ -118,7 +119,7 @@ public final class Voters {
         SortedSet<NodeId> untold = new TreeSet<>();
         for (Set<NodeId> set : List.of(voters.members(), voters.previous())) {
             for (NodeId node : set) {
-                if (!hasOnDisk(node, view) && !isLost(node, view) && isThere(node, view)) {
+                if (!hasOnDisk(node, view) && !isLost(node, view) && (isThere(node, view) || isForcedOn(node, view))) {
                     untold.add(node);
                 }
             }
@@ -266,6 +267,11 @@ public final class Voters {
 
     private static boolean isAdded(NodeId voter, VoterSet voters) {
         return !voters.previous().contains(voter);
+    }
+
+    /** A fenced node that is the only voter left must learn of its own revocation, so that it joins anew. */
+    private static boolean isForcedOn(NodeId node, ClusterView view) {
+        return view.voters().previous().isEmpty() && Reports.isHeard(view, node);
     }
 
     private static boolean isThere(NodeId node, ClusterView view) {

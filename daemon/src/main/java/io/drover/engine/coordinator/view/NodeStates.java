@@ -305,6 +305,9 @@ public final class NodeStates {
                 .orElse("");
         if (node.record().mayHoldEarlierLease()) {
             return "it may hold a longer lease from earlier voters, which can last a minute" + power;
+        } else if (!view.voters().known() && view.voters().previous().isEmpty()) {
+            return "it may hold a lease from the voters before quorum was forced, so you must confirm that it is off"
+                    + power;
         }
         return left.map(wait -> "its lease ends in " + Suspicion.seconds(wait))
                         .orElse(evidence.promiseEnds().size() + " of "
