@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.management.ClusterSignals;
+import io.drover.hyperv.setup.Scrubber;
 import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.model.settings.Signal;
 import io.drover.model.windows.ObservedPart;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("integration")
 class ClusterSignalsTest extends ControlFixture {
     private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final List<String> answers = new CopyOnWriteArrayList<>();
     private WsmanSession session;
     private ClusterSignals signals;
 
@@ -38,7 +41,10 @@ class ClusterSignalsTest extends ControlFixture {
                 "cluster?nodes=hv1,hv2&version=s2d-2022&repair=100",
                 "vm/create?vm=web&host=hv1&mib=512&folder=C:%5CClusterStorage%5CVolume1%5Cweb",
                 "cluster/role?vm=web");
-        session = WsmanSession.of(Emulated.settings(hosts, "HV1"), exchange -> requests.add(exchange.request()));
+        session = WsmanSession.of(Emulated.settings(hosts, "HV1"), exchange -> {
+            requests.add(exchange.request());
+            answers.add(exchange.answer());
+        });
         HostCalls calls = new HostCalls(session);
         signals = new ClusterSignals(calls, new Inventory(calls)::systems);
     }
@@ -206,6 +212,19 @@ class ClusterSignalsTest extends ControlFixture {
         post("class?name=MSFT_VirtualDisk&fault=denied");
 
         assertThat(states(signals.read(Signal.STORAGE).parts())).isEqualTo("SPACES_DIRECT REPAIR_RUNNING");
+    }
+
+    @Test
+    void aRecordingOfTheReadingsHasNoNames() throws Exception {
+        play("cluster/virtual-disk?name=Payroll&state=healthy cluster/network?name=Payroll&state=up"
+                + " cluster/group?name=Payroll&state=online cluster/repair?host=hv2 20");
+        Stream.of(Signal.values()).forEach(this::parts);
+        Scrubber scrubber = new Scrubber("hv1");
+        String[] names = {"Payroll", "WINCLUSTER", "Volume1", "hv2", "web"};
+
+        assertThat(String.join("", answers)).contains(names);
+        assertThat(Stream.concat(requests.stream(), answers.stream()).map(scrubber::scrub))
+                .allSatisfy(xml -> assertThat(xml).doesNotContain(names));
     }
 
     @Test
