@@ -12,6 +12,7 @@ import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.NodeId;
 import io.drover.model.UsualReport;
 import io.drover.model.VmId;
+import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.report.NodeReport;
@@ -69,8 +70,12 @@ class IdleRoundsTest {
                     node, (id, last) -> last == null ? new NodeView.Heard(report, now) : last.followedBy(report, now));
         }
         SortedMap<NodeId, NodeView> nodes = new TreeMap<>();
-        heard.forEach((id, last) ->
-                nodes.put(id, new NodeView(NodeRecord.unseen(id, true).joined(), Optional.empty(), Optional.of(last))));
+        heard.forEach((id, last) -> nodes.put(
+                id,
+                new NodeView(
+                        NodeRecord.unseen(id, true).joined(),
+                        Optional.of(new LiveNode(id, 1, "", "", "")),
+                        Optional.of(last))));
         ClusterView view = new ClusterView(
                 1,
                 START,
