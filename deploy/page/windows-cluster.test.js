@@ -80,7 +80,7 @@ test("a sound Windows cluster is green, and its roles are on their hosts before 
 
 test("the other views and a drain's preview leave the roles to Windows", async () => {
   await button("Drain node1").click();
-  await shows("dialog .preview", /moves its 3 roles\s*No other VM would be migrated/);
+  await shows("dialog .preview", /DC01.*chosen by Windows.*Files.*SQL01/s);
   await inspect("windows-drain");
   await button("Close").click();
   for (const [view, text] of Object.entries({
@@ -114,7 +114,7 @@ test("one button monitors all roles, and each is still shown once", async () => 
   await showsRoles("node1", ROLES.hv1);
 });
 
-test("a monitored role has no button that starts, stops or moves it", async () => {
+test("a monitored role has no button that starts or stops it", async () => {
   await open("VMs");
   await shows("td[data-label='Fails over']", "by Windows");
   await page.getByLabel("Select all").check();
@@ -124,9 +124,28 @@ test("a monitored role has no button that starts, stops or moves it", async () =
   await open("SQL01");
   await shows("dl", /Fails over\s*by Windows/);
   await button("Change SQL01").waitFor();
-  assert.deepEqual(await buttons(), ["Change", "Remove", "Download .rdp file"]);
+  assert.deepEqual(await buttons(), ["Migrate", "Change", "Remove", "Download .rdp file"]);
   await assertNothingIsCalledUnprotected();
   await inspect("windows-role");
+});
+
+test("a role is live migrated and back, and each operation lists it", async () => {
+  for (const [source, target] of [
+    ["node1", "node3"],
+    ["node3", "node1"],
+  ]) {
+    await open("VMs");
+    await open("SQL01");
+    await button("Migrate SQL01").click();
+    await page.getByLabel("Destination").selectOption(target);
+    await confirm("Migrate");
+    await open("Operations");
+    await shows("article.card tbody tr", new RegExp(`SQL01 Windows role.*done.*${source} → ${target}`, "is"));
+    await open("Hosts");
+    await shows(`[data-node=${target}] .role`, "SQL01");
+  }
+  await open("Operations");
+  await inspect("windows-role-migrated");
 });
 
 test("a failed role is a problem, and stays on its host", async () => {

@@ -112,8 +112,12 @@ final class ClusterGauges {
         });
         nodeGauge(
                 "drover_drain_remaining",
-                "VMs that a drain still has to move off.",
-                node -> node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS ? node.getVmsCount() : 0);
+                "VMs and roles that a drain still has to move off.",
+                node -> node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS
+                        ? Stream.concat(node.getVmsList().stream(), node.getWindows().getRolesList().stream())
+                                .distinct()
+                                .count()
+                        : 0);
         nodeGauge(
                 "drover_node_hardware_faults", "Hardware faults that nobody has cleared.", NodeStatus::getFaultsCount);
         gauge(

@@ -99,6 +99,7 @@ public final class DroverMetrics {
                 List.of("sent", "failed"));
         registerOwnGauges();
         ProblemGauges.register(registry, () -> scraped);
+        WindowsGauges.register(registry, () -> scraped);
         Info build = Info.builder()
                 .name("drover_build_info")
                 .help("The agent's version.")

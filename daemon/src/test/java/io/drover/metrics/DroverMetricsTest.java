@@ -24,6 +24,7 @@ import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.RejectReason;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
+import io.drover.proto.v1.WindowsCluster;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -73,7 +74,7 @@ class DroverMetricsTest {
         metrics.lease().did(LeaseAction.PAUSED);
         metrics.lease().leftFrom(() -> Optional.of(millis(1)));
         metrics.fencing().requested("device", FencingMetrics.Request.OFF, "taken", millis(1));
-        metrics.statusFrom(DroverMetricsTest::withReplication);
+        metrics.statusFrom(() -> withWindows(withReplication()));
         metrics.refused(RefusalCause.NOT_ENOUGH_MEMORY);
         metrics.probesFrom(() -> List.of(new ProbeStatus("raid", HealthLevel.CRITICAL, "failed", Instant.EPOCH)));
         List<String> lines = lines();
@@ -346,6 +347,43 @@ class DroverMetricsTest {
                 .setSeconds(90);
         status.addVmsBuilder().setName("unread").getReplicationBuilder().setHealth("unknown");
         return status.build();
+    }
+
+    private static GetStatusResponse withWindows(GetStatusResponse plain) {
+        GetStatusResponse.Builder status = plain.toBuilder();
+        status.getNodesBuilder(0).getDrainBuilder().setPossible(true);
+        WindowsCluster.Builder windows = status.addWindowsClustersBuilder().setName("WIN");
+        windows.addNodesBuilder().setName("HV1").setState("drain failed");
+        windows.addRolesBuilder().setName("sql").setGroup("SQL").setOwner("HV1").setState("online");
+        windows.addRolesBuilder()
+                .setName("sql")
+                .setGroup("SQL 2")
+                .setOwner("HV1")
+                .setState("failed");
+        windows.addVolumesBuilder()
+                .setName("csv1")
+                .setState("online")
+                .setUsedBytes(3)
+                .setTotalBytes(4);
+        windows.addVolumesBuilder().setName("unread").setState("no access");
+        return status.build();
+    }
+
+    @Test
+    void thePartsOfAWindowsClusterHaveTheirStatesAndAnUnknownSizeIsAbsent() {
+        metrics.statusFrom(() -> withWindows(picture()));
+
+        assertThat(lines())
+                .contains(
+                        "drover_windows_node_state{node=\"HV1\",state=\"drain_failed\",windows_cluster=\"WIN\"} 1.0",
+                        "drover_windows_node_state{node=\"HV1\",state=\"up\",windows_cluster=\"WIN\"} 0.0",
+                        "drover_windows_role_state{role=\"SQL 2\",state=\"failed\",windows_cluster=\"WIN\"} 1.0",
+                        "drover_windows_role_info{node=\"HV1\",role=\"SQL\",vm=\"sql\",windows_cluster=\"WIN\"} 1.0",
+                        "drover_windows_volume_state{state=\"no_access\",volume=\"unread\",windows_cluster=\"WIN\"} 1.0")
+                .filteredOn(line -> line.matches("drover_windows_volume_\\w+_bytes.*"))
+                .containsExactly(
+                        "drover_windows_volume_size_bytes{volume=\"csv1\",windows_cluster=\"WIN\"} 4.0",
+                        "drover_windows_volume_used_bytes{volume=\"csv1\",windows_cluster=\"WIN\"} 3.0");
     }
 
     @Test

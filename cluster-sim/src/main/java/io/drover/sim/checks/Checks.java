@@ -91,6 +91,7 @@ public final class Checks implements Truth, Ensemble.Observer {
             invariants.add(new UpdatesAwaitWindows(cluster, leftAlone, judgements));
             invariants.add(new RefusalsAreOutlasted(cluster, judgements));
             invariants.add(new RolesAreEvacuated(cluster, judgements));
+            invariants.add(new RoleRestartsAreTrue(cluster, judgements));
         }
         if (cluster.world().replication().isUsed()) {
             invariants.add(new ReplicaNeedsPowerOff(cluster, judgements));

@@ -2,15 +2,23 @@ package io.drover.sim.checks;
 
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.NodeState;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.WindowsNodeState;
 import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.SimWindowsCluster;
+import io.drover.sim.world.WindowsRoles;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
-/** A failing host is paused in Windows if its roles could leave, also without VMs of Drover's own. It is resumed once it is well. */
+/**
+ * A failing host is paused in Windows if its roles could leave, also without VMs of Drover's own. While Windows refuses
+ * that, they leave one by one. It is resumed once it is well.
+ */
 final class RolesAreEvacuated extends Invariant {
     private static final long SECOND = 1_000_000_000L;
 
@@ -20,6 +28,8 @@ final class RolesAreEvacuated extends Invariant {
     private final SimWindowsCluster windows;
     private final Map<NodeId, Long> pauseDueSince = new HashMap<>();
     private final Map<NodeId, Long> resumeDueSince = new HashMap<>();
+    private final Map<NodeId, Long> moveDueSince = new HashMap<>();
+    private final Map<NodeId, List<VmId>> lastRoles = new HashMap<>();
     private long lookedAt;
 
     RolesAreEvacuated(SimCluster cluster, Judgements judgements) {
@@ -34,7 +44,7 @@ final class RolesAreEvacuated extends Invariant {
         }
         lookedAt = now;
         for (NodeId node : windows.nodes()) {
-            if (isOverdue(pauseDueSince, node, isPauseDue(node))) {
+            if (isOverdue(pauseDueSince, node, isPauseDue(node)) || isOverdue(moveDueSince, node, isMoveDue(node))) {
                 broken(node + " is failing, and keeps the roles "
                         + windows.roles().on(node));
             } else if (isOverdue(resumeDueSince, node, isResumeDue(node))) {
@@ -53,10 +63,31 @@ final class RolesAreEvacuated extends Invariant {
     }
 
     private boolean isPauseDue(NodeId node) {
+        return windows.pauseRefusal(node).isEmpty() && isToBeEmptied(node);
+    }
+
+    /** Each role that leaves gives the next its own time. */
+    private boolean isMoveDue(NodeId node) {
+        List<VmId> roles = windows.roles().on(node);
+        return roles.equals(lastRoles.put(node, roles))
+                && isToBeEmptied(node)
+                && windows.state(node) == WindowsNodeState.UP
+                && roles.stream().allMatch(role -> windows.roles().state(role) != RoleState.PENDING)
+                && roles.stream().anyMatch(role -> canMove(role, node));
+    }
+
+    private boolean canMove(VmId role, NodeId node) {
+        return windows.roles().state(role) == RoleState.ONLINE
+                && windows.roles().migrations(role) == WindowsRoles.Outcome.WORKS
+                && windows.nodes().stream()
+                        .anyMatch(
+                                other -> !other.equals(node) && windows.roles().fits(role, other));
+    }
+
+    private boolean isToBeEmptied(NodeId node) {
         return cluster.machine(node).health().compareTo(HealthLevel.CRITICAL) >= 0
                 && windows.pause(node).isEmpty()
                 && !windows.roles().on(node).isEmpty()
-                && windows.pauseRefusal(node).isEmpty()
                 && isManaged(node)
                 && windows.nodes().stream().filter(other -> !other.equals(node)).allMatch(this::isWell)
                 && windows.nodes().stream().anyMatch(other -> !other.equals(node) && windows.takesRoles(other));

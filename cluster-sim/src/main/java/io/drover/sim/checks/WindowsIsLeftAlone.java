@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Drover never moves, starts or stops a single role, and never resumes a node that a person has paused in Windows. */
+/** Drover never starts or stops a role, or moves one other than through Windows, and never resumes a node that a person has paused in Windows. */
 final class WindowsIsLeftAlone extends Invariant {
     private final SimWindowsCluster windows;
 

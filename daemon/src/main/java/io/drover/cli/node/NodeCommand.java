@@ -146,7 +146,8 @@ public final class NodeCommand {
             name = "resume",
             description = {
                 "Ends a host's maintenance mode, so that it can run VMs again.",
-                "To move drained VMs back later, run this command again with --failback immediate."
+                "To move drained VMs back later, run this command again with --failback immediate. That also brings"
+                        + " back the roles of a Windows failover cluster that have failed over."
             })
     static final class Resume extends WriteCommand.OfNode {
         @Option(

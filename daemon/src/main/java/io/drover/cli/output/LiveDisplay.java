@@ -100,7 +100,10 @@ public final class LiveDisplay implements ProgressDisplay {
         String target = step.getTarget().isEmpty() ? "" : " -> " + step.getTarget();
         return switch (step.getState()) {
             case STEP_STATE_RUNNING ->
-                bar(move.getPercent()) + " " + pad(move.getPercent() + " %", 5) + target + speed(move);
+                // Windows does not say how far a role has got.
+                step.hasRole()
+                        ? pad("moving", BAR + 2) + "      " + target
+                        : bar(move.getPercent()) + " " + pad(move.getPercent() + " %", 5) + target + speed(move);
             case STEP_STATE_DONE ->
                 bar(100) + " done " + target
                         + (step.hasBlackout() ? "  blackout " + Quantities.duration(step.getBlackout()) : "");

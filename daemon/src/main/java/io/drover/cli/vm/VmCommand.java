@@ -187,6 +187,7 @@ public final class VmCommand {
                 "Moves a running VM to another host, by live migration unless you specify --type."
                         + " 'vm move' is an alias.",
                 "VMs that share an enforced affinity rule with this VM move with it.",
+                "For a role of a Windows failover cluster, Drover asks Windows for a live migration.",
                 "--with-storage and --disk also move the VM's files."
                         + " Without --to, they move only the files (storage migration).",
                 "--dry-run asks the hosts whether anything would block a live migration, and moves nothing."

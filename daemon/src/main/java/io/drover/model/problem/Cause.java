@@ -108,6 +108,9 @@ public enum Cause implements Labelled {
     /** A node takes no part in its Windows cluster. */
     WINDOWS_NODE_OUT,
 
+    /** Windows keeps a node out of its cluster, because it has left too often. */
+    WINDOWS_QUARANTINE,
+
     /** Windows could not start a role, or keep it running. */
     ROLE_FAILED,
 

@@ -502,6 +502,13 @@ public final class FaultCatalog {
             case CHECK_WINDOWS_NODE ->
                 "start the host if it is off; otherwise see in its System event log why its cluster service has"
                         + " stopped, and run there: Start-ClusterNode";
+            case CLEAR_WINDOWS_QUARANTINE ->
+                "see in its System event log why it has left its cluster so often, fix that, and run there:"
+                        + " Start-ClusterNode -ClearQuarantine";
+            case RECONNECT_WINDOWS_NODE ->
+                "check its cluster networks and its cluster service; unless it is back within a few minutes, Windows"
+                        + " restarts its roles elsewhere";
+            case FREE_ROLE -> "remove what keeps the role there, then: drover node drain " + subject;
             case START_ROLE ->
                 "see the role's critical events in Failover Cluster Manager, fix the cause, and start the role there";
             case CHECK_VOLUME ->

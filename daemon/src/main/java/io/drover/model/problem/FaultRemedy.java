@@ -48,6 +48,15 @@ public enum FaultRemedy implements Labelled {
     /** Check that a node of a Windows cluster is on, and that its cluster service runs. */
     CHECK_WINDOWS_NODE,
 
+    /** Find out why Windows has quarantined a node, and clear that. */
+    CLEAR_WINDOWS_QUARANTINE,
+
+    /** Restore the contact between a node and the rest of its Windows cluster. */
+    RECONNECT_WINDOWS_NODE,
+
+    /** Remove what keeps a role on its host, and repeat the drain. */
+    FREE_ROLE,
+
     /** Find out why a role of a Windows cluster has failed, and start it. */
     START_ROLE,
 

@@ -25,12 +25,28 @@ public final class WindowsFaults {
                 .map(WindowsCluster.Role::vm)
                 .toList();
         String state = node.state() == WindowsNodeState.UNKNOWN
-                ? "isolated, quarantined or in an unknown state"
+                ? "being in an unknown state"
                 : node.state().text();
+        boolean isQuarantined = node.state() == WindowsNodeState.QUARANTINED;
+        String owed = isQuarantined ? ", and has yet to move " : ", and has not failed over ";
         String text = "the Windows cluster " + cluster.name() + " reports node " + node.name() + " as " + state
-                + (stranded.isEmpty() ? "" : ", and has not failed over " + Summaries.names(stranded));
-        return fault(cluster, "node " + node.name(), Cause.WINDOWS_NODE_OUT, text)
-                .affecting(List.of(), stranded);
+                + (stranded.isEmpty() ? "" : owed + Summaries.names(stranded));
+        return fault(
+                        cluster,
+                        "node " + node.name(),
+                        isQuarantined ? Cause.WINDOWS_QUARANTINE : Cause.WINDOWS_NODE_OUT,
+                        text)
+                .affecting(List.of(), stranded)
+                .withRemedy(remedy(node.state()));
+    }
+
+    /** Returns what brings back a node that is out. */
+    public static FaultRemedy remedy(WindowsNodeState state) {
+        return switch (state) {
+            case QUARANTINED -> FaultRemedy.CLEAR_WINDOWS_QUARANTINE;
+            case ISOLATED -> FaultRemedy.RECONNECT_WINDOWS_NODE;
+            default -> FaultRemedy.CHECK_WINDOWS_NODE;
+        };
     }
 
     /** Explains the lack of a coordinator by the nodes that their Windows cluster counts as out. */
@@ -80,6 +96,7 @@ public final class WindowsFaults {
         return switch (lead.cause()) {
             case ROLE_FAILED ->
                 count == 1 ? "The " + lead.subject() + " has failed" : count + " Windows roles have failed";
+            case WINDOWS_QUARANTINE -> "The Windows " + lead.subject() + " is quarantined";
             case VOLUME_WITHOUT_ACCESS -> "The " + lead.subject() + " is inaccessible";
             default -> SignalFaults.title(lead).orElse("The Windows " + lead.subject() + " is out of its cluster");
         };

@@ -1,6 +1,6 @@
 // One button for each action of the web UI. Each names its call, its form, and the role that it needs.
 import { html, nothing } from "./lit-html.js";
-import { PROTECTION_LEVELS, counted, sentence, windowsRoles } from "./format.js";
+import { PROTECTION_LEVELS, counted, sentence } from "./format.js";
 import { listed, namesIn, ofSetting } from "./fields.js";
 import { call, live } from "./live.js";
 import { ask } from "./dialog.js";
@@ -39,10 +39,6 @@ const operate = one.bind(null, "operator");
 export const administer = one.bind(null, "administrator");
 const choices = Object.entries;
 
-/** A plan lists only Drover's own migrations. */
-const withoutMoves = (node) =>
-  windowsRoles(live.snapshot.status).some(({ host }) => host === node) ? "No other VM would be migrated." : undefined;
-
 export function drain(node, text) {
   // Defaults are left out, because older agents refuse fields that they do not know.
   const request = ({ target, deadline, immovable, force, leaveOthers }) => ({
@@ -75,7 +71,6 @@ export function drain(node, text) {
       name: text && `${text}: ${node}`,
       about: "Migrates all VMs to other hosts. The host stays in maintenance mode until you resume it.",
       isPreviewFirst: true,
-      withoutMoves: withoutMoves(node),
     },
   );
 }
@@ -92,7 +87,6 @@ export const resume = (node) =>
 export const evacuate = (node) =>
   operate("Evacuate", node, "EvacuateNode", () => ({ node }), [], {
     about: "Migrates as many VMs as the other hosts have capacity for. The host does not enter maintenance mode.",
-    withoutMoves: withoutMoves(node),
   });
 
 export const balance = () => operate("Balance", "the hosts", "Balance", () => ({}));
@@ -196,6 +190,15 @@ export const resumeMaintenance = () => operate("Resume", "the rolling update", "
 export const pauseMaintenance = () => operate("Pause", "the rolling update", "PauseMaintenance", () => ({}));
 
 export const cancelMaintenance = () => operate("Cancel", "the rolling update", "CancelMaintenance", () => ({}));
+
+export function migrateRole({ name, node }) {
+  const others = live.snapshot.status.windowsClusters.flatMap(({ nodes }) => nodes).filter(({ host }) => host && host !== node);
+  const targets = [["", "Best possible host"], ...others.map(({ host }) => [host, host])];
+  const fields = [{ name: "target", label: "Destination", choices: targets }];
+  return operate("Migrate", name, "MigrateVm", ({ target }) => ({ vm: name, target, kind: "Live" }), fields, {
+    about: "Asks the Windows cluster to live migrate this role.",
+  });
+}
 
 export const migrate = (vms, targets) =>
   forEach(

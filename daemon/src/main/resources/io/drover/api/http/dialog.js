@@ -9,7 +9,7 @@ const REASON = { name: "reason", label: "Reason (recorded in the event history)"
 
 const dialog = document.querySelector("dialog");
 
-function foreseen({ plan, report, notes = [], effects = [] }, { fields, withoutMoves = "No VM would be migrated." }) {
+function foreseen({ plan, report, notes = [], effects = [] }, { fields }) {
   const obstacles = [
     ...(plan?.blocked ?? []).map((each) => [each.vm, each.reason, each.remedy]),
     ...(report?.objections ?? []).map((each) => [each.vm, `${words(each.severity)}: ${each.text}`, each.remedy]),
@@ -23,11 +23,11 @@ function foreseen({ plan, report, notes = [], effects = [] }, { fields, withoutM
       ? table(
           "Planned migrations",
           ["VM", "Type", "Destination", "Memory", "Reason"],
-          moves.map((move) => [move.vm, words(move.kind), move.target, size(move.memory), move.reason]),
+          moves.map((move) => [move.vm, words(move.kind), move.target || "chosen by Windows", size(move.memory), move.reason]),
         )
       : nothing,
     [...effects, ...notes].map((note) => html`<p>${plain(note)}</p>`),
-    moves.length + obstacles.length + (plan ? 0 : effects.length) ? nothing : html`<p>${plan ? withoutMoves : "No problems found."}</p>`,
+    moves.length + obstacles.length + (plan ? 0 : effects.length) ? nothing : html`<p>${plan ? "No VM would be migrated." : "No problems found."}</p>`,
   ];
 }
 
@@ -64,7 +64,6 @@ function preview(changes, present) {
  * With `isManual`, the dry run waits for a button. `proposal` may turn its answer into {values, note}: those values are
  * put into the form, and need another dry run.
  * With `isPreviewFirst`, the fields are only options, and follow the preview.
- * `withoutMoves` is what the preview says of a plan that has no migrations.
  * `present` draws the answer to a dry run. If one request covers several VMs, `outcomes` returns whether each is possible.
  */
 export function ask(action) {

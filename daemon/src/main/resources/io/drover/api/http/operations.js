@@ -45,7 +45,8 @@ const steps = (operation) =>
       "Note",
     ],
     operation.steps.map((step) => [
-      vmLink(step.vm),
+      // A role that is not monitored has no page.
+      step.role ? html`${step.vm} <span class="muted">Windows role</span>` : vmLink(step.vm),
       state(step.state),
       ...(isOfReplicas(operation)
         ? [step.target, ...ifLossy(operation, loss(step))]

@@ -80,9 +80,9 @@ const controls = ({ vm, candidates }) => [
   vm.desired === "Running" ? actions.stop([vm]) : nothing,
 ];
 
-/** Only Windows starts, stops and moves its roles. */
+/** Only Windows starts and stops its roles. */
 const buttons = ({ vm, candidates, settings }) => [
-  vm.windowsRole ? nothing : controls({ vm, candidates }),
+  vm.windowsRole ? (vm.node ? actions.migrateRole(vm) : nothing) : controls({ vm, candidates }),
   actions.setVms([vm], vmSettings(), Object.fromEntries(settings.map(({ key, value }) => [key, value]))),
   actions.removeVms([vm]),
 ];
@@ -92,7 +92,7 @@ const why = ({ vm, sentences, candidates }) =>
     sentences.map((text) => html`<p>${withCommand(text.startsWith(vm.name) ? text : sentence(text))}.</p>`),
     vm.move ? html`<progress max="100" value=${vm.move.percent} aria-label="Migration to ${vm.move.target}"></progress>` : nothing,
     vm.windowsRole
-      ? html`<p class="muted">To start, stop or move this role, use Failover Cluster Manager.</p>`
+      ? html`<p class="muted">To start or stop this role, use Failover Cluster Manager.</p>`
       : table(
           "Hosts",
           ["Host", "Can run this VM", "Reason"],

@@ -12,7 +12,8 @@
  *   <li>When is a host powered on again? {@link PowerCycles}.
  *   <li>Who votes? {@link VoterChoice}.
  *   <li>What if most voters are off? {@link LostMajority}.
- *   <li>Which roles of a Windows cluster went down with a host? {@link RoleNotes}.
+ *   <li>Which roles of a Windows cluster went down with a host? {@link RoleNotes}. Which would fail back to it?
+ *       {@link AwayRoles}.
  * </ul>
  */
 @NullMarked

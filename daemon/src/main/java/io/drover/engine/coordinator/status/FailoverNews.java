@@ -13,6 +13,7 @@ import io.drover.model.problem.FailedHost;
 import io.drover.model.problem.FailoverOutcome;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.WindowsFaults;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
@@ -115,7 +116,10 @@ final class FailoverNews {
                 ? NodeProblems.remedyWithReplicas(host.id(), view)
                         .map(news::withRemedy)
                         .orElse(news)
-                : news;
+                : windows.stateOf(node)
+                        .filter(unused -> ifUp == FailedHost.OUT_OF_WINDOWS)
+                        .map(state -> news.withRemedy(WindowsFaults.remedy(state)))
+                        .orElse(news);
     }
 
     private VmStates.Condition condition(VmRecord vm) {

@@ -110,6 +110,8 @@ public final class NodeMessages {
             return "it failed, and the state of its VMs without high availability is unknown";
         } else if (!node.windows().roles().isEmpty()) {
             return "it failed, and its Windows cluster does not say what has become of its roles";
+        } else if (node.isDrained() || node.windows().isEmptied()) {
+            return "it has gone away after its drain, and runs no VMs";
         }
         return node.windows().loss().filter(WindowsNotes.RoleLoss::isNodeOut).isPresent()
                 ? "it failed, and Windows fails its roles over"

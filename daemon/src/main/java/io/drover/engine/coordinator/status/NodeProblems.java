@@ -12,6 +12,7 @@ import io.drover.model.node.FencingState;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
+import io.drover.model.operation.StepState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
@@ -59,9 +60,12 @@ final class NodeProblems {
                 && vm.lastFailover().filter(lost -> lost.node().equals(node)).isPresent();
     }
 
-    /** A node that was drained and runs no VM may go away without anybody being woken. */
+    /**
+     * A node that was drained and runs no VM may go away without anybody being woken. After a drain in Windows, as by
+     * Cluster-Aware Updating, that takes an orderly shutdown.
+     */
     private static Optional<Fault> plannedAbsence(NodeRecord node, NodeState state, ClusterView view) {
-        boolean isDrained = node.isDrained();
+        boolean isDrained = node.isDrained() || (node.windows().isEmptied() && node.fencing() == FencingState.LEFT);
         boolean isAway = (state == NodeState.DOWN || state == NodeState.ISOLATED)
                 && (isDrained || view.clusterStop().isPresent())
                 && view.vms().on(node.id()).stream()
@@ -93,7 +97,18 @@ final class NodeProblems {
         if (!node.record().openFaults().isEmpty() && state != NodeState.QUARANTINED) {
             return Optional.of(fault.withRemedy(FaultRemedy.CLEAR_FAULTS));
         }
+        if (kind == FaultKind.DRAIN_FAILED && hasLeftOnlyRoles(node.record(), view)) {
+            return Optional.of(fault.withRemedy(FaultRemedy.FREE_ROLE));
+        }
         return Optional.of(state == NodeState.DOWN ? fault.withRemedy(FaultRemedy.START_HOST) : fault);
+    }
+
+    private static boolean hasLeftOnlyRoles(NodeRecord node, ClusterView view) {
+        return node.drainOperation()
+                .map(id -> view.operations().get(id))
+                .filter(drain -> drain.roles().stream().anyMatch(role -> role.is(StepState.FAILED)))
+                .filter(drain -> drain.steps().stream().noneMatch(step -> step.state() == StepState.FAILED))
+                .isPresent();
     }
 
     /** Returns the remedy for a host that is down, if it has or had replicated VMs. Simply starting it can be harmful then. */

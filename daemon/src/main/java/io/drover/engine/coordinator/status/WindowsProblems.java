@@ -103,7 +103,8 @@ public final class WindowsProblems {
             return Optional.empty();
         }
         Fault ofHost = fault.affecting(List.of(host.id()), fault.vms());
-        return Optional.of(host.record().windows().roles().isEmpty() ? ofHost : ofHost.because(Cause.WINDOWS_FAILOVER));
+        boolean failsOver = !host.record().windows().roles().isEmpty() && node.state() != WindowsNodeState.QUARANTINED;
+        return Optional.of(failsOver ? ofHost.because(Cause.WINDOWS_FAILOVER) : ofHost);
     }
 
     private static Optional<Fault> ofMembership(NodeRecord node, WindowsMembership windows) {

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the status says about a Windows failover cluster. */
@@ -97,6 +98,69 @@ class WindowsHealthTest {
             assertThat(FaultTitles.of(group)).isEqualTo("The volume csv1 of WIN is inaccessible");
             assertThat(FaultTitles.effects(group)).containsExactly("r1 is Paused-Critical");
         });
+    }
+
+    @Test
+    void aRoleThatLeavesAQuarantinedNodeLiveHasNotRestarted() {
+        windows.monitorAll();
+        windows.node("HV2", WindowsNodeState.QUARANTINED);
+        cluster.ticks(2);
+        assertThat(problems()).singleElement().satisfies(fault -> {
+            assertThat(fault.text()).contains("HV2 as quarantined");
+            assertThat(FaultCatalog.toDo(fault)).endsWith("Start-ClusterNode -ClearQuarantine");
+        });
+
+        cluster.host("hv2").forget("r2");
+        cluster.ticks(2);
+        windows.role("r2", "HV3", RoleState.ONLINE);
+        cluster.ticks(2);
+
+        assertThat(news()).isEmpty();
+        assertThat(cluster.node("hv2").windows().loss()).isEmpty();
+        assertThat(cluster.reasons())
+                .extracting(Reason::kind)
+                .doesNotContain(EventKind.VM_LOST_ITS_HOST, EventKind.VM_WORKS_AGAIN);
+    }
+
+    @Test
+    void aRoleThatStopsOnAQuarantinedNodeHasRestarted() {
+        windows.node("HV2", WindowsNodeState.QUARANTINED);
+        windows.role("r2", "HV2", RoleState.OFFLINE);
+        cluster.ticks(2);
+        windows.role("r2", "HV3", RoleState.ONLINE);
+        cluster.ticks(2);
+
+        assertThat(FaultMessages.news(windows.status())).singleElement().satisfies(fault -> {
+            assertThat(fault.text()).contains("Windows restarted 1 role");
+            assertThat(fault.remedy()).isEqualTo(FaultRemedy.CLEAR_WINDOWS_QUARANTINE);
+        });
+    }
+
+    @Test
+    void anIsolatedNodeHasItsOwnRemedy() {
+        windows.node("HV2", WindowsNodeState.ISOLATED);
+        cluster.ticks(2);
+
+        assertThat(problems()).extracting(Fault::remedy).containsExactly(FaultRemedy.RECONNECT_WINDOWS_NODE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DRAINED, true, node_away/hv2", "DRAINED, false, node_down/hv2", "UP, true, node_down/hv2"})
+    void onlyANodeThatWasDrainedInWindowsAndShutDownInOrderIsAPlannedAbsence(
+            WindowsNodeState before, boolean isOrderly, String problem) {
+        windows.role("r2", "HV3", RoleState.ONLINE);
+        windows.node("HV2", before);
+        cluster.ticks(2);
+
+        if (isOrderly) {
+            cluster.host("hv2").leaving(true).gone();
+        } else {
+            cluster.host("hv2").powerOff();
+        }
+        windows.node("HV2", WindowsNodeState.DOWN);
+        cluster.ticks(90).newCoordinator().ticks(30);
+
+        assertThat(keys()).contains(problem);
     }
 
     @Test

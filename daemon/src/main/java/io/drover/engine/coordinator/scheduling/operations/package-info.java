@@ -11,6 +11,7 @@
  *   <li>What is the next stage of a planned failover? {@link PlannedFailoverStages}.
  *   <li>Which VM of a stopping cluster shuts down next, and when does the cluster start again? {@link ClusterStop}.
  *   <li>When is a Windows cluster asked to drain a node? {@link WindowsDrains}.
+ *   <li>When is it asked to migrate one role? {@link RoleSteps}. How far has a role got? {@link RoleProgress}.
  * </ul>
  */
 @NullMarked
