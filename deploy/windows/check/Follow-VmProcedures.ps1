@@ -115,9 +115,9 @@ function Test-WindowsCluster {
         Send-Control 'cluster/role' @{ vm = $name }
     }
     Wait-Until 'both roles are listed' { @((drover status) -match 'role +sql\d +online').Count -eq 2 }
-    Invoke-Procedure 'failover-clustering: Adopt roles'
+    Invoke-Procedure 'beyond-failover-clustering: Adopt roles'
     Wait-Until 'both VMs are highly available' { (Get-ClusteredVm sql1).care -eq 'Protected' -and (Get-ClusteredVm sql2).care -eq 'Protected' }
-    Invoke-Procedure 'failover-clustering: Return a VM to the Windows cluster'
+    Invoke-Procedure 'beyond-failover-clustering: Return a VM to the Windows cluster'
     Wait-Until 'sql1 is only a role' { -not (Get-ClusteredVm sql1) -and (drover status) -match 'role +sql1 +online' }
 }
 

@@ -4,7 +4,7 @@
 $founders = 'hv1', 'hv2', 'hv3'
 $vmCount = 3
 # Follow-Manual.ps1, Follow-WindowsCluster.ps1 and deploy/check-packages run these.
-$tutorials = '^(install: (Only two hosts|A first .*|Uninstall)|failover-clustering: Set up|linux: .*)$'
+$tutorials = '^(install: (Only two hosts|A first .*|Uninstall)|failover-clustering: .*|linux: .*)$'
 
 # $After maps a command pattern to the checks and manual actions that follow that command. $Vm replaces vm03.
 function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}, [string] $Vm = 'vm03') {
