@@ -58,7 +58,7 @@ function amount({ kind, usedBytes, totalBytes }) {
 /** @param {Part} part */
 const row = (part) => html`
   <li>
-    <span>${part.kind ? html`<small>${part.kind}</small> ` : nothing}${breakable(part.name)}${amount(part)}</span>
+    <span>${breakable(part.name)} <small>${part.kind}</small>${amount(part)}</span>
     ${badge(part.state, PART_MOODS[part.state] ?? "warn")}
   </li>`;
 
