@@ -108,7 +108,7 @@ final class RoleMoves {
         if (state == RoleState.PENDING) {
             // An earlier agent has passed the order on, or Windows moves the role by itself.
             ordered.put(order, attempt);
-        } else if (state == RoleState.ONLINE
+        } else if (state.isMovable()
                 && cluster.stateOf(order.node()) == WindowsNodeState.UP
                 && isWithin(wantedAt, ORDER_LASTS)
                 && !isCalling) {
@@ -144,7 +144,7 @@ final class RoleMoves {
         drain = obeyed;
         if (obeyed.isPresent() && cluster.ownState() == WindowsNodeState.DRAIN_FAILED) {
             List<String> staying = cluster.roles().stream()
-                    .filter(role -> role.state() == RoleState.ONLINE)
+                    .filter(role -> role.state().isMovable())
                     .map(WindowsCluster.Role::group)
                     .toList();
             drained.keySet().retainAll(staying);

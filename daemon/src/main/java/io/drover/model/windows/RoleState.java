@@ -15,6 +15,11 @@ public enum RoleState implements WindowsState {
     /** The cluster does not say. */
     UNKNOWN;
 
+    /** Returns whether Windows may be asked to live migrate the role. */
+    public boolean isMovable() {
+        return this == ONLINE || this == PARTLY_ONLINE;
+    }
+
     /** Returns whether no guest runs or is about to. */
     public boolean isAtRest() {
         return this == OFFLINE || this == FAILED;

@@ -115,6 +115,12 @@ public final class WindowsModel {
         cluster.tick();
     }
 
+    /** Adds a second role whose VM has this name. */
+    public void twin(String name, String owner) {
+        roles.put(name + " twin", new Role(name, name + " twin", owner, RoleState.ONLINE));
+        report();
+    }
+
     public void volume(VolumeState state) {
         volume = state;
         report();

@@ -72,7 +72,7 @@ public final class Intake {
         } else if (request instanceof Request.Disarm disarm) {
             return Arming.disarm(view, disarm);
         } else if (request instanceof Request.CancelVm cancel) {
-            return CancelRequests.vm(view, cancel);
+            return RoleRequests.cancel(view, cancel).orElseGet(() -> CancelRequests.vm(view, cancel));
         } else if (request instanceof Request.CancelOperation cancel) {
             return CancelRequests.operation(view, cancel);
         }

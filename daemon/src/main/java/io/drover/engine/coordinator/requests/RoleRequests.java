@@ -15,34 +15,55 @@ import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.RoleStep;
 import io.drover.model.text.NameMatch;
+import io.drover.model.text.Summaries;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.windows.WindowsCluster.Role;
 import java.util.List;
 import java.util.Optional;
 
-/** Handles the request to migrate a role of a Windows failover cluster, whether or not Drover monitors it. */
+/** Handles the requests to migrate a role of a Windows failover cluster, whether or not Drover monitors it. */
 final class RoleRequests {
     private RoleRequests() {}
 
     /** Returns empty unless the request names a role. */
     static Optional<Verdict> migrate(ClusterView view, Request.MigrateVm request) {
-        if (view.vm(request.vm()).filter(vm -> !vm.spec().isRole()).isPresent()) {
+        return named(view, request.vm())
+                .map(role -> migrate(new Round(view), new WindowsClusters(view), request, role));
+    }
+
+    /** Returns empty unless the request names a role. Drover has no call that stops its migration. */
+    static Optional<Verdict> cancel(ClusterView view, Request.CancelVm request) {
+        return named(view, request.vm())
+                .map(role -> Verdicts.refused(
+                        "nothing is cancelled",
+                        "VM '" + role.vm() + "' is a role, and only its Windows cluster can stop its migration",
+                        RolePlans.operationOn(new Round(view), role)
+                                .map(operation -> "to ask for no further attempt: drover op cancel " + operation.id())
+                                .orElse("use Failover Cluster Manager")));
+    }
+
+    private static Optional<Role> named(ClusterView view, VmId typed) {
+        if (view.vm(typed).filter(vm -> !vm.spec().isRole()).isPresent()) {
             return Optional.empty();
         }
         WindowsClusters windows = new WindowsClusters(view);
         List<String> names = windows.all().stream()
                 .flatMap(cluster -> cluster.roles().stream())
                 .map(role -> role.vm().value())
+                .distinct()
                 .toList();
-        return NameMatch.of(request.vm().value(), names)
-                .flatMap(name -> windows.role(new VmId(name)))
-                .map(role -> migrate(new Round(view), windows, request, role));
+        return NameMatch.of(typed.value(), names).flatMap(name -> windows.role(new VmId(name)));
     }
 
     private static Verdict migrate(Round round, WindowsClusters windows, Request.MigrateVm request, Role role) {
         ClusterView view = round.view();
         String what = "VM '" + role.vm() + "' is not migrated";
         Optional<NodeView> source = windows.host(role.owner());
+        List<String> alike = windows.all().stream()
+                .flatMap(cluster -> cluster.roles().stream())
+                .filter(other -> other.vm().equals(role.vm()))
+                .map(Role::group)
+                .toList();
         Optional<Operation> busy = RolePlans.operationOn(round, role);
         if (request.target().filter(node -> !view.nodes().containsKey(node)).isPresent()) {
             return Verdicts.unknownNode(view, request.target().get());
@@ -51,6 +72,11 @@ final class RoleRequests {
                     what,
                     "it is a role of a Windows cluster, which Drover only live migrates, and without its files",
                     "leave out --type and the storage options, or use Failover Cluster Manager");
+        } else if (alike.size() > 1) {
+            return Verdicts.refused(
+                    what,
+                    "several roles have a VM of that name: " + Summaries.names(alike),
+                    "use Failover Cluster Manager");
         } else if (source.isEmpty()) {
             return Verdicts.refused(what, role.owner() + " has no agent", "use Failover Cluster Manager");
         } else if (request.target().equals(source.map(NodeView::id))) {

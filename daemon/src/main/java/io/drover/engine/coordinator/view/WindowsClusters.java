@@ -167,7 +167,7 @@ public final class WindowsClusters {
     public List<Role> awayFrom(NodeView host) {
         return host.record().windows().away().stream()
                 .flatMap(away -> role(away.role(), host).stream())
-                .filter(role -> role.state() == RoleState.ONLINE || role.state() == RoleState.PENDING)
+                .filter(role -> role.state().isMovable() || role.state() == RoleState.PENDING)
                 .filter(role -> !role.owner().equalsIgnoreCase(nameOf(host)))
                 .toList();
     }

@@ -219,6 +219,27 @@ class RoleStepsTest {
     }
 
     @Test
+    void aCancelledMigrationIsNoLongerOrderedAndDoesNotClaimThatTheRoleStays() {
+        OperationId move = cluster.begin(Requests.migrate("r1"));
+        awaitOrder("hv1");
+        assertThat(cluster.refused(Requests.cancel("r1")).why()).contains("only its Windows cluster can stop");
+
+        cluster.ask(Requests.cancel(move));
+
+        assertThat(orders("hv1")).isEmpty();
+        assertThat(cluster.end(move).state()).isEqualTo(OperationState.CANCELLED);
+        assertThat(onlyRole(move).message()).isEqualTo("Windows may still move it");
+    }
+
+    @Test
+    void twoRolesWhoseVmsHaveOneNameAreNotToldApartByChance() {
+        windows.twin("r1", "HV2");
+        cluster.ticks(2);
+
+        assertThat(cluster.refused(Requests.migrate("r1")).why()).contains("r1 group", "r1 twin");
+    }
+
+    @Test
     void aRoleIsMigratedOnlyLiveAndOnlyToAnOwnerThatIsUp() {
         windows.possibleOwners("r1", "HV1", "HV2");
         windows.node("HV2", WindowsNodeState.PAUSED);

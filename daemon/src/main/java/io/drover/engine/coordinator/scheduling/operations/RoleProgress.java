@@ -87,7 +87,7 @@ final class RoleProgress {
         }
         boolean isBack = isHere
                 && !step.is(StepState.FAILED)
-                && role.state() == RoleState.ONLINE
+                && role.state().isMovable()
                 && hasLasted(step.step().finishedAt(), IN_TRANSIT);
         return isBack ? RoleStep.queued(role.vm(), role.group(), source.id()) : step;
     }

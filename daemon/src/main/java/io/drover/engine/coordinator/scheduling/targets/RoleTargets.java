@@ -16,7 +16,6 @@ import io.drover.model.windows.Clearance;
 import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.RoleFit;
-import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster.Role;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
@@ -78,7 +77,7 @@ public final class RoleTargets {
                 .findFirst();
         if (role.isEmpty()) {
             return Optional.of(RoleObstacles.unreported(step.source()));
-        } else if (role.get().state() != RoleState.ONLINE) {
+        } else if (!role.get().state().isMovable()) {
             return Optional.of(RoleObstacles.notOnline(role.get().state()));
         }
         return membership(step)
