@@ -11,4 +11,4 @@ timeline:
 until: 4m
 expect:
   vms: {shop: {state: running}}
-  maxOutage: {shop: 2m}
+  maxOutage: {shop: 30s}

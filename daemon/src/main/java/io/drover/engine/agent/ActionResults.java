@@ -64,9 +64,6 @@ final class ActionResults {
         if (call.kind() == GuestCall.Kind.START) {
             vm.cancelledShutdown.guestStarted(core.settings, core.now);
         }
-        if (call.kind() == GuestCall.Kind.SAVE) {
-            vm.handOver.guestIsSaved(core.now);
-        }
         if (call.kind() == GuestCall.Kind.SAVE_FOR_LEASE) {
             vm.suspension.pauseBecameSave();
             if (vm.suspension.isSavedForLease()) {

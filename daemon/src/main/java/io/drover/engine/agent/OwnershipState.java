@@ -49,6 +49,9 @@ final class OwnershipState {
     /** Since when another host is to hand over the guest's saved memory; {@link Instant#MAX} if none was. */
     Instant awaitsMemorySince = Instant.MAX;
 
+    /** The guest is saved on request, and the wait for its handover has begun. */
+    boolean isSaveSeen;
+
     /** A paused guest has been resumed once, so that it could shut down. */
     boolean isResumedToShutDown;
 

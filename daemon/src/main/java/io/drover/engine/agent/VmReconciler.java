@@ -84,7 +84,7 @@ final class VmReconciler {
                 outsideActs,
                 selfFencing::release,
                 unhealthy,
-                new SavedMemory(core),
+                new MemoryKeepers(core),
                 new SavedStates(core),
                 new DesiredStates(core));
     }

@@ -30,6 +30,7 @@
  *   <li>What if somebody else has moved, started or saved it? {@link OutsideActs}, and
  *       {@code engine.coordinator.scheduling.automatic.Strays} on the coordinator.
  *   <li>What if it is unresponsive or Paused-Critical? {@link UnhealthyGuests}.
+ *   <li>Which host has the memory that Drover saved, and how long do others wait for it? {@link MemoryKeepers}.
  *   <li>When is an unusable saved state discarded? {@link SavedStates}.
  *   <li>How long may a guest take to shut down? {@link ShutdownWait}.
  *       {@code engine.coordinator.scheduling.operations.SlowShutdowns} says which operations can wait.

@@ -187,6 +187,13 @@ public final class RestartSteps {
         if (vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.OFF) {
             return step.doneWithoutMove(now, "it is off");
         }
+        if (vm.phase() instanceof Phase.Placed placed
+                && !vm.savedState().isKeptBy(placed.owner())
+                && Starts.isKeeperGone(round.view(), vm)) {
+            // Its new owner need not wait any longer.
+            round.put(vm.withMemoryLost());
+            return step;
+        }
         boolean runs = vm.phase() instanceof Phase.Placed placed
                 && vm.stopRequest().isEmpty()
                 && Reports.isRunningOn(round.view(), vm.id(), placed.owner());

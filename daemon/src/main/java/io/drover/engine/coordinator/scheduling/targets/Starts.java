@@ -298,14 +298,15 @@ public final class Starts {
 
     /** Returns the record assigned to a node. That node does not wait for saved memory on a host that is gone. */
     public static VmRecord assigned(ClusterView view, VmRecord vm, NodeId owner) {
-        boolean isKeeperGone = vm.savedState()
+        return (isKeeperGone(view, vm) ? vm.withMemoryLost() : vm).assignedTo(owner);
+    }
+
+    /** Returns whether the host that has the VM's saved memory will not hand it over. */
+    public static boolean isKeeperGone(ClusterView view, VmRecord vm) {
+        return vm.savedState()
                 .keeper()
-                .filter(keeper -> view.node(keeper)
-                        .map(NodeView::record)
-                        .filter(Starts::mayHandOver)
-                        .isEmpty())
+                .filter(keeper -> view.node(keeper).map(NodeView::record).filter(Starts::mayHandOver).isEmpty())
                 .isPresent();
-        return (isKeeperGone ? vm.withMemoryLost() : vm).assignedTo(owner);
     }
 
     private static boolean mayHandOver(NodeRecord host) {

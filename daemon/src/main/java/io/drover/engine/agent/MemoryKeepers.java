@@ -13,7 +13,7 @@ import java.time.Instant;
  * it or gives the VM up, and gives the memory up on record before it boots the VM. A keeper can therefore trust its saved
  * state, however many agents and owners have come and gone.
  */
-record SavedMemory(CoreState core) implements VmRule {
+record MemoryKeepers(CoreState core) implements VmRule {
     /** The keeper's agent may have crashed, and then has a minute to return. */
     private static final Duration FIRST_WAIT = Duration.ofSeconds(75);
 
@@ -23,6 +23,11 @@ record SavedMemory(CoreState core) implements VmRule {
     @Override
     public void observe(TrackedVm vm, SeenVm seen) {
         OwnershipState state = vm.ownership();
+        boolean isSavedToLeave = vm.is(GuestState.SAVED) && seen.record().savedState().isByDrover() && seen.record().stopRequest().isPresent();
+        if (isSavedToLeave && !state.isSaveSeen) {
+            vm.handOver.guestIsSaved(core.now);
+        }
+        state.isSaveSeen = isSavedToLeave;
         if (core.isPlacedHere(seen) && isAwaited(vm, seen.record())) {
             state.awaitsMemorySince = TimeOrder.earlier(state.awaitsMemorySince, core.now);
             state.trouble = "waiting for " + seen.record().savedState().keeper().orElseThrow()
