@@ -7,6 +7,7 @@ import io.drover.coordination.RecordStore;
 import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.rehearsal.HostRehearsals;
 import io.drover.hyperv.rehearsal.HostResults;
+import io.drover.hyperv.rehearsal.RemovalTrials;
 import io.drover.hypervisor.Mounts;
 import io.drover.model.node.ProbeStatus;
 import io.drover.model.settings.LeaseTerms;
@@ -36,15 +37,17 @@ final class Rehearsals {
 
     private final AgentConfig config;
     private final HostResults results;
+    private final RemovalTrials removalTrials;
 
     Rehearsals(AgentConfig config) {
         this.config = config;
         this.results = new HostResults(config.dataDirectory());
+        this.removalTrials = new RemovalTrials(results, InstantSource.system());
     }
 
     FailoverParts parts(HypervisorConfig.Hyperv hyperv) {
         return FailoverParts.of(new Mounts(hyperv.mounts()), Optional.of(config.dataDirectory()))
-                .with(results::of);
+                .with(results::of, removalTrials::request);
     }
 
     boolean hasPassedPlannedFailover() {
@@ -81,6 +84,7 @@ final class Rehearsals {
                     closing.add("rehearsal upkeep", new EventLoop("drover-scratch", clock, Thread.NORM_PRIORITY));
             upkeep.execute(own::tend);
             upkeep.every(TEND_EVERY, own::tend);
+            upkeep.every(TEND_EVERY, () -> removalTrials.runIfDue(own, reasons::tell));
             host = Optional.of(own);
         }
         // A leader waits for acts, so the two never share their threads.

@@ -27,7 +27,6 @@ public enum Excuse {
     FAILS_BY_ITSELF("a VM has itself failed more often than its limits allow, and its next retry is not due yet"),
     NO_ROOM("no host has room for a VM, or its rules forbid each"),
     HOST_HAS_A_COPY("the host with room for a VM has a copy of it, and Hyper-V registers a GUID only once"),
-    REMOVAL_NOT_TESTED("the host with room for a VM has a stale registration with checkpoints, and no test failover"),
     VOTERS_LOST("most voters have lost their disks, so that the quorum has to be forced"),
     SAVED_FOR_REBOOT("a VM that an update has saved waits 30 minutes for its host to return from the reboot"),
     ONLY_VOTER("a person boots a host that the quorum has come to depend on while others were away"),

@@ -329,7 +329,6 @@ public final class Seating {
     private boolean admits(VmId vm, NodeId node) {
         return suits(spec(vm), node)
                 && !cluster.world().outsider().bars(vm, node)
-                && !cluster.machine(node).hypervisor().registrations().needsRehearsal(spec(vm))
                 && enforced()
                         .filter(rule -> rule.vms().contains(vm))
                         .allMatch(rule -> rule.vms().stream()

@@ -40,8 +40,7 @@ import java.util.stream.Stream;
  * the status advises, and starts no VM that {@link Unaided} has no excuse for.
  */
 final class Operator {
-    private static final Set<Excuse> NO_HOST =
-            Set.of(Excuse.NO_ROOM, Excuse.HOST_HAS_A_COPY, Excuse.REMOVAL_NOT_TESTED);
+    private static final Set<Excuse> NO_HOST = Set.of(Excuse.NO_ROOM, Excuse.HOST_HAS_A_COPY);
 
     private final SimCluster cluster;
     private final Stage stage;

@@ -211,9 +211,6 @@ final class Unaided {
                 .filter(node -> home.map(node::equals).orElse(true))
                 .map(node -> cluster.machine(node).hypervisor())
                 .toList();
-        if (roomy.stream().anyMatch(host -> host.registrations().needsRehearsal(vm.spec()))) {
-            return Optional.of(Excuse.REMOVAL_NOT_TESTED);
-        }
         return Optional.of(
                 roomy.stream().anyMatch(host -> host.definitions().hasCopy(vm.id()))
                         ? Excuse.HOST_HAS_A_COPY

@@ -160,6 +160,11 @@ final class AgentFailovers {
         }
 
         @Override
+        public void requestTest() {
+            task.once(() -> registrations.trial().request(machine.agent(), urgency));
+        }
+
+        @Override
         public void destroy() {
             task.await(done -> registrations.remove(machine.agent(), vm.id(), done));
         }

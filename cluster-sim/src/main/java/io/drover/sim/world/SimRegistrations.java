@@ -47,11 +47,17 @@ public final class SimRegistrations {
     /** The registrations whose definition was rolled back, or changed by a host that had imported it in place. */
     private final Map<VmId, Guest> changedUnderneath = new TreeMap<>();
 
+    private final SimRemovalTrial trial;
     private boolean isRehearsed;
 
     SimRegistrations(SimHypervisor host, HypervisorCalls calls) {
         this.host = host;
         this.calls = calls;
+        this.trial = new SimRemovalTrial(host);
+    }
+
+    public SimRemovalTrial trial() {
+        return trial;
     }
 
     /** Returns whether a VM has a definition on the file server. */
@@ -95,23 +101,24 @@ public final class SimRegistrations {
         isRehearsed = true;
     }
 
-    /** Returns whether a stale registration keeps a VM from this host until a person acts. */
-    public boolean needsRehearsal(VmSpec recorded) {
-        return !isRehearsed && isBarredByCheckpoints(recorded);
-    }
-
     /** Begins a restart of vmms, which closes a stale registration's files. Returns false if none is allowed. */
     public boolean restartService(VmId vm, RemovalUrgency urgency) {
         Guest stale = host.guest(vm);
-        boolean hasJobs =
-                host.guests.values().stream().anyMatch(guest -> guest.sending != null || !guest.busyWith.isEmpty());
-        if (stale == null
-                || !ServiceRestart.isAllowed(
-                        urgency, hasJobs, host.guests.values().stream().anyMatch(Guest::hasMemory))) {
+        if (stale == null || !restartService(urgency, "for " + vm)) {
             return false;
         }
-        host.world.journal().note(host.self + " restarts vmms for " + vm);
         stale.hasLostHandles = true;
+        return true;
+    }
+
+    boolean restartService(RemovalUrgency urgency, String why) {
+        boolean hasJobs =
+                host.guests.values().stream().anyMatch(guest -> guest.sending != null || !guest.busyWith.isEmpty());
+        if (!ServiceRestart.isAllowed(
+                urgency, hasJobs, host.guests.values().stream().anyMatch(Guest::hasMemory))) {
+            return false;
+        }
+        host.world.journal().note(host.self + " restarts vmms " + why);
         calls.stopServiceFor(host.dice.between(RESTART_FASTEST, RESTART_SLOWEST));
         return true;
     }

@@ -7,10 +7,12 @@ import io.drover.hyperv.guests.KnownRegistrations;
 import io.drover.hyperv.rehearsal.HostRehearsals;
 import io.drover.hyperv.rehearsal.HostResults;
 import io.drover.hyperv.rehearsal.PlannedFailoverTrial;
+import io.drover.hyperv.rehearsal.RemovalTrials;
 import io.drover.hyperv.rehearsal.TrialPlan;
 import io.drover.hyperv.rehearsal.TrialStep;
 import io.drover.hyperv.rehearsal.Trials;
 import io.drover.hypervisor.Mounts;
+import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.vm.VmSpec;
 import io.drover.node.TestLog;
 import io.drover.node.port.Irreversible;
@@ -127,10 +129,23 @@ final class RehearsalStage implements AutoCloseable {
                 .toList();
     }
 
+    /** Asks HV1 for its own test of a removal, and returns the events. */
+    List<String> testRemoval(RemovalUrgency urgency) {
+        List<String> events = new ArrayList<>();
+        RemovalTrials trials = new RemovalTrials(results.get("HV1"), hosts::now);
+        trials.request(vmOnShare(), urgency);
+        trials.runIfDue(agents.get("HV1"), reason -> events.add(reason.text()));
+        return events;
+    }
+
     /** Returns what failovers go by, on each host. */
     List<Rehearsed> known() {
-        VmSpec vm = TwoHosts.spec().knownAs("", EmulatedHosts.SHARE + "\\web\\Virtual Machines\\web.vmcx");
-        return HOSTS.stream().map(host -> results.get(host).of(vm)).toList();
+        return HOSTS.stream().map(host -> results.get(host).of(vmOnShare())).toList();
+    }
+
+    private static VmSpec vmOnShare() {
+        return TwoHosts.spec()
+                .knownAs(TwoHosts.GUID, EmulatedHosts.SHARE + "\\web\\Virtual Machines\\" + TwoHosts.GUID + ".vmcx");
     }
 
     /** Returns the VMs and the entries of the share that were not there at first, and says if the first VM is gone. */

@@ -23,7 +23,9 @@ record MemoryKeepers(CoreState core) implements VmRule {
     @Override
     public void observe(TrackedVm vm, SeenVm seen) {
         OwnershipState state = vm.ownership();
-        boolean isSavedToLeave = vm.is(GuestState.SAVED) && seen.record().savedState().isByDrover() && seen.record().stopRequest().isPresent();
+        boolean isSavedToLeave = vm.is(GuestState.SAVED)
+                && seen.record().savedState().isByDrover()
+                && seen.record().stopRequest().isPresent();
         if (isSavedToLeave && !state.isSaveSeen) {
             vm.handOver.guestIsSaved(core.now);
         }

@@ -4,11 +4,13 @@ import io.drover.hyperv.files.MountedShares;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.guests.KnownRegistrations;
 import io.drover.hypervisor.Mounts;
+import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.vm.VmSpec;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
@@ -16,6 +18,7 @@ import java.util.function.Function;
  *
  * @param rehearsed what is known of this host with a VM's share
  * @param dataFolder the agent's own folder; empty to remember nothing
+ * @param testRequests takes the VMs whose stale registrations wait for a test of this host; must not block
  */
 public record FailoverParts(
         Mounts mounts,
@@ -23,8 +26,20 @@ public record FailoverParts(
         KnownRegistrations known,
         Function<VmSpec, Rehearsed> rehearsed,
         InstantSource clock,
-        Optional<Path> dataFolder) {
+        Optional<Path> dataFolder,
+        BiConsumer<VmSpec, RemovalUrgency> testRequests) {
     private static final int TAG_LENGTH = 6;
+
+    /** Creates the parts of a host that tests nothing by itself. */
+    public FailoverParts(
+            Mounts mounts,
+            ShareFiles files,
+            KnownRegistrations known,
+            Function<VmSpec, Rehearsed> rehearsed,
+            InstantSource clock,
+            Optional<Path> dataFolder) {
+        this(mounts, files, known, rehearsed, clock, dataFolder, (vm, urgency) -> {});
+    }
 
     /**
      * Returns the parts of an agent.
@@ -44,7 +59,7 @@ public record FailoverParts(
                 files, clock, () -> UUID.randomUUID().toString().substring(0, TAG_LENGTH));
     }
 
-    public FailoverParts with(Function<VmSpec, Rehearsed> results) {
-        return new FailoverParts(mounts, files, known, results, clock, dataFolder);
+    public FailoverParts with(Function<VmSpec, Rehearsed> results, BiConsumer<VmSpec, RemovalUrgency> requests) {
+        return new FailoverParts(mounts, files, known, results, clock, dataFolder, requests);
     }
 }

@@ -108,6 +108,11 @@ public final class Retirement {
         }
 
         @Override
+        public void requestTest() {
+            parts.testRequests().accept(vm, urgency);
+        }
+
+        @Override
         public void destroy() {
             try {
                 destroySystem(vm, here.guid());

@@ -60,15 +60,23 @@ public record RetirementFindings(
                 ", ", checkpointDisks.stream().map(ShareFiles::nameOf).toList());
         return hindrance(
                 "removing it could merge the checkpoints " + names,
-                "delete the checkpoints that the VM had at its failover, or run drover vm repair");
+                "Drover tests that, and removes it, once this host runs no VMs or the VM has no other host;"
+                        + " or delete the checkpoints that the VM had at its failover");
     }
 
     /** Returns whether it could be removed if only its files were gone. */
     public boolean awaitsRenaming() {
+        return stale.isRehearsed() && hasFiles && isKeptByCheckpoints();
+    }
+
+    /** Returns whether it stays only because nobody knows what this host would do to its checkpoints. */
+    public boolean awaitsTest() {
+        return !stale.isRehearsed() && isKeptByCheckpoints();
+    }
+
+    private boolean isKeptByCheckpoints() {
         return hindrance().isPresent()
-                && stale.isRehearsed()
-                && hasFiles
-                && new RetirementFindings(stale, mark, true, successor, List.of())
+                && new RetirementFindings(stale, mark, hasFiles, successor, List.of())
                         .hindrance()
                         .isEmpty();
     }

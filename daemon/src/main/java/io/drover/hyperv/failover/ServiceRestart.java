@@ -48,15 +48,20 @@ public final class ServiceRestart {
         return !hasJobs && (!hasGuestsInMemory || urgency == RemovalUrgency.VM_DOWN);
     }
 
+    /** The same for a host with these VMs. */
+    public static boolean isAllowed(RemovalUrgency urgency, List<SystemFacts> vms) {
+        boolean hasJobs =
+                vms.stream().anyMatch(vm -> vm.isPassing() || !vm.busyWith().isEmpty());
+        return isAllowed(urgency, hasJobs, vms.stream().anyMatch(SystemFacts::hasMemory));
+    }
+
     /** Renames this definition and all other replaced ones, if a restart {@linkplain #isAllowed is allowed}. */
     void renameHeldDefinitions(RemovalUrgency urgency, DefinitionPath held) throws IOException {
         restarting.lock();
         try {
             List<SystemFacts> all = inventory.systems();
-            boolean hasJobs =
-                    all.stream().anyMatch(vm -> vm.isPassing() || !vm.busyWith().isEmpty());
             // The restart for another VM may have renamed it while this call waited for the lock.
-            if (isAllowed(urgency, hasJobs, all.stream().anyMatch(SystemFacts::hasMemory))
+            if (isAllowed(urgency, all)
                     && !parts.clock().instant().isBefore(nextAt)
                     && parts.failoverFiles().exists(held)) {
                 nextAt = parts.clock().instant().plus(REST.after(++triesInVain));

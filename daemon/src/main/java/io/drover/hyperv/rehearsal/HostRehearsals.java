@@ -9,6 +9,8 @@ import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.failover.Rehearsed;
 import io.drover.hyperv.failover.Reversion;
 import io.drover.hyperv.files.RefusedCopy;
+import io.drover.hyperv.guests.Inventory;
+import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.host.Capacity;
 import io.drover.hyperv.management.HostOffers;
 import io.drover.hyperv.rehearsal.RehearsalHost.Portrait;
@@ -150,6 +152,14 @@ public final class HostRehearsals implements PlannedFailoverHost, AutoCloseable 
         });
     }
 
+    /** Returns the host's VMs, apart from those of its rehearsal. */
+    List<SystemFacts> otherVms() {
+        String tag = note.tag();
+        return worded(new Inventory(calls)::systems).stream()
+                .filter(vm -> !ScratchNames.isVmOf(tag, vm.name()))
+                .toList();
+    }
+
     private String ownChoice() {
         return config.folders().stream()
                 .filter(Shares::isShared)
@@ -232,6 +242,14 @@ public final class HostRehearsals implements PlannedFailoverHost, AutoCloseable 
         return inTurn(vm, () -> work.orElseThrow().act(act, vm, argument));
     }
 
+    /** Stops vmms although guests may be in memory. No other agent can ask for that. */
+    void stopServiceBesideGuests(Scratch vm) {
+        boolean unused = inTurn(vm, () -> {
+            new VmmsControl(calls, note, new Patience(parts.clock(), () -> isGivenUp)).stopBesideGuests();
+            return true;
+        });
+    }
+
     @Override
     public Optional<PauseTimes> timePause(List<Scratch> vms) {
         if (vms.size() > PauseTimes.READS
@@ -295,7 +313,7 @@ public final class HostRehearsals implements PlannedFailoverHost, AutoCloseable 
         synchronized (turn) {
             outcome = reversion().run(copy, acts);
         }
-        if (outcome.hadCopy() || results.of(vm) == Rehearsed.NEVER) {
+        if (outcome.hadCopy() || results.at(vm.definition()) == Rehearsed.NEVER) {
             results.keep(new HostResult(
                     Shares.of(vm.definition()).orElse(""),
                     build,

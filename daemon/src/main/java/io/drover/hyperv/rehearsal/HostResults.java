@@ -23,6 +23,7 @@ public final class HostResults {
 
     private final StoredProperties stored;
     private final PlannedFailoverResult plannedFailover;
+    private final RemovalResults removals;
     private final Map<String, HostResult> byShare = new TreeMap<>();
 
     /** Empty until the host has answered. */
@@ -30,6 +31,7 @@ public final class HostResults {
 
     public HostResults(Path dataFolder) {
         plannedFailover = new PlannedFailoverResult(dataFolder);
+        removals = new RemovalResults(dataFolder);
         stored = new StoredProperties(dataFolder.resolve("rehearsed"));
         Properties found = stored.read();
         for (String share : found.stringPropertyNames()) {
@@ -46,8 +48,28 @@ public final class HostResults {
     }
 
     /** Returns what is known of this host with a VM's share. Makes no call. */
-    public Rehearsed of(VmSpec vm) {
-        return at(vm.definition());
+    public synchronized Rehearsed of(VmSpec vm) {
+        String share = Shares.of(vm.definition()).orElse("");
+        boolean isProved =
+                !hasFault(share) && removals.sparesCheckpoints(share, build).orElse(false);
+        return isProved ? Rehearsed.CHECKPOINTS : at(vm.definition());
+    }
+
+    /** Returns whether a {@link RemovalTrial} could tell anything new about a share. */
+    synchronized boolean lacksRemovalResult(String share) {
+        return !hasFault(share) && removals.sparesCheckpoints(share, build).isEmpty();
+    }
+
+    /** What a rehearsal of two hosts has found wrong outweighs the narrower test of one. */
+    private boolean hasFault(String share) {
+        return current().stream()
+                .anyMatch(result -> result.share().equals(share)
+                        && (result.outcome() == Rehearsed.FAILED
+                                || !result.detail().isEmpty()));
+    }
+
+    synchronized void keepRemovalResult(String share, String testedBuild, boolean sparesCheckpoints) {
+        removals.keep(share, testedBuild, sparesCheckpoints);
     }
 
     public PlannedFailoverResult plannedFailover() {
@@ -87,7 +109,7 @@ public final class HostResults {
     }
 
     synchronized boolean isEmpty() {
-        return byShare.isEmpty();
+        return byShare.isEmpty() && removals.isEmpty();
     }
 
     synchronized void buildIs(String now) {

@@ -1,6 +1,10 @@
 package io.drover.hyperv.rehearsal;
 
+import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.rehearsal.RehearsalHost.Readiness;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -41,6 +45,14 @@ public record TrialPlan(
         } catch (RehearsalFailure e) {
             throw new RehearsalFailure(e.blame(), host.name() + ": " + e.getMessage());
         }
+    }
+
+    /** Returns the folder on a VM's share in which test VMs can lie beside it; empty if it has no share. */
+    public static Optional<String> folderBeside(VmSpec vm) {
+        return DefinitionPath.of(vm.definition())
+                .map(DefinitionPath::root)
+                .filter(Shares::isShared)
+                .map(root -> Shares.isShared(ShareFiles.folderOf(root)) ? ShareFiles.folderOf(root) : root);
     }
 
     public String folder() {

@@ -25,6 +25,10 @@ record VmmsControl(HostCalls calls, ScratchNote note, Patience patience) {
 
     void stop() {
         requireNoOtherGuest(calls, note.tag());
+        stopBesideGuests();
+    }
+
+    void stopBesideGuests() {
         note.serviceStops();
         long answer = new VmmsService(calls).askToStop();
         if (answer != HostCalls.DONE) {

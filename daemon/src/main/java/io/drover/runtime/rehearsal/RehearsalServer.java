@@ -5,7 +5,6 @@ import io.drover.api.ProblemTrailer;
 import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
-import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.rehearsal.HostRehearsals;
 import io.drover.hyperv.rehearsal.PlannedFailoverTrial;
 import io.drover.hyperv.rehearsal.RehearsalFailure;
@@ -21,8 +20,6 @@ import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.model.settings.LeaseTerms;
-import io.drover.model.vm.DefinitionPath;
-import io.drover.model.vm.Shares;
 import io.drover.node.port.Log;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ListRehearsalsRequest;
@@ -202,10 +199,7 @@ public final class RehearsalServer extends RehearsalServiceGrpc.RehearsalService
     /** Returns the folder on a share that holds the most VMs; empty if there is none. */
     private String usualFolder() {
         Map<String, Long> counts = read(RecordKind.VMS)
-                .flatMap(vm -> DefinitionPath.of(vm.spec().definition()).stream())
-                .map(DefinitionPath::root)
-                .filter(Shares::isShared)
-                .map(root -> Shares.isShared(ShareFiles.folderOf(root)) ? ShareFiles.folderOf(root) : root)
+                .flatMap(vm -> TrialPlan.folderBeside(vm.spec()).stream())
                 .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
         return counts.entrySet().stream()
                 .max(Map.Entry.comparingByValue())

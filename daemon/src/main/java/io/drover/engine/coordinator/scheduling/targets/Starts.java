@@ -305,7 +305,10 @@ public final class Starts {
     public static boolean isKeeperGone(ClusterView view, VmRecord vm) {
         return vm.savedState()
                 .keeper()
-                .filter(keeper -> view.node(keeper).map(NodeView::record).filter(Starts::mayHandOver).isEmpty())
+                .filter(keeper -> view.node(keeper)
+                        .map(NodeView::record)
+                        .filter(Starts::mayHandOver)
+                        .isEmpty())
                 .isPresent();
     }
 

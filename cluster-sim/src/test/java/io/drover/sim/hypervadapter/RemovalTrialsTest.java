@@ -1,0 +1,77 @@
+package io.drover.sim.hypervadapter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.hyperv.failover.Rehearsed;
+import io.drover.hyperv.rehearsal.HostRehearsals;
+import io.drover.hypervisor.RemovalUrgency;
+import io.drover.sim.hyperv.host.Equipment;
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A host finds out by itself whether it may remove a stale registration with checkpoints. */
+@Tag("integration")
+@Tag("extended")
+class RemovalTrialsTest {
+    private RehearsalStage stage;
+
+    @BeforeEach
+    void open(@TempDir Path folder) throws IOException {
+        stage = new RehearsalStage(folder);
+    }
+
+    @AfterEach
+    void close() {
+        stage.close();
+    }
+
+    @Test
+    void aUsualHostPassesAndKeepsThatUntilItsBuildChanges() throws IOException {
+        assertThat(stage.testRemoval(RemovalUrgency.ROUTINE)).last().asString().endsWith("has passed");
+
+        assertThat(stage.changes()).isEmpty();
+        assertThat(stage.hosts.losses()).isEmpty();
+        assertThat(knownAfterRestart()).containsExactly(Rehearsed.CHECKPOINTS, Rehearsed.NEVER);
+        assertThat(stage.agents.get("HV1").results())
+                .as("it is no test failover")
+                .isEmpty();
+
+        stage.hosts.host("HV1").equipment().install(Equipment.Release.SERVER_2025);
+
+        assertThat(knownAfterRestart()).containsOnly(Rehearsed.NEVER);
+    }
+
+    @Test
+    void aHostThatMergesFailsAndIsNotTestedAgain() throws IOException {
+        stage.misbehave(Misbehaviour.CRITICAL_REMOVAL_MERGES, true);
+
+        assertThat(stage.testRemoval(RemovalUrgency.ROUTINE)).last().asString().contains("has changed the VM's disks");
+
+        assertThat(stage.changes()).isEmpty();
+        assertThat(knownAfterRestart()).containsOnly(Rehearsed.NEVER);
+        assertThat(stage.testRemoval(RemovalUrgency.VM_DOWN)).isEmpty();
+    }
+
+    @Test
+    void vmmsIsRestartedBesideAGuestOnlyForAVmThatIsDown() {
+        stage.hosts
+                .host("HV1")
+                .startNow(stage.hosts.host("HV1").vm(TwoHosts.GUID).orElseThrow());
+
+        assertThat(stage.testRemoval(RemovalUrgency.HOST_NEEDED)).isEmpty();
+        assertThat(stage.testRemoval(RemovalUrgency.VM_DOWN)).last().asString().endsWith("has passed");
+    }
+
+    private List<Rehearsed> knownAfterRestart() {
+        RehearsalStage.HOSTS.forEach(stage::startAgent);
+        stage.agents.values().forEach(HostRehearsals::tend);
+        return stage.known();
+    }
+}
