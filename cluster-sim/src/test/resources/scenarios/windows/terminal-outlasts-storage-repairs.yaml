@@ -11,7 +11,7 @@ windowsCluster:
     - {name: mail, owner: node3, monitored: true}
 timeline:
   - {at: 20s, maintenance: {limit: 5m, maxFailures: 0}}
-until: 12m
+until: 15m
 expect:
   update: {done: [node1, node2, node3], failed: []}
   vms: {sql: {state: running, restarts: 0}, web: {restarts: 0}, mail: {state: running, restarts: 0}}

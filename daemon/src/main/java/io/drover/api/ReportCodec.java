@@ -32,6 +32,7 @@ import io.drover.model.text.Printable;
 import io.drover.model.vm.Vitals;
 import io.drover.model.windows.ReadingOrder;
 import io.drover.platform.messages.Times;
+import io.drover.platform.messages.TurnReportCodec;
 import io.drover.proto.v1.Cancellation;
 import io.drover.proto.v1.ReportPart;
 import io.drover.proto.v1.ReportRequest;
@@ -186,6 +187,7 @@ public final class ReportCodec {
         }
         report.windows().map(WindowsCodec::toProto).ifPresent(message::setWindows);
         report.observer().map(FencingCodec::toProto).ifPresent(message::setObserver);
+        report.updates().map(TurnReportCodec::toProto).ifPresent(message::setUpdates);
         report.strays().forEach((vm, generation) -> message.putStrays(vm.value(), generation));
         report.resources().guestLoads().forEach((vm, load) -> message.putGuestLoads(vm.value(), load));
         report.health().deviceFaults().forEach((node, fault) -> message.putDeviceFaults(node.value(), fault));
@@ -313,7 +315,8 @@ public final class ReportCodec {
                 message.getLoginServersList(),
                 message.hasWindows() ? Optional.of(WindowsCodec.fromProto(message.getWindows())) : Optional.empty(),
                 message.getEnsembleSize(),
-                message.hasObserver() ? Optional.of(FencingCodec.fromProto(message.getObserver())) : Optional.empty());
+                message.hasObserver() ? Optional.of(FencingCodec.fromProto(message.getObserver())) : Optional.empty(),
+                message.hasUpdates() ? Optional.of(TurnReportCodec.fromProto(message.getUpdates())) : Optional.empty());
     }
 
     private static PollReport poll(ReportRequest message) {

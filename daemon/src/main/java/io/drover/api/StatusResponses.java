@@ -24,8 +24,10 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.RemainingVms;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.TurnQuestions;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.NodeId;
+import io.drover.model.maintenance.Shortfall;
 import io.drover.model.node.LeaseState;
 import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeState;
@@ -36,6 +38,7 @@ import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
+import io.drover.model.report.UpdateFacts;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.StorageMove;
@@ -43,6 +46,7 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.Times;
+import io.drover.platform.messages.TurnReportCodec;
 import io.drover.proto.v1.CandidateNode;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ExplainVmResponse;
@@ -264,18 +268,27 @@ public final class StatusResponses {
         node.record().openFaults().forEach(fault -> status.addFaults(NodeCodec.toProto(fault)));
         node.live().ifPresent(live -> fillLive(status, live));
         fillUpdate(status, new UpdatedHost(view, node));
+        node.report()
+                .flatMap(NodeReport::updates)
+                .flatMap(UpdateFacts::pending)
+                .map(TurnReportCodec::toProto)
+                .ifPresent(status::setPendingUpdates);
+        TurnQuestions.of(view, node.id())
+                .ifPresent(turn -> status.getTurnAnswersBuilder()
+                        .setAwaited(turn.open().isPresent())
+                        .setUpToDate(turn.report().isUpToDate())
+                        .setRefusal(turn.report().refusal().orElse("")));
         return status;
     }
 
     private static void fillUpdate(NodeStatus.Builder status, UpdatedHost updated) {
         boolean ownsPause = updated.host().record().isPausedByUpdate();
-        if (ownsPause || updated.turn().isPresent()) {
+        Optional<Shortfall> shortfall = HostAfterUpdate.shortfall(updated.view(), updated.host());
+        if (ownsPause || updated.turn().isPresent() || shortfall.isPresent()) {
             var update = status.getRollingUpdateBuilder().setOwnsPause(ownsPause);
             updated.blockingVms().forEach(vm -> update.addBlockingVms(vm.value()));
             updated.hasRebooted().ifPresent(update::setRebooted);
-            HostAfterUpdate.shortfall(updated.view(), updated.host())
-                    .ifPresent(
-                            shortfall -> update.setShortfall(shortfall.why()).setShortfallIsFinal(shortfall.isFinal()));
+            shortfall.ifPresent(found -> update.setShortfall(found.why()).setShortfallIsFinal(found.isFinal()));
         }
     }
 

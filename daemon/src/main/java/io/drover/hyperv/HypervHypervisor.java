@@ -264,7 +264,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     @Override
     public List<GuestStatus> guests() {
         management.finishRestart();
-        List<SystemFacts> systems = List.copyOf(inventory.systems());
+        List<SystemFacts> systems = inventory.reported();
         last = systems;
         registration.images().ejected().retry(systems);
         return statuses.of(systems);

@@ -26,6 +26,7 @@ import io.drover.model.vm.VmSpec;
 import io.drover.node.guests.GuestKeeper;
 import io.drover.node.guests.KeeperPorts;
 import io.drover.node.lease.NodeLease;
+import io.drover.node.maintenance.HostAnswers;
 import io.drover.node.maintenance.HostTasks;
 import io.drover.node.move.MovePorts;
 import io.drover.node.move.Moves;
@@ -193,6 +194,12 @@ public final class Node {
     public void updateHostBy(HostTasks tasks) {
         tellSettingsTo(tasks::settingsAre);
         reporting.updatesHost();
+    }
+
+    /** Has this host answer the questions of its turns in rolling updates. Call it before {@link #start}. */
+    public void answerUpdatesBy(HostAnswers answers) {
+        tellSettingsTo(answers::settingsAre);
+        reporting.updatesAre(answers::facts);
     }
 
     /** Names the server that a host shutdown withdraws. Call it before {@link #start}. */

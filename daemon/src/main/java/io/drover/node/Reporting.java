@@ -22,6 +22,7 @@ import io.drover.model.report.PollReport;
 import io.drover.model.report.ReplicaResult;
 import io.drover.model.report.ResourceReport;
 import io.drover.model.report.StorageFacts;
+import io.drover.model.report.UpdateFacts;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
@@ -79,6 +80,7 @@ final class Reporting {
     private volatile int ensembleSize;
     private volatile Optional<NodeReport> lastSent = Optional.empty();
     private boolean updatesHost;
+    private Optional<Supplier<UpdateFacts>> updates = Optional.empty();
     private BooleanSupplier hasRehearsedPlannedFailover = () -> false;
     private Runnable answered = () -> {};
     private Optional<Subject> subject = Optional.empty();
@@ -166,6 +168,10 @@ final class Reporting {
     /** See {@link Node#plannedFailoverIsRehearsed}. */
     void plannedFailoverIsRehearsed(BooleanSupplier hasPassed) {
         hasRehearsedPlannedFailover = hasPassed;
+    }
+
+    void updatesAre(Supplier<UpdateFacts> facts) {
+        updates = Optional.of(facts);
     }
 
     /** See {@link AbilityReport#updatesHost}. */
@@ -444,7 +450,8 @@ final class Reporting {
                 loginServers,
                 windows.flatMap(WindowsNode::membership),
                 ensembleSize,
-                Optional.of(observer.report()));
+                Optional.of(observer.report()),
+                updates.map(Supplier::get));
     }
 
     private HostAbilities abilities(GuestKeeper keeper) {

@@ -97,7 +97,13 @@ record ApiWiring(
                         () -> lease.parts().access().otherAddresses().stream()
                                 .<Channel>map(host.channels()::to)
                                 .toList()),
-                AgentMaintenance.of(config, node.node(), host.loop(), access, agent.reasons()),
+                AgentMaintenance.of(
+                        config,
+                        node.node(),
+                        host.loop(),
+                        access,
+                        TestVmWiring.open(agent, host.rehearsals()),
+                        agent.reasons()),
                 new HostServer(node)));
         if (!config.isWitness()) {
             services.add(node.migrationService());

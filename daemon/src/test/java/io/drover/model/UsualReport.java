@@ -47,6 +47,7 @@ public final class UsualReport {
                 List.of(),
                 Optional.empty(),
                 0,
+                Optional.empty(),
                 Optional.empty()));
     }
 }

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A rolling update installs a bad patch on at most one more host than it may fail on. */
+/**
+ * A rolling update installs a bad patch on at most one more host than it may fail on. A patch that only breaks migrations
+ * counts on the hosts to which a VM has to return.
+ */
 final class BadPatchIsContained extends Invariant {
     private final BadPatches patches;
 
@@ -107,7 +110,8 @@ final class BadPatchIsContained extends Invariant {
         return (patches.has(host, BadPatches.Effect.NO_CLUSTER_SERVICE)
                         && cluster.world().windows().contains(host))
                 || (patches.has(host, BadPatches.Effect.NO_START)
-                        && stopped.stream().anyMatch(this::isWanted))
+                        && (cluster.updates().checks().hasTestVm(host)
+                                || stopped.stream().anyMatch(this::isWanted)))
                 || (patches.has(host, BadPatches.Effect.NO_MIGRATION)
                         && isFailbackDue
                         && migrated.stream().anyMatch(cluster::isWorking));
@@ -132,7 +136,7 @@ final class BadPatchIsContained extends Invariant {
         judges();
         int allowed = cluster.updates().terms().orElseThrow().maxFailures();
         List<NodeId> broken = patched.stream().filter(exposed::contains).toList();
-        if (patched.size() > allowed && !excuses(Excuse.PATCH_NOT_EXERCISED, broken.size() <= allowed)) {
+        if (broken.size() > allowed) {
             broken(host + " gets the patch that has broken " + broken + ", although only " + allowed
                     + " hosts may fail");
         }

@@ -11,6 +11,7 @@ import io.drover.model.settings.Rack;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
+import io.drover.sim.shell.UpdateChecks;
 import io.drover.sim.world.BadPatches;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.FileAdministration;
@@ -291,6 +292,12 @@ public sealed interface Act {
 
     /** From now on, every update that succeeds breaks its host. */
     record BadPatch(BadPatches.Effect effect) implements Act {}
+
+    /** From now on, this is what a host's check for updates does. */
+    record UpdateCheck(NodeId node, UpdateChecks.Finding finds) implements Act {}
+
+    /** From now on, no test VM starts on a host, although its own VMs do. */
+    record BreakTestVm(NodeId node) implements Act {}
 
     /** Something that happens in the Windows cluster: one of {@link WindowsActs}. */
     non-sealed interface InWindows extends Act {

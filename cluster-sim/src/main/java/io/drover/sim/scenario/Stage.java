@@ -86,6 +86,10 @@ public final class Stage {
             cluster.updates().setTimes(times.update(), times.reboot());
         } else if (act instanceof Act.BadPatch patch) {
             world.patches().publish(patch.effect());
+        } else if (act instanceof Act.UpdateCheck check) {
+            cluster.updates().checks().setFinding(check.node(), check.finds());
+        } else if (act instanceof Act.BreakTestVm broken) {
+            cluster.updates().checks().breakTestVm(broken.node());
         } else if (act instanceof Act.InWindows inWindows) {
             inWindows.happenIn(world.windows());
         } else if (act instanceof Act.CancelMaintenance) {

@@ -12,6 +12,7 @@ import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Words;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
+import io.drover.sim.shell.UpdateChecks;
 import io.drover.sim.world.BadPatches;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.FileAdministration;
@@ -227,6 +228,12 @@ final class Steps {
                 "badPatch",
                 Act.BadPatch.class,
                 Field.required("effect", ScenarioValues.constant(BadPatches.Effect.values())));
+        add(
+                "updateCheck",
+                Act.UpdateCheck.class,
+                node,
+                Field.required("finds", ScenarioValues.constant(UpdateChecks.Finding.values())));
+        add("breakTestVm", Act.BreakTestVm.class, node);
         add("cancelMaintenance", Act.CancelMaintenance.class);
         add(
                 "resume",

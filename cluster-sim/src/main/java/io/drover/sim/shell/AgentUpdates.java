@@ -7,6 +7,7 @@ import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.engine.maintenance.StepResult;
 import io.drover.model.problem.RequestException;
 import io.drover.node.Node;
+import io.drover.node.maintenance.HostAnswers;
 import io.drover.node.maintenance.HostTasks;
 import io.drover.node.maintenance.MaintenanceLeader;
 import io.drover.node.port.Log;
@@ -40,6 +41,14 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostTasks.Commands 
         this.loop = loop;
         this.tasks = new HostTasks(machine.id(), loop, this, log);
         node.updateHostBy(tasks);
+        HostUpdates updates = cluster.updates();
+        node.answerUpdatesBy(new HostAnswers(
+                machine.id(),
+                loop,
+                new HostAnswers.Ports(
+                        Optional.of(() -> updates.checks().check(machine.id(), loop)),
+                        () -> updates.checks().startTestVm(machine.id(), loop),
+                        () -> updates.installed(machine.id()))));
         node.tellSettingsTo(new MaintenanceLeader(loop, node.seat(), this, log)::settingsAre);
     }
 
@@ -79,7 +88,7 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostTasks.Commands 
     @Override
     public CompletionStage<HostTasks.Outcome> run(long run, MaintenanceTask task, Duration limit) {
         cluster.updates().storeResult(machine.id(), Optional.empty());
-        CompletionStage<HostTasks.Outcome> outcome = start(task, limit);
+        CompletionStage<HostTasks.Outcome> outcome = start(run, task, limit);
         loop.when(
                 outcome,
                 (ended, never) -> cluster.updates()
@@ -102,7 +111,7 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostTasks.Commands 
         }
     }
 
-    private CompletionStage<HostTasks.Outcome> start(MaintenanceTask task, Duration limit) {
+    private CompletionStage<HostTasks.Outcome> start(long run, MaintenanceTask task, Duration limit) {
         if (task == MaintenanceTask.REBOOT_COMMAND) {
             cluster.updates().announce(machine.id(), task);
             // The operating system carries the order out, even if the agent ends first.
@@ -113,7 +122,12 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostTasks.Commands 
             return CompletableFuture.completedStage(outcome(0));
         }
         CompletableFuture<HostTasks.Outcome> outcome = new CompletableFuture<>();
-        cluster.updates().run(machine.id(), limit, code -> outcome.complete(outcome(code)));
+        cluster.updates().run(machine.id(), limit, code -> {
+            if (code == 0 || code == StepResult.Exited.REBOOT_REQUIRED) {
+                cluster.updates().storeInstalled(machine.id(), run);
+            }
+            outcome.complete(outcome(code));
+        });
         return outcome;
     }
 

@@ -7,6 +7,8 @@ import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.engine.maintenance.MaintenanceTerms;
 import io.drover.model.NodeId;
 import io.drover.model.maintenance.Immovable;
+import io.drover.model.maintenance.Installation;
+import io.drover.model.maintenance.UpdateList;
 import io.drover.node.maintenance.HostTasks;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.world.Machine;
@@ -30,6 +32,8 @@ public final class HostUpdates {
     private static final Duration DEFAULT_UPDATE = Duration.ofSeconds(3);
 
     private final SimCluster cluster;
+    private final UpdateChecks checks;
+    private final Map<NodeId, Installation> installed = new HashMap<>();
     private final List<Running> running = new ArrayList<>();
     private final List<BiConsumer<NodeId, MaintenanceTask>> listeners = new ArrayList<>();
     private final Map<Running, Optional<HostTasks.Finished>> results = new HashMap<>();
@@ -49,6 +53,11 @@ public final class HostUpdates {
 
     HostUpdates(SimCluster cluster) {
         this.cluster = cluster;
+        this.checks = new UpdateChecks(cluster);
+    }
+
+    public UpdateChecks checks() {
+        return checks;
     }
 
     /** Sets how long later updates take, and how long a host stays off in a rolling update's reboot before it boots. */
@@ -154,6 +163,15 @@ public final class HostUpdates {
 
     Optional<HostTasks.Finished> storedResult(NodeId host) {
         return results.getOrDefault(current(host), Optional.empty());
+    }
+
+    /** Keeps what a command has printed, which outlasts a reboot. */
+    void storeInstalled(NodeId host, long run) {
+        installed.put(host, new Installation(run, new UpdateList(List.of("KB1"), 1)));
+    }
+
+    Optional<Installation> installed(NodeId host) {
+        return Optional.ofNullable(installed.get(host));
     }
 
     private Running current(NodeId host) {

@@ -3,6 +3,7 @@ package io.drover.api.maintenance;
 import io.drover.engine.maintenance.ClusterSnapshot;
 import io.drover.engine.maintenance.Holdup;
 import io.drover.engine.maintenance.PatchGuard;
+import io.drover.engine.maintenance.TurnAnswers;
 import io.drover.model.Labelled;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -71,7 +72,17 @@ public final class ClusterSnapshots {
                         .flatMap(problem -> problem.nodes().stream())
                         .collect(Collectors.toSet()),
                 new PatchGuard(UpdateHistoryCodec.fromProto(status.getSettings().getUpdateHistory())
-                        .suspectHosts()));
+                        .suspectHosts()),
+                answers(status));
+    }
+
+    private static TurnAnswers answers(GetStatusResponse status) {
+        return status.getNodesList().stream()
+                .filter(NodeStatus::hasTurnAnswers)
+                .map(NodeStatus::getTurnAnswers)
+                .map(turn -> new TurnAnswers(turn.getAwaited(), turn.getUpToDate(), given(turn.getRefusal())))
+                .findFirst()
+                .orElse(TurnAnswers.NONE);
     }
 
     private static Stream<OperationRecord> running(GetStatusResponse status) {

@@ -153,6 +153,7 @@ record LocalPlan(
     private static void maintenance(ObjectNode section, LocalUpdates commands, LocalNode node) {
         shell(section.putArray("update"), commands.update(), node);
         shell(section.putArray("reboot"), commands.reboot(), node);
+        commands.check().ifPresent(check -> shell(section.putArray("check"), check, node));
     }
 
     private static void shell(ArrayNode arguments, String command, LocalNode node) {

@@ -3,6 +3,11 @@ package io.drover.cli.output;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.api.json.ProtoJson;
+import io.drover.model.maintenance.TurnReport;
+import io.drover.model.maintenance.UpdateQuestion;
+import io.drover.model.text.Printable;
+import io.drover.platform.messages.Times;
+import io.drover.platform.messages.TurnReportCodec;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.HostUpdateRecord;
 import io.drover.proto.v1.MaintenanceLead;
@@ -14,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Shows the current or last maintenance run, the next window, and each host's last update. */
 public record MaintenanceView(GetConfigResponse config, Instant now, ZoneId zone) {
@@ -52,7 +58,21 @@ public record MaintenanceView(GetConfigResponse config, Instant now, ZoneId zone
             lines.add("");
             lines.addAll(lastUpdates().lines(colours));
         }
+        List<String> reports = turns().filter(turn -> turn.endedAt().isPresent())
+                .map(turn ->
+                        Quantities.date(Times.toProto(turn.endedAt().get()), zone) + "  " + Printable.line(turn.text()))
+                .toList();
+        if (!reports.isEmpty()) {
+            lines.add("");
+            lines.addAll(reports);
+        }
         return lines;
+    }
+
+    private Stream<TurnReport> turns() {
+        return config.getHostUpdatesList().stream()
+                .filter(HostUpdateRecord::hasTurn)
+                .map(host -> TurnReportCodec.fromProto(host.getTurn()));
     }
 
     private Table lastUpdates() {
@@ -86,7 +106,12 @@ public record MaintenanceView(GetConfigResponse config, Instant now, ZoneId zone
             }
         }
         parts.add(run.getPaused() ? "paused" : "");
-        parts.add(lead.getNote());
+        parts.add(turns().flatMap(turn -> turn.question().stream())
+                .map(question -> question.kind() == UpdateQuestion.Kind.PENDING_UPDATES
+                        ? "checking for updates"
+                        : "starting a test VM")
+                .findFirst()
+                .orElse(lead.getNote()));
         return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
     }
 }

@@ -1,5 +1,6 @@
 package io.drover.cli.output;
 
+import io.drover.platform.messages.TurnReportCodec;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.ProbeStatus;
 import io.drover.proto.v1.ShareReach;
@@ -79,6 +80,11 @@ public final class NodeDetails {
         details.line("http", node.getHttpAddress());
         details.line("version", node.getVersion());
         details.line("updated", node.hasUpdatedAt() ? Quantities.date(node.getUpdatedAt(), zone) : "");
+        details.line(
+                "pending",
+                node.hasPendingUpdates()
+                        ? TurnReportCodec.fromProto(node.getPendingUpdates()).text(at, Integer.MAX_VALUE)
+                        : "");
         if (node.getProbesCount() > 0) {
             lines.add("");
             lines.addAll(probes(node, at, colours));

@@ -119,6 +119,13 @@ public final class LocalCommand {
         private @Nullable String rebootCommand;
 
         @Option(
+                names = "--check-command",
+                paramLabel = "COMMAND",
+                description = "The shell command that lists a host's pending updates. A host is skipped if it prints"
+                        + " 'Pending updates: 0'. Default: no host is skipped.")
+        private @Nullable String checkCommand;
+
+        @Option(
                 names = "--set",
                 paramLabel = "NAME=VALUE",
                 description = "A cluster setting, as for 'drover config set'. It is applied before any VM is added."
@@ -196,10 +203,11 @@ public final class LocalCommand {
 
         private Optional<LocalUpdates> updates() {
             if (updateCommand != null && rebootCommand != null) {
-                return Optional.of(new LocalUpdates(updateCommand, rebootCommand));
+                return Optional.of(new LocalUpdates(updateCommand, rebootCommand, Optional.ofNullable(checkCommand)));
             }
             require(updateCommand == null, "--reboot-command", "missing", "a command, with --update-command");
             require(rebootCommand == null, "--update-command", "missing", "a command, with --reboot-command");
+            require(checkCommand == null, "--update-command", "missing", "a command, with --check-command");
             return Optional.empty();
         }
 

@@ -17,6 +17,7 @@ import io.drover.engine.coordinator.requests.HostTurns;
 import io.drover.engine.coordinator.requests.MissedUpdates;
 import io.drover.engine.coordinator.requests.ProtectionUpgrades;
 import io.drover.engine.coordinator.requests.QuorumForcing;
+import io.drover.engine.coordinator.requests.TurnReports;
 import io.drover.engine.coordinator.requests.Upgrades;
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Proposal;
@@ -112,6 +113,7 @@ public final class Coordinator {
         Upgrades.advance(round, initial);
         QuorumForcing.advance(round);
         MissedUpdates.advance(round);
+        TurnReports.advance(round);
         ShutdownDrain.takeBack(round);
         // Last, so that they do not move the round's other node writes earlier.
         UnmanagedGuestNotes.advance(round);

@@ -22,6 +22,7 @@ public sealed interface ClusterSnapshot {
      *
      * @param run the stored progress
      * @param withoutStorage the hosts that have lost a share
+     * @param answers those of the run's current host
      */
     record Seen(
             boolean hasCoordinator,
@@ -32,7 +33,8 @@ public sealed interface ClusterSnapshot {
             List<Node> nodes,
             List<Vm> vms,
             Set<NodeId> withoutStorage,
-            PatchGuard patchGuard)
+            PatchGuard patchGuard,
+            TurnAnswers answers)
             implements ClusterSnapshot {
         public Seen {
             nodes = List.copyOf(nodes);

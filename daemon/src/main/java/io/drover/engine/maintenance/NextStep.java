@@ -154,7 +154,7 @@ public final class NextStep {
             case WAITING -> begin();
             case DRAINING ->
                 isReadyFor(MaintenanceTask.COMMAND)
-                        ? permit(MaintenanceTask.COMMAND)
+                        ? awaitAnswer().orElseGet(() -> permit(MaintenanceTask.COMMAND))
                         : prepare(MaintenanceTask.COMMAND);
             case WORKING -> work();
             case RETURNING -> comeBack();
@@ -177,10 +177,27 @@ public final class NextStep {
                 .patchGuard()
                 .ofTurn(run.record())
                 .<MaintenanceStep>map(suspect -> new End(Ending.SUSPECT_HOST, suspect.why() + "; " + suspect.remedy()))
+                .or(this::followCheck)
                 .or(() -> checks().holdup().map(this::await))
                 .or(this::awaitFailback)
                 .or(this::tryDrain)
                 .orElseGet(() -> store(run.record().withStage(Stage.DRAINING).withIncarnation(0)));
+    }
+
+    /** Ends the turn of a host that needs no update, or that its update command would refuse, before any VM moves. */
+    private Optional<MaintenanceStep> followCheck() {
+        TurnAnswers answers = cluster().answers();
+        if (checks().isAway()) {
+            return Optional.empty();
+        } else if (answers.isUpToDate()) {
+            return Optional.of(store(run.record().afterSuccess()));
+        }
+        return answers.refusal().map(this::fail).or(this::awaitAnswer);
+    }
+
+    /** The coordinator limits this wait. */
+    private Optional<MaintenanceStep> awaitAnswer() {
+        return cluster().answers().isAwaited() ? Optional.of(new Wait()) : Optional.empty();
     }
 
     /** Returns empty once a dry run has just shown that a drain is worth beginning. */
@@ -343,7 +360,7 @@ public final class NextStep {
         if (shortfall.isEmpty()) {
             return returnToService().or(this::awaitLastRepair).orElseGet(this::succeed);
         } else if (shortfall.get().isFinal()) {
-            return doesNotWork(shortfall.get().why());
+            return fail(shortfall.get().why() + (ownsPause() ? "; it stays drained" : ""));
         } else if (cluster().isStopped() && !checks().isAway()) {
             return await(checks().holdup().orElseThrow());
         }

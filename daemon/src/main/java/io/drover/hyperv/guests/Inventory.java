@@ -14,6 +14,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.ScratchNames;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -147,6 +148,13 @@ public final class Inventory {
         List<SystemFacts> all = isComplete ? listed : completed(listed, ids, computers.get());
         wasEmpty = all.isEmpty();
         return all;
+    }
+
+    /** Returns {@link #systems} without the test VM of a rolling update. */
+    public List<SystemFacts> reported() {
+        return systems().stream()
+                .filter(vm -> !ScratchNames.isOfUpdate(vm.name()))
+                .toList();
     }
 
     /** It takes three reads to be sure that a host has no VMs. Those of a host that had none run side by side. */

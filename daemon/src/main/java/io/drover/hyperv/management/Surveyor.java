@@ -68,7 +68,7 @@ public final class Surveyor {
 
     /** See {@link HostManagement#survey}. */
     public Survey survey(boolean withGuests) {
-        List<SystemFacts> systems = inventory.systems();
+        List<SystemFacts> systems = inventory.reported();
         HostOffers host = offers();
         AllSettings settings = new AllSettings(calls);
         Map<String, Set<String>> switches = connections.byVm();

@@ -21,7 +21,11 @@ final class ScratchNote {
     private Properties known;
 
     ScratchNote(Path dataFolder) {
-        stored = new StoredProperties(dataFolder.resolve("rehearsal"));
+        this(dataFolder, "rehearsal");
+    }
+
+    ScratchNote(Path dataFolder, String fileName) {
+        stored = new StoredProperties(dataFolder.resolve(fileName));
         known = stored.read();
     }
 

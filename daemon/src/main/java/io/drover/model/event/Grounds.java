@@ -51,7 +51,7 @@ public enum Grounds implements Labelled {
     BACKUP_BROKEN_OFF("the backup that made it ended with the VM's former host"),
 
     /** A test VM is turned off or removed, or a folder is deleted, because a test failover created it. */
-    MADE_BY_REHEARSAL("a test failover created it"),
+    MADE_BY_REHEARSAL("Drover created it for a test"),
 
     /** An old primary becomes a replica, because it has been off since it sent its last changes. */
     FAILOVER_WAS_PLANNED("the failover was planned, and the old copy has been off since it sent its last changes"),

@@ -9,9 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * When each host was last updated, and which update it has missed since. Immutable.
+ * When each host was last updated, how its last turn went, and which update it has missed since. Immutable.
  *
  * @param hosts sorted by name; has no entry for a host of which nothing is known
  * @param windowsCheckedAt the maintenance windows that closed up to this time are accounted for; empty until the
@@ -23,9 +24,9 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
     /** In characters. The history is part of the settings, which every agent reads. */
     private static final int REASON_MAX = 200;
 
-    /** One host's last successful update, and the latest that it has missed since. */
-    public record Entry(Optional<Instant> updatedAt, Optional<Miss> missed) {
-        private static final Entry UNKNOWN = new Entry(Optional.empty(), Optional.empty());
+    /** One host's last successful update, the latest that it has missed since, and its current or last turn. */
+    public record Entry(Optional<Instant> updatedAt, Optional<Miss> missed, Optional<TurnReport> turn) {
+        private static final Entry UNKNOWN = new Entry(Optional.empty(), Optional.empty(), Optional.empty());
 
         /** Returns the missed update, unless an operator has dismissed it. */
         public Optional<Miss> unresolved() {
@@ -62,12 +63,63 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
         for (NodeId host : before.pending()) {
             Maintenance.Setback setback = after.failed().get(host);
             if (setback != null) {
-                next = next.withMiss(host, now, setback.why());
+                next = next.withMiss(host, now, setback.why()).withTurnEnded(host, now, false);
             } else if (after.done().contains(host)) {
-                next = next.with(host, new Entry(Optional.of(now), Optional.empty()));
+                next = next.with(host, new Entry(Optional.of(now), Optional.empty(), of(host).turn()))
+                        .withTurnEnded(host, now, true);
             }
         }
+        return after.pending().isEmpty() || after.isBeforeCommand()
+                ? next
+                : next.turnOf(after.current())
+                        .map(turn -> turn.withIsTouched(true))
+                        .map(next::withTurn)
+                        .orElse(next);
+    }
+
+    /** Returns the host's turn, if it lasts. */
+    public Optional<TurnReport> turnOf(NodeId host) {
+        return of(host).turn().filter(turn -> turn.endedAt().isEmpty());
+    }
+
+    /**
+     * Returns the report with which a host's next turn begins. A patch from an unsuccessful turn is still to be judged
+     * against the start before it, until a person dismisses that turn.
+     */
+    public TurnReport nextTurn(NodeId host, long run, Instant now) {
+        TurnReport fresh = TurnReport.begun(host, run, now).withIsTouched(isSuspect(host));
+        return of(host).turn()
+                .filter(last -> last.isTouched() && !last.isDone())
+                .map(last -> fresh.withIsTouched(true)
+                        .withInstalled(last.installed())
+                        .withBefore(last.before().filter(start -> last.hasStartedBefore())))
+                .orElse(fresh);
+    }
+
+    /** Returns the ended turns of a run's hosts, as far as they are on record. */
+    public List<TurnReport> turnsOf(Maintenance run) {
+        return Stream.concat(run.done().stream(), run.failed().keySet().stream())
+                .flatMap(host -> of(host).turn().filter(turn -> turn.endedAt().isPresent()).stream())
+                .toList();
+    }
+
+    /** Stores the turn that lasts. */
+    public UpdateHistory withTurn(TurnReport turn) {
+        Entry entry = of(turn.node());
+        return with(turn.node(), new Entry(entry.updatedAt(), entry.missed(), Optional.of(turn)));
+    }
+
+    /** Ends each turn that still lasts, except this host's. */
+    public UpdateHistory withTurnsBrokenOff(Optional<NodeId> current, Instant now) {
+        UpdateHistory next = this;
+        for (NodeId host : hosts.keySet()) {
+            next = current.equals(Optional.of(host)) ? next : next.withTurnEnded(host, now, false);
+        }
         return next;
+    }
+
+    private UpdateHistory withTurnEnded(NodeId host, Instant now, boolean hasSucceeded) {
+        return turnOf(host).map(turn -> withTurn(turn.ended(now, hasSucceeded))).orElse(this);
     }
 
     /** A missed window does not replace the evidence of a bad patch. */
@@ -93,8 +145,16 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
 
     /** Dismisses the host's missed update, if it has one. */
     public UpdateHistory withDismissed(NodeId host) {
-        return of(host).missed()
-                .map(miss -> with(host, new Miss(miss.at(), miss.why(), true, miss.isInstalled())))
+        Entry entry = of(host);
+        return entry.missed()
+                .map(miss -> with(
+                        host,
+                        new Entry(
+                                entry.updatedAt(),
+                                Optional.of(new Miss(miss.at(), miss.why(), true, miss.isInstalled())),
+                                entry.turn()
+                                        .map(turn ->
+                                                turn.withIsDone(turn.endedAt().isPresent())))))
                 .orElse(this);
     }
 
@@ -109,7 +169,7 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
     }
 
     private UpdateHistory with(NodeId host, Miss miss) {
-        return with(host, new Entry(of(host).updatedAt(), Optional.of(miss)));
+        return with(host, new Entry(of(host).updatedAt(), Optional.of(miss), of(host).turn()));
     }
 
     private UpdateHistory with(NodeId host, Entry entry) {

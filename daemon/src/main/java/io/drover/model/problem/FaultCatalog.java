@@ -3,6 +3,7 @@ package io.drover.model.problem;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.TurnReport;
 import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
@@ -425,15 +426,22 @@ public final class FaultCatalog {
     }
 
     /** The time is the subject, so that each run is told once. */
-    public static Fault maintenanceEnded(Maintenance run, Instant at) {
+    public static Fault maintenanceEnded(Maintenance run, UpdateHistory history, Instant at) {
         Instant second = at.truncatedTo(ChronoUnit.SECONDS);
         boolean isComplete = run.failed().isEmpty() && run.pending().isEmpty();
+        List<TurnReport> turns = history.turnsOf(run);
+        long skipped = turns.stream()
+                .filter(turn -> turn.isDone() && turn.isUpToDate())
+                .count();
         String text = "the rolling update has " + (run.pending().isEmpty() ? "ended" : "stopped") + " at " + second
-                + " with " + Summaries.count(run.done().size(), "host") + " updated"
+                + " with " + Summaries.count(run.done().size() - (int) skipped, "host") + " updated"
+                + (skipped == 0 ? "" : ", " + skipped + " already up to date")
                 + (isComplete
                         ? ""
                         : ", " + run.failed().size() + " failed, "
-                                + run.pending().size() + " left") + "; see: drover rolling-update status";
+                                + run.pending().size() + " left")
+                + turns.stream().map(turn -> "; " + turn.text()).collect(Collectors.joining())
+                + "; see: drover rolling-update status";
         return Fault.of(FaultKind.MAINTENANCE_ENDED, second, text)
                 .because(isComplete ? Cause.NONE : Cause.UPDATE_FAILED)
                 .affecting(run.pending(), List.of());

@@ -29,6 +29,7 @@ import java.util.function.Predicate;
  * @param windows present if its host is in a Windows failover cluster, or may be
  * @param ensembleSize the members of the cluster's own ZooKeeper ensemble, if its server is one; 0 otherwise
  * @param observer empty for agents up to release 0.5.0
+ * @param updates empty for agents up to release 0.7.0
  */
 @RecordBuilder
 public record NodeReport(
@@ -48,7 +49,8 @@ public record NodeReport(
         List<String> loginServers,
         Optional<WindowsMembership> windows,
         int ensembleSize,
-        Optional<ObserverReport> observer) {
+        Optional<ObserverReport> observer,
+        Optional<UpdateFacts> updates) {
 
     public NodeReport {
         guests = List.copyOf(guests);

@@ -29,6 +29,7 @@ public final class UpdateHistoryCodec {
                         .setWhy(miss.why())
                         .setDismissed(miss.isDismissed())
                         .setInstalled(miss.isInstalled()));
+        entry.turn().map(TurnReportCodec::toProto).ifPresent(message::setTurn);
         return message.build();
     }
 
@@ -50,7 +51,8 @@ public final class UpdateHistoryCodec {
     private static UpdateHistory.Entry fromProto(HostUpdateRecord message) {
         return new UpdateHistory.Entry(
                 message.hasUpdatedAt() ? Optional.of(Times.fromProto(message.getUpdatedAt())) : Optional.empty(),
-                message.hasMissed() ? Optional.of(fromProto(message.getMissed())) : Optional.empty());
+                message.hasMissed() ? Optional.of(fromProto(message.getMissed())) : Optional.empty(),
+                message.hasTurn() ? Optional.of(TurnReportCodec.fromProto(message.getTurn())) : Optional.empty());
     }
 
     private static UpdateHistory.Miss fromProto(MissedUpdate message) {

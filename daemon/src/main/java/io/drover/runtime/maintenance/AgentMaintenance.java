@@ -9,7 +9,9 @@ import io.drover.engine.maintenance.ClusterSnapshot;
 import io.drover.engine.maintenance.MaintenanceStep;
 import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.engine.maintenance.StepResult;
+import io.drover.model.maintenance.TestStart;
 import io.drover.node.Node;
+import io.drover.node.maintenance.HostAnswers;
 import io.drover.node.maintenance.HostTasks;
 import io.drover.node.maintenance.MaintenanceLeader;
 import io.drover.node.port.Log;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** An agent's part in maintenance runs: it serves its own host's chores, and asks for those of others. Thread-safe. */
 public final class AgentMaintenance extends ChoreServiceGrpc.ChoreServiceImplBase implements MaintenanceLeader.Ports {
@@ -42,12 +45,24 @@ public final class AgentMaintenance extends ChoreServiceGrpc.ChoreServiceImplBas
     }
 
     /** Attaches itself to a node that has not started yet, and returns the service. */
-    public static BindableService of(AgentConfig config, Node node, Loop loop, ClusterAccess cluster, Log log) {
+    public static BindableService of(
+            AgentConfig config,
+            Node node,
+            Loop loop,
+            ClusterAccess cluster,
+            Supplier<CompletionStage<TestStart>> testVm,
+            Log log) {
         Path folder = config.dataDirectory().resolve("maintenance");
-        Optional<HostTasks> tasks = config.maintenance()
-                .map(commands ->
-                        new HostTasks(config.node(), loop, new TaskCommands(commands, folder, node.bootId()), log));
+        Optional<TaskCommands> commands = config.maintenance().map(own -> new TaskCommands(own, folder, node.bootId()));
+        Optional<HostTasks> tasks = commands.map(own -> new HostTasks(config.node(), loop, own, log));
         tasks.ifPresent(node::updateHostBy);
+        node.answerUpdatesBy(new HostAnswers(
+                config.node(),
+                loop,
+                new HostAnswers.Ports(
+                        commands.flatMap(own -> own.check(loop)),
+                        testVm,
+                        () -> commands.flatMap(TaskCommands::installed))));
         AgentMaintenance own = new AgentMaintenance(loop, cluster, tasks);
         node.tellSettingsTo(new MaintenanceLeader(loop, node.seat(), own, log)::settingsAre);
         return own;

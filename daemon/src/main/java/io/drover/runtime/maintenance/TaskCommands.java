@@ -3,40 +3,39 @@ package io.drover.runtime.maintenance;
 import io.drover.config.MaintenanceConfig;
 import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.engine.maintenance.StepResult;
-import io.drover.model.text.DurationText;
-import io.drover.model.text.KnownSecrets;
+import io.drover.engine.maintenance.UpdateOutput;
+import io.drover.model.maintenance.Installation;
+import io.drover.model.maintenance.PendingUpdates;
 import io.drover.node.maintenance.HostTasks;
-import io.drover.platform.supervision.ProcessPriority;
 import io.drover.platform.supervision.ProcessRunner;
-import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Runs the configured commands without a shell. Their output goes to a file, so a command outlives an agent that it
- * upgrades. Thread-safe.
+ * Runs the configured commands, and keeps their results for the next agent. Thread-safe.
  */
 final class TaskCommands implements HostTasks.Commands {
-    private static final int TAIL_BYTES = 4096;
+    private static final Duration CHECK_LIMIT = Duration.ofMinutes(15);
 
-    private final MaintenanceConfig config;
-    private final Path folder;
+    private final LoggedCommand update;
+    private final LoggedCommand reboot;
+    private final LoggedCommand check;
+    private final InstallLog installs;
     private final TaskJournal journal;
 
     /** Keeps the last output of each command, and the journal, in this folder. */
     TaskCommands(MaintenanceConfig config, Path folder, String bootId) {
-        this.config = config;
-        this.folder = folder;
+        this.update = new LoggedCommand(config.update(), folder.resolve("update.log"));
+        this.reboot = new LoggedCommand(config.reboot(), folder.resolve("reboot.log"));
+        this.check = new LoggedCommand(config.check(), folder.resolve("check.log"));
+        this.installs = new InstallLog(update);
         this.journal = new TaskJournal(folder, bootId);
     }
 
@@ -72,16 +71,30 @@ final class TaskCommands implements HostTasks.Commands {
                     .join();
             if (!hasEnded) {
                 ProcessRunner.kill(orphan.get());
-                return Optional.of(timedOut(entry.limit()));
+                return Optional.of(LoggedCommand.timedOut(entry.limit()));
             }
+            installs.read();
         }
         return entry.task() == MaintenanceTask.REBOOT_COMMAND
                 ? Optional.of(StepResult.Exited.with(0))
                 : Optional.empty();
     }
 
-    private static StepResult.Exited timedOut(Duration limit) {
-        return new StepResult.Exited(-1, "did not end within " + DurationText.format(limit));
+    /** Returns how to list the pending updates; empty if the configuration has no command for that. */
+    Optional<Supplier<CompletionStage<PendingUpdates>>> check(InstantSource clock) {
+        return check.command().isEmpty()
+                ? Optional.empty()
+                : Optional.of(() -> inBackground(() -> {
+                    StepResult.Exited exit =
+                            check.run(CHECK_LIMIT, process -> {}).exit();
+                    return UpdateOutput.pending(
+                            exit, exit.code() == -1 ? List.of() : check.updateLines(), clock.instant());
+                }));
+    }
+
+    /** Does not block. */
+    Optional<Installation> installed() {
+        return installs.latest();
     }
 
     private static <T> CompletionStage<T> inBackground(Supplier<T> work) {
@@ -93,42 +106,14 @@ final class TaskCommands implements HostTasks.Commands {
     }
 
     private HostTasks.Outcome runToEnd(TaskJournal.Entry entry) {
-        MaintenanceTask task = entry.task();
-        Path log = folder.resolve(task == MaintenanceTask.COMMAND ? "update.log" : "reboot.log");
-        List<String> command = task == MaintenanceTask.COMMAND ? config.update() : config.reboot();
-        KnownSecrets secrets = new KnownSecrets(KnownSecrets.inCommand(command));
-        try {
-            Files.createDirectories(folder);
-            Process process = ProcessPriority.normal(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(log.toFile())
-                    .start();
-            journal.started(entry, process.toHandle());
-            OptionalInt code = ProcessRunner.await(process, entry.limit(), output -> {});
-            StepResult.Exited exit =
-                    code.isPresent() ? StepResult.Exited.with(code.getAsInt()) : timedOut(entry.limit());
-            return new HostTasks.Outcome(exit, secrets.hideIn(tail(log)));
-        } catch (IOException e) {
-            return outcome(-1, "could not be started", String.valueOf(e.getMessage()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return outcome(-1, "was interrupted", secrets.hideIn(tail(log)));
+        if (entry.task() != MaintenanceTask.COMMAND) {
+            return reboot.run(entry.limit(), process -> journal.started(entry, process));
         }
-    }
-
-    private static HostTasks.Outcome outcome(int code, String text, String output) {
-        return new HostTasks.Outcome(new StepResult.Exited(code, text), output);
-    }
-
-    private static String tail(Path log) {
-        try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
-            long length = file.length();
-            byte[] end = new byte[(int) Math.min(length, TAIL_BYTES)];
-            file.seek(length - end.length);
-            file.readFully(end);
-            return new String(end, StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            return "its output cannot be read: " + e.getMessage();
-        }
+        HostTasks.Outcome outcome = update.run(entry.limit(), process -> {
+            journal.started(entry, process);
+            installs.begun(entry.run());
+        });
+        installs.read();
+        return outcome;
     }
 }

@@ -1,6 +1,6 @@
 // The current or last rolling update, the window in which the cluster begins the next, and each host's last update.
 import { html, nothing } from "./lit-html.js";
-import { badge, counted, dateAndTime, hostLink, plain, section, sentence, table, time } from "./format.js";
+import { badge, counted, dateAndTime, duration, hostLink, plain, section, sentence, table, time } from "./format.js";
 import { load } from "./live.js";
 import * as actions from "./actions.js";
 
@@ -15,15 +15,18 @@ const STAGES = {
 /** Returns what the run waits for on its current host, or why it has stopped. */
 const noteOn = (node, lead) => plain(lead?.note.replace(node + ": ", ""));
 
+const isSkipped = (turn) => turn?.check?.need === "None" && !turn.touched;
+
 /** Says how the run stands, worded to follow "The rolling update"; nothing if it has been over for a day. */
-export function progress({ at, settings: { maintenance: run, maintenanceLead: lead } }) {
+export function progress({ at, settings: { maintenance: run, maintenanceLead: lead, updateHistory } }) {
   if (!run) return "";
   const { pending, done, failed, runner, paused, stage, changedAt } = run;
   if (pending.length === 0) {
     const isNews = done.length + failed.length > 0 && Date.parse(at) - Date.parse(changedAt) < DAY_MILLIS;
+    const skipped = (updateHistory?.hosts ?? []).filter(({ node, turn }) => done.includes(node) && isSkipped(turn)).length;
     return (
       isNews &&
-      html`ended on ${time(changedAt)}: ${counted(done.length, "host")} updated${failed.length ? `, ${failed.length} not updated` : ""}.`
+      html`ended on ${time(changedAt)}: ${counted(done.length - skipped, "host")} updated${skipped ? `, ${skipped} already up to date` : ""}${failed.length ? `, ${failed.length} not updated` : ""}.`
     );
   }
   if (!runner) return `${paused ? "is paused" : "has stopped"}. The next host is ${pending[0]}.`;
@@ -35,7 +38,9 @@ export function progress({ at, settings: { maintenance: run, maintenanceLead: le
     ${note.startsWith("waiting") ? html`<span class="advice">${sentence(note)}.</span>` : nothing}`;
 }
 
-const hosts = ({ done, failed, pending, stage }, lead) =>
+const QUESTIONS = { PendingUpdates: "checking for updates", TestBefore: "starting a test VM", TestAfter: "starting a test VM" };
+
+const hosts = ({ done, failed, pending, stage }, lead, updates) =>
   table(
     "Hosts of the rolling update",
     ["Host", "State", "Note"],
@@ -45,10 +50,49 @@ const hosts = ({ done, failed, pending, stage }, lead) =>
       ...pending.map((node, at) => [
         hostLink(node),
         at === 0 && stage !== "Waiting" ? badge(stage, "busy") : badge("Waiting"),
-        at === 0 ? noteOn(node, lead) : "",
+        at === 0 ? (QUESTIONS[updates.find((each) => each.node === node)?.turn?.question?.kind] ?? noteOn(node, lead)) : "",
       ]),
     ],
   );
+
+function installedIn(turn) {
+  if (!turn.touched) return isSkipped(turn) ? "nothing; no updates were pending" : "nothing";
+  if (!turn.installed) return "not reported by the update command";
+  const { count, titles } = turn.installed;
+  return titles.length
+    ? html`<details>
+        <summary>${counted(count, "update")}</summary>
+        <ul>
+          ${titles.map((title) => html`<li>${title}</li>`)} ${count > titles.length ? html`<li>${count - titles.length} more</li>` : nothing}
+        </ul>
+      </details>`
+    : counted(count, "update");
+}
+
+/** Only a start that worked before the update says something against it. */
+function testVmOf({ touched, testBefore, testAfter }) {
+  if (!touched) return "";
+  if (testAfter?.outcome === "Started") return badge("Started", "good");
+  const hasStarted = testBefore?.outcome === "Started";
+  const { why } = (hasStarted ? testAfter : (testBefore ?? testAfter)) ?? {};
+  return html`<span>${hasStarted && testAfter?.outcome === "Failed" ? badge("Failed") : badge("NotChecked", "idle")} ${why}</span>`;
+}
+
+function lastTurns(updates) {
+  const turns = updates.map(({ turn }) => turn).filter((turn) => turn?.endedAt);
+  if (turns.length === 0) return nothing;
+  return table(
+    "Report of each host's last turn",
+    ["Host", "Ended", "Took", "Installed", "Test VM"],
+    turns.map((turn) => [
+      hostLink(turn.node),
+      dateAndTime(turn.endedAt),
+      duration(Math.max(0, Date.parse(turn.endedAt) - Date.parse(turn.begunAt)) / 1000),
+      installedIn(turn),
+      testVmOf(turn),
+    ]),
+  );
+}
 
 const lastUpdates = (updates) =>
   table(
@@ -80,7 +124,8 @@ export function maintenance() {
       ${until ? html`No host update starts after ${time(until)}.` : nothing}
       ${nextWindow ? html`The next maintenance window opens on ${time(nextWindow)} (${values["maintenance.window"]}).` : nothing}
     </p>`,
-    run?.pending.length + run?.done.length + run?.failed.length > 0 ? hosts(run, lead) : nothing,
+    run?.pending.length + run?.done.length + run?.failed.length > 0 ? hosts(run, lead, hostUpdates) : nothing,
     hostUpdates.length ? lastUpdates(hostUpdates) : nothing,
+    lastTurns(hostUpdates),
   ]);
 }

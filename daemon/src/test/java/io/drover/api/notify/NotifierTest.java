@@ -243,7 +243,7 @@ class NotifierTest {
     void aGoodUpdateIsOneMessageThatIsNoWarning() {
         Maintenance run = Maintenance.NONE.followedBy(List.of(new NodeId("hv9")));
         last(300, List.of(FaultCatalog.vmKept(new VmId("db"), run.current()).planned(true)));
-        last(600, List.of(FaultCatalog.maintenanceEnded(run.afterSuccess(), Instant.EPOCH)));
+        last(600, List.of(FaultCatalog.maintenanceEnded(run.afterSuccess(), UpdateHistory.NONE, Instant.EPOCH)));
 
         assertThat(messages)
                 .map(Notification::title)
@@ -276,7 +276,7 @@ class NotifierTest {
                         FaultCatalog.maintenanceStopped(run, "too many hosts have failed"),
                         failed,
                         down,
-                        FaultCatalog.maintenanceEnded(run, Instant.EPOCH)));
+                        FaultCatalog.maintenanceEnded(run, UpdateHistory.NONE, Instant.EPOCH)));
 
         assertThat(messages).singleElement().satisfies(message -> {
             assertThat(message.title()).isEqualTo("[prod] CRITICAL: The update of hv9 has failed");

@@ -10,7 +10,12 @@ import io.drover.model.maintenance.Immovable;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.MaintenanceLead;
 import io.drover.model.maintenance.MaintenanceOrder;
+import io.drover.model.maintenance.PendingUpdates;
+import io.drover.model.maintenance.TestStart;
+import io.drover.model.maintenance.TurnReport;
 import io.drover.model.maintenance.UpdateHistory;
+import io.drover.model.maintenance.UpdateList;
+import io.drover.model.maintenance.UpdateQuestion;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.HealthLevel;
@@ -374,7 +379,25 @@ final class Samples {
                                 new UpdateHistory.Entry(
                                         Optional.of(AT),
                                         Optional.of(
-                                                new UpdateHistory.Miss(AT.plusSeconds(9), "it was down", true, true)))),
+                                                new UpdateHistory.Miss(AT.plusSeconds(9), "it was down", true, true)),
+                                        Optional.of(new TurnReport(
+                                                HV1,
+                                                7,
+                                                AT,
+                                                Optional.of(AT.plusSeconds(8)),
+                                                Optional.of(new UpdateQuestion(UpdateQuestion.Kind.TEST_AFTER, AT)),
+                                                Optional.of(new PendingUpdates(
+                                                        AT,
+                                                        PendingUpdates.Need.SOME,
+                                                        new UpdateList(List.of("KB1"), 2),
+                                                        true,
+                                                        "slow")),
+                                                true,
+                                                Optional.of(new UpdateList(List.of("KB2"), 3)),
+                                                Optional.of(TestStart.notChecked("full")),
+                                                Optional.of(TestStart.failed("no worker")),
+                                                4,
+                                                true)))),
                         Optional.of(AT)))
                 .build()
                 .withPlacement(new PlacementPolicy(

@@ -450,7 +450,8 @@ public final class FakeHost {
                 loginServers,
                 windows,
                 0,
-                Optional.of(observer.report()));
+                Optional.of(observer.report()),
+                Optional.empty());
     }
 
     /** A test makes a Hyper-V host by giving it a computer name. */

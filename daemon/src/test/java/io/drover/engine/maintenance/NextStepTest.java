@@ -107,9 +107,20 @@ class NextStepTest {
         ClusterSnapshot.Quorum quorum = new ClusterSnapshot.Quorum(3, Set.of(HV1, HV2, HV3), 1, "");
         return isSeen
                 ? new ClusterSnapshot.Seen(
-                        true, isArmed, false, stored, quorum, nodes, vms, withoutStorage, new PatchGuard(suspects))
+                        true,
+                        isArmed,
+                        false,
+                        stored,
+                        quorum,
+                        nodes,
+                        vms,
+                        withoutStorage,
+                        new PatchGuard(suspects),
+                        answers)
                 : new ClusterSnapshot.Unseen("silence");
     }
+
+    private TurnAnswers answers = TurnAnswers.NONE;
 
     private MaintenanceStep takeUp(Stage stage, Reboots reboots) {
         stored = stored.withStage(stage);

@@ -25,7 +25,7 @@ class TaskCommandsTest {
 
     private TaskCommands agent(String bootId) {
         return new TaskCommands(
-                new MaintenanceConfig(List.of("sh", "-c", "exit 194"), List.of("true")), folder, bootId);
+                new MaintenanceConfig(List.of("sh", "-c", "exit 194"), List.of("true"), List.of()), folder, bootId);
     }
 
     /** Returns a command that runs until its input is closed. */
@@ -71,7 +71,8 @@ class TaskCommandsTest {
 
     @Test
     void aPasswordThatACommandRepeatsIsHidden() {
-        MaintenanceConfig config = new MaintenanceConfig(List.of("echo", "--password", "winter"), List.of("true"));
+        MaintenanceConfig config =
+                new MaintenanceConfig(List.of("echo", "--password", "winter"), List.of("true"), List.of());
 
         assertThat(new TaskCommands(config, folder, "first").run(7, MaintenanceTask.COMMAND, LONG))
                 .succeedsWithin(LONG)

@@ -189,7 +189,7 @@ public final class MaintenanceOrders {
                         view.node(node).filter(NodeView::lacksUpdateCommands).isPresent())
                 .toList();
         return unable.isEmpty()
-                ? Verdicts.unlessRunning(view, what)
+                ? PendingPreview.unlessSupported(view, what, hosts).or(() -> Verdicts.unlessRunning(view, what))
                 : Optional.of(Verdicts.refused(
                         what,
                         "no update command is configured on " + Summaries.names(unable),
@@ -252,6 +252,9 @@ public final class MaintenanceOrders {
                 next,
                 Reason.of(Severity.INFO, EventKind.MAINTENANCE, Reason.CLUSTER, text + Verdicts.because(context))
                         .by(context.actor()));
+        if (context.dryRun()) {
+            PendingPreview.of(view, run.pending()).forEach(pending -> round.put(next, pending));
+        }
         new MaintenanceState(view.withSettings(next))
                 .windowConflict()
                 .ifPresent(why -> round.put(

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.vm.VmRecord;
@@ -68,7 +69,7 @@ public record Diagnosis(
         news.addAll(FailoverNews.after(view.now().minus(RECENT), view, windows, conditions));
         view.settings()
                 .maintenanceRun()
-                .flatMap(run -> recentEnd(run, view.now()))
+                .flatMap(run -> recentEnd(run, view.settings().updateHistory(), view.now()))
                 .ifPresent(news::add);
         return new Diagnosis(
                 quorum,
@@ -90,10 +91,10 @@ public record Diagnosis(
                 .map(last -> FaultCatalog.vmRestarted(vm.id(), last, RECENT));
     }
 
-    private static Optional<Fault> recentEnd(Maintenance run, Instant now) {
+    private static Optional<Fault> recentEnd(Maintenance run, UpdateHistory history, Instant now) {
         boolean isOver = run.runner().isEmpty() && !run.isPaused();
         return run.changedAt()
                 .filter(at -> isOver && at.isAfter(now.minus(RECENT)))
-                .map(at -> FaultCatalog.maintenanceEnded(run, at));
+                .map(at -> FaultCatalog.maintenanceEnded(run, history, at));
     }
 }

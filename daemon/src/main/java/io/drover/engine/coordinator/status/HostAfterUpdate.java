@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Resumes;
+import io.drover.engine.coordinator.view.TurnQuestions;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.view.WindowsHost;
@@ -43,7 +44,7 @@ import java.util.stream.Stream;
  * Says whether a host works again after its update. The next host waits for that, whoever leads the rolling update, so
  * that a bad patch goes no further. Pure.
  *
- * <p>A host works if its Windows cluster counts it as up, the VMs and roles that ran on it run and are ready, and the
+ * <p>A host works if its Windows cluster counts it as up, a test VM still starts, the VMs and roles that ran on it run and are ready, and the
  * failback has brought at least one of them back. VMs that only run elsewhere say nothing about the host. Those that a
  * person has stopped meanwhile do not count.
  */
@@ -66,10 +67,13 @@ public final class HostAfterUpdate {
      */
     public static Optional<Shortfall> shortfall(ClusterView view, NodeView host) {
         boolean isReturning = new MaintenanceState(view).run().stage() == Maintenance.Stage.RETURNING;
-        return new UpdatedHost(view, host)
-                .turn()
+        return TurnQuestions.of(view, host.id())
                 .filter(turn -> isReturning)
-                .flatMap(turn -> new HostAfterUpdate(view, host, turn).shortfall());
+                .flatMap(TurnQuestions::shortfall)
+                .or(() -> new UpdatedHost(view, host)
+                        .turn()
+                        .filter(turn -> isReturning)
+                        .flatMap(turn -> new HostAfterUpdate(view, host, turn).shortfall()));
     }
 
     private Optional<Shortfall> shortfall() {

@@ -1,0 +1,21 @@
+name: a host whose check fails or never ends is updated
+nodes: {count: 3}
+registrations: true
+atomicSwitchOver: true
+featureLevel: newest
+vms:
+  - {name: vm1, owner: node1, share: vms}
+  - {name: vm2, owner: node2, share: vms}
+  - {name: vm3, owner: node3, share: vms}
+timeline:
+  - {at: 1s, updateCheck: {node: node1, finds: error}}
+  - {at: 1s, updateCheck: {node: node2, finds: hangs}}
+  - {at: 1s, updateCheck: {node: node3, finds: none}}
+  - {at: 20s, startMaintenance: {limit: 3m}}
+until: 10m
+expect:
+  update: {done: [node1, node2, node3], failed: []}
+  vms:
+    vm1: {node: node1, state: running, restarts: 0, migrations: 2}
+    vm2: {node: node2, state: running, restarts: 0, migrations: 2}
+    vm3: {node: node3, state: running, restarts: 0, migrations: 0}

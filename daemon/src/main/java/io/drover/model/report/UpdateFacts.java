@@ -1,0 +1,22 @@
+package io.drover.model.report;
+
+import io.drover.model.maintenance.Installation;
+import io.drover.model.maintenance.PendingUpdates;
+import io.drover.model.maintenance.TestStart;
+import io.drover.model.maintenance.UpdateQuestion;
+import java.util.Optional;
+
+/**
+ * What an agent knows about its host's updates.
+ *
+ * @param hasCheck whether it has a command that lists pending updates
+ * @param pending the latest check, unless the update command has begun since
+ * @param installed what the latest update command has reported, also before a reboot
+ * @param answered the last question that this agent has answered, by {@code pending} or by {@code test}
+ */
+public record UpdateFacts(
+        boolean hasCheck,
+        Optional<PendingUpdates> pending,
+        Optional<Installation> installed,
+        Optional<UpdateQuestion> answered,
+        Optional<TestStart> test) {}

@@ -1,0 +1,42 @@
+package io.drover.runtime;
+
+import io.drover.config.AgentConfig;
+import io.drover.config.HypervisorConfig;
+import io.drover.hyperv.rehearsal.TestVm;
+import io.drover.model.maintenance.TestStart;
+import io.drover.node.port.Irreversible;
+import io.drover.runtime.process.EventLoop;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Wires up the test VM that an agent starts in its turns of rolling updates. */
+final class TestVmWiring {
+    private static final Duration TEND_EVERY = Duration.ofSeconds(5);
+
+    private TestVmWiring() {}
+
+    /** Starts clearing away an earlier agent's test VM, and returns how to start one. */
+    static Supplier<CompletionStage<TestStart>> open(AgentBasics agent, Rehearsals rehearsals) {
+        AgentConfig config = agent.config();
+        if (config.isWitness() || !(config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv)) {
+            return () -> CompletableFuture.completedStage(TestStart.notChecked("only Hyper-V hosts start one"));
+        }
+        TestVm vm = agent.closing()
+                .add(
+                        "test VM",
+                        new TestVm(
+                                config.node().value(),
+                                hyperv,
+                                rehearsals.parts(hyperv),
+                                config.dataDirectory(),
+                                new Irreversible(agent.reasons())));
+        EventLoop thread = agent.closing()
+                .add("test VM thread", new EventLoop("drover-test-vm", agent.clock(), Thread.NORM_PRIORITY));
+        thread.execute(vm::tend);
+        thread.every(TEND_EVERY, vm::tend);
+        return () -> CompletableFuture.supplyAsync(vm::start, thread::execute)
+                .exceptionally(failure -> TestStart.notChecked(String.valueOf(failure.getMessage())));
+    }
+}
