@@ -127,7 +127,7 @@ function splattedProblems(root, command, entry, scope) {
 /** Finds text that depends on the host's language or console. */
 function textProblems(source, file) {
   const problems = [];
-  const row = source.split("\n").findIndex((line) => /[^\x00-\x7f]/.test(line));
+  const row = source.split("\n").findIndex((line) => /\P{ASCII}/u.test(line));
   if (row >= 0) {
     // Windows PowerShell 5.1 reads a file without a byte order mark in the code page of the host.
     problems.push(`${file}:${row + 1}: a character outside of ASCII`);

@@ -6,25 +6,47 @@ import { call, live } from "./live.js";
 import { ask } from "./dialog.js";
 import { windowFields, windowText } from "./window.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Action, Form} from "./dialog.js" */
+/** @import {Field} from "./fields.js" */
+/** @import {Role} from "./format.js" */
+/** @import {Result} from "./live.js" */
+/** @typedef {object | false | "" | 0} Request anything but an object while the form is not complete */
+/** @typedef {{name: string}} Named */
+
 const ROLES = ["viewer", "operator", "administrator", "agent"];
 
-/** Only hides what would be refused: the agent checks the role itself. */
-export const may = (role) => ROLES.indexOf(live.snapshot.role) >= ROLES.indexOf(role);
+/**
+ * Only hides what would be refused: the agent checks the role itself.
+ * @param {string} role
+ */
+export const may = (role) => ROLES.indexOf(live.snapshot?.role ?? "") >= ROLES.indexOf(role);
 
-/** Opens the dialog for an action, as `ask` describes it. */
+/**
+ * Opens the dialog for an action, as `ask` describes it.
+ * @type {(role: string, action: Action) => unknown}
+ */
 export const button = (role, action) =>
   may(role)
     ? html`<button aria-label=${action.name ?? `${action.verb} ${action.object}`} title=${action.about ?? nothing} @click=${() => ask(action)}>${action.text ?? action.verb}</button>`
     : nothing;
 
+/** @type {(request: Request, subject?: string) => {subject?: string, request: object}[]} */
+const ifComplete = (request, subject) => (request ? [{ subject, request }] : []);
+
 /**
- * `request` turns the form's values into the request, or into nothing while they are not complete. `more` may have the
- * dialog's `hint` and `about`, and the button's own `text` and `name`.
+ * `request` turns the form's values into the request, or into nothing while they are not complete.
+ * @type {(role: string, verb: string, object: string, method: Action["method"], request: (form: Form) => Request, fields?: Field[],
+ *   more?: Partial<Action>) => unknown}
  */
 const one = (role, verb, object, method, request, fields = [], more = {}) =>
-  button(role, { verb, object, method, fields, ...more, requests: (form) => [{ request: request(form) }].filter((each) => each.request) });
+  button(role, { verb, object, method, fields, ...more, requests: (form) => ifComplete(request(form)) });
 
-/** The same request for each of several VMs, which `request` gets after the form's values. */
+/**
+ * The same request for each of several VMs, which `request` gets after the form's values.
+ * @type {<Vm extends Named>(role: string, verb: string, vms: Vm[], method: Action["method"], request: (form: Form, vm: Vm) => Request,
+ *   fields?: Field[], hint?: string) => unknown}
+ */
 const forEach = (role, verb, vms, method, request, fields = [], hint = undefined) =>
   button(role, {
     verb,
@@ -32,15 +54,17 @@ const forEach = (role, verb, vms, method, request, fields = [], hint = undefined
     method,
     fields,
     hint,
-    requests: (form) => vms.map((vm) => ({ subject: vm.name, request: request(form, vm) })).filter((each) => each.request),
+    requests: (form) => vms.flatMap((vm) => ifComplete(request(form, vm), vm.name)),
   });
 
 const operate = one.bind(null, "operator");
 export const administer = one.bind(null, "administrator");
 const choices = Object.entries;
 
+/** @type {(node: string, text?: string) => unknown} */
 export function drain(node, text) {
   // Defaults are left out, because older agents refuse fields that they do not know.
+  /** @param {Form} form */
   const request = ({ target, deadline, immovable, force, leaveOthers }) => ({
     node,
     target,
@@ -75,6 +99,7 @@ export function drain(node, text) {
   );
 }
 
+/** @param {string} node */
 export const resume = (node) =>
   operate("Resume", node, "ResumeNode", ({ failback }) => ({ node, failback }), [
     {
@@ -84,6 +109,7 @@ export const resume = (node) =>
     },
   ]);
 
+/** @param {string} node */
 export const evacuate = (node) =>
   operate("Evacuate", node, "EvacuateNode", () => ({ node }), [], {
     about: "Migrates as many VMs as the other hosts have capacity for. The host does not enter maintenance mode.",
@@ -91,8 +117,10 @@ export const evacuate = (node) =>
 
 export const balance = () => operate("Balance", "the hosts", "Balance", () => ({}));
 
+/** @param {string} node */
 export const clearQuarantine = (node) => operate("Release", node + " from quarantine", "ClearQuarantine", () => ({ node }));
 
+/** @param {string} node */
 export const clearFaults = (node) =>
   operate("Clear", "the faults of " + node, "ClearFaults", () => ({ node }), [], {
     text: "Clear faults",
@@ -100,12 +128,17 @@ export const clearFaults = (node) =>
     about: "Clear the faults after the hardware is repaired. VMs can then be placed on the host again.",
   });
 
+/** @type {(id: string, title: string) => unknown} */
 export const cancel = (id, title) => operate("Cancel", title.toLowerCase(), "CancelOperation", () => ({ id }));
 
-/** Has the agent parse the typed start and end, as the command would. Resolves to {request} or {problem}. */
+/**
+ * Has the agent parse the typed start and end, as the command would. Resolves to {request} or {problem}.
+ * @param {{at: string, until: string}} request
+ */
 async function withParsedTimes({ at, until, ...request }) {
   const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
-  const parse = (text, after) => (text.trim() ? call("ParseTime", { text, kind: "Future", timeZone, after }) : { answer: {} });
+  /** @type {(text: string, after?: string) => Promise<Result<Partial<api.ParseTimeResponse>>>} */
+  const parse = async (text, after) => (text.trim() ? call("ParseTime", { text, kind: "Future", timeZone, after }) : { answer: {} });
   const start = await parse(at);
   if (start.problem) return start;
   const end = await parse(until, start.answer.time);
@@ -113,7 +146,10 @@ async function withParsedTimes({ at, until, ...request }) {
   return { request: { ...request, at: start.answer.now ? undefined : start.answer.time, until: end.answer.time } };
 }
 
-/** Takes the cluster's settings by name, which have the defaults. */
+/**
+ * Takes the cluster's settings by name, which have the defaults.
+ * @param {Record<string, string>} settings
+ */
 export const startMaintenance = (settings) =>
   operate(
     "Start",
@@ -158,8 +194,12 @@ export const startMaintenance = (settings) =>
     },
   );
 
-/** Takes the stored window, which is empty if there is none. */
+/**
+ * Takes the stored window, which is empty if there is none.
+ * @param {string} stored
+ */
 export function setWindow(stored) {
+  /** @param {Form} form */
   const request = (form) => windowText(form) !== stored && { values: { "maintenance.window": windowText(form) } };
   return administer("Set", "the maintenance window", "SetConfig", request, windowFields(stored), {
     text: "Set the maintenance window",
@@ -167,7 +207,10 @@ export function setWindow(stored) {
   });
 }
 
-/** Without a host, it applies to all. */
+/**
+ * Without a host, it applies to all.
+ * @param {string} node
+ */
 export const dismissMissedUpdates = (node) =>
   operate(
     "Dismiss",
@@ -180,6 +223,7 @@ export const dismissMissedUpdates = (node) =>
     },
   );
 
+/** @param {string} node */
 export const dismissFailedUpdate = (node) =>
   operate("Dismiss", "the failed update of " + node, "DismissMissedUpdates", () => ({ nodes: [node] }), [], {
     about: "Dismiss it after you have fixed the host or removed the patch. Rolling updates can then install that patch on other hosts.",
@@ -191,8 +235,9 @@ export const pauseMaintenance = () => operate("Pause", "the rolling update", "Pa
 
 export const cancelMaintenance = () => operate("Cancel", "the rolling update", "CancelMaintenance", () => ({}));
 
+/** @param {api.VmStatus} vm */
 export function migrateRole({ name, node }) {
-  const others = live.snapshot.status.windowsClusters.flatMap(({ nodes }) => nodes).filter(({ host }) => host && host !== node);
+  const others = (live.snapshot?.status.windowsClusters ?? []).flatMap(({ nodes }) => nodes).filter(({ host }) => host && host !== node);
   const targets = [["", "Best possible host"], ...others.map(({ host }) => [host, host])];
   const fields = [{ name: "target", label: "Destination", choices: targets }];
   return operate("Migrate", name, "MigrateVm", ({ target }) => ({ vm: name, target, kind: "Live" }), fields, {
@@ -200,6 +245,7 @@ export function migrateRole({ name, node }) {
   });
 }
 
+/** @type {(vms: Named[], targets: string[]) => unknown} */
 export const migrate = (vms, targets) =>
   forEach(
     "operator",
@@ -223,6 +269,7 @@ export const migrate = (vms, targets) =>
     ],
   );
 
+/** @type {(vm: string, target: string) => unknown} */
 export const plannedFailover = (vm, target) =>
   operate("Fail over", `${vm} to ${target}`, "MigrateVm", () => ({ vm, target, kind: "Restart" }), [], {
     text: "Planned failover",
@@ -230,21 +277,26 @@ export const plannedFailover = (vm, target) =>
     about: "Shuts the guest down, sends its last changes, reverses replication, and starts the VM from its replica. No data is lost.",
   });
 
+/** @param {Named[]} vms */
 export const start = (vms) => forEach("operator", "Start", vms, "StartVm", (form, vm) => ({ vm: vm.name }));
 
+/** @param {Named[]} vms */
 export const restart = (vms) => forEach("operator", "Restart", vms, "RestartVm", (form, vm) => ({ vm: vm.name }));
 
+/** @param {Named[]} vms */
 export const stop = (vms) =>
   forEach("operator", "Stop", vms, "StopVm", ({ turnOff }, vm) => ({ vm: vm.name, turnOff }), [
     { name: "turnOff", label: "Turn off without shutting down the guest", type: "checkbox" },
   ]);
 
+/** @type {(vm: string, node: string) => unknown} */
 export const keepCopy = (vm, node) =>
   administer("Keep", `${vm} on ${node}`, "KeepVm", () => ({ vm, node }), [], {
     text: `Keep ${vm} on ${node}`,
     about: "Turn off the other copy first. Drover neither turns it off nor deletes it.",
   });
 
+/** @param {api.DiscoveredVm[]} found */
 export const addVms = (found) =>
   forEach(
     "administrator",
@@ -272,10 +324,13 @@ export const addVms = (found) =>
     ],
   );
 
-/** Offers to add the roles of Windows clusters that Drover does not monitor yet. */
+/**
+ * Offers to add the roles of Windows clusters that Drover does not monitor yet.
+ * @param {Role[]} roles
+ */
 export function monitorRoles(roles) {
   const others = roles.filter(({ monitored, host, isStranded }) => !monitored && host && !isStranded);
-  if (others.length === 0 || !live.snapshot.status.coordinator) return nothing;
+  if (others.length === 0 || !live.snapshot?.status.coordinator) return nothing;
   const object = others.length === 1 ? others[0].name : counted(others.length, "role");
   return button("administrator", {
     verb: "Monitor",
@@ -289,10 +344,15 @@ export function monitorRoles(roles) {
   });
 }
 
+/** @param {Named[]} vms */
 export const removeVms = (vms) => forEach("administrator", "Remove", vms, "RemoveVm", (form, vm) => ({ vm: vm.name }));
 
-/** Sends only the settings that differ from the present ones, which are not known for several VMs. */
+/**
+ * Sends only the settings that differ from the present ones, which are not known for several VMs.
+ * @type {(vms: Named[], settings: api.Setting[], present?: Record<string, string>) => unknown}
+ */
 export function setVms(vms, settings, present = {}) {
+  /** @type {(form: Form, vm: Named) => Request} */
   const request = (form, vm) => {
     const changed = settings.filter(({ name }) => form[name] !== (present[name] ?? ""));
     return changed.length && { vm: vm.name, values: Object.fromEntries(changed.map(({ name }) => [name, form[name]])) };
@@ -312,13 +372,15 @@ export const addStartOrder = () =>
     about: "The VMs keep their existing start dependencies.",
     requests: (form, offered) =>
       (form.startAfter ? namesIn(form.vms) : []).map((vm) => {
-        const startAfter = listed([...(offered.startAfter?.get(vm.toLowerCase()) ?? []), ...namesIn(form.startAfter)]);
+        const startAfter = listed([...(offered?.startAfter.get(vm.toLowerCase()) ?? []), ...namesIn(form.startAfter)]);
         return { subject: vm, request: { vm, values: { startAfter } } };
       }),
   });
 
+/** @param {api.VmStatus} vm */
 export function setStartOrder({ name, spec }) {
   const value = listed(spec.startAfter);
+  /** @param {Form} form */
   const request = ({ startAfter }) => startAfter !== value && { vm: name, values: { startAfter } };
   return administer("Change", "the start order of " + name, "SetVm", request, [{ ...EARLIER, value }], {
     hint: "Edit the list, or clear it to remove all start dependencies.",
@@ -353,15 +415,19 @@ export const addRule = () =>
     { hint: "Enter a name and at least two VMs." },
   );
 
+/** @param {string} name */
 export const removeRule = (name) => administer("Remove", "rule " + name, "RemoveRule", () => ({ name }));
 
-/** Adds a rack, or changes the one that is given. */
+/**
+ * Adds a rack, or changes the one that is given.
+ * @param {api.Rack} [rack]
+ */
 export const setRack = (rack) =>
   administer(
     rack ? "Change" : "Add",
     rack ? "rack " + rack.name : "a rack",
     "SetRack",
-    ({ name = rack.name, site, nodes }) => name && nodes && { rack: { ...rack, name, site, nodes: namesIn(nodes) } },
+    ({ name = rack?.name, site, nodes }) => name && nodes && { rack: { ...rack, name, site, nodes: namesIn(nodes) } },
     [
       ...(rack ? [] : [{ name: "name", label: "Name" }]),
       { name: "nodes", label: "Hosts", listOf: "nodes", value: rack?.nodes.join(", ") },
@@ -370,11 +436,14 @@ export const setRack = (rack) =>
     { hint: "Enter a name and at least one host." },
   );
 
+/** @param {string} name */
 export const removeRack = (name) => administer("Remove", "rack " + name, "RemoveRack", () => ({ name }));
 
+/** @param {api.Setting} setting */
 export function setConfig(setting) {
   const { name, value, defaultValue } = setting;
   const field = { ...ofSetting(setting, value), name: "value", label: "New value", placeholder: defaultValue };
+  /** @param {Form} form */
   const request = (form) => form.value !== value && { values: { [name]: form.value } };
   return administer("Change", `“${setting.label || name}”`, "SetConfig", request, [field], {
     hint: `Change the value. The default is ${defaultValue || "none"}.`,

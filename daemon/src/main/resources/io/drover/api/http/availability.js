@@ -4,6 +4,9 @@ import { address, badge, duration, hostLink, pager, plain, refusal, section, sel
 import { call, load, redraw } from "./live.js";
 import { csv, save, today } from "./save.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Place, Snapshot} from "./live.js" */
+
 /** As many VMs as an answer has. */
 const ROWS = 200;
 const OUTAGES_LISTED = 50;
@@ -11,35 +14,48 @@ const RELOAD_MILLIS = 10_000;
 const MONTH = new Intl.DateTimeFormat(undefined, { month: "long", year: "numeric" });
 const { timeZone } = MONTH.resolvedOptions();
 
+/** @type {unknown} */
 let exportNews = nothing;
 
-/** Rounds down, so that only a time without an outage has 100. */
+/**
+ * Rounds down, so that only a time without an outage has 100.
+ * @param {number | undefined} share
+ */
 const percent = (share) => (share === undefined ? "" : String(Math.floor(share * 100_000) / 1000));
 
-/** With unknown time it is a range, whose lower end counts that time as downtime. */
+/**
+ * With unknown time it is a range, whose lower end counts that time as downtime.
+ * @param {api.Uptime} uptime
+ */
 function up({ share, up: seconds, unplanned, unknown }) {
   if (share === undefined) return "";
   const least = unknown ? seconds / (seconds + unplanned + unknown) : share;
   return `${[...new Set([least, share].map(percent))].join(" to ")} %`;
 }
 
+/** @param {{vm: string, removed: boolean}} subject */
 const nameOf = ({ vm, removed }) => (removed ? `${vm} (removed)` : vmLink(vm));
 
+/** @param {number | undefined} seconds */
 const length = (seconds) => (seconds ? duration(seconds) : "");
 
+/** @param {api.Uptime} uptime */
 function monthMood({ share, unplanned, unknown }) {
-  if (unplanned) return share >= 0.999 ? "warn" : "bad";
+  if (unplanned) return (share ?? 0) >= 0.999 ? "warn" : "bad";
   return share === undefined || unknown ? "idle" : "good";
 }
 
+/** @param {api.Uptime[]} months */
 function strip(months) {
   const texts = months.map((month) => `${month.month}: ${up(month) || "no data"}`);
   return html`<span class="strip" role="img" aria-label=${texts.join(", ")}>${months.map((month, at) => html`<i class=${monthMood(month)} title=${texts[at]}></i>`)}</span>`;
 }
 
 const DOWN = ["Unplanned", "Planned", "Unknown"];
+/** @param {api.Uptime} uptime */
 const down = ({ unplanned, planned, unknown }) => [unplanned, planned, unknown].map(length);
 
+/** @type {(vms: api.VmAvailability[], hasNames: boolean) => unknown} */
 function outageTable(vms, hasNames) {
   const outages = vms
     .flatMap(({ vm, removed, outages }) => outages.map((outage) => ({ vm, removed, ...outage })))
@@ -64,6 +80,7 @@ function outageTable(vms, hasNames) {
     : html`<p class="muted">No outages.</p>`;
 }
 
+/** @param {string} name */
 export const ofVm = (name) =>
   section(
     "uptime",
@@ -79,8 +96,10 @@ export const ofVm = (name) =>
     ]),
   );
 
+/** @param {number} seconds */
 const whole = (seconds) => String(Math.round(seconds));
 
+/** @type {Record<string, [heads: string[], rowsOf: (vm: api.VmAvailability) => string[][]]>} */
 const FILES = {
   months: [
     ["VM", "Month", "Percent up", "Seconds up", ...DOWN],
@@ -94,8 +113,10 @@ const FILES = {
   ],
 };
 
+/** @type {(cluster: string, query: {timeZone: string, allOutages?: boolean}, what: string) => Promise<void>} */
 async function exportAll(cluster, query, what) {
   const [heads, rowsOf] = FILES[what];
+  /** @type {api.VmAvailability[]} */
   const vms = [];
   for (let isMore = true; isMore;) {
     const { answer, problem } = await call("GetAvailability", { ...query, skip: vms.length });
@@ -114,6 +135,7 @@ async function exportAll(cluster, query, what) {
   save(`${cluster}-${what}-${today()}.csv`, "text/csv", csv([heads, ...vms.flatMap(rowsOf)]));
 }
 
+/** @param {number} back */
 const monthStart = (back) => new Date(new Date().getFullYear(), new Date().getMonth() - back);
 
 const PERIODS = [
@@ -121,6 +143,7 @@ const PERIODS = [
   ...Array.from({ length: 12 }, (unused, back) => [String(back + 1), MONTH.format(monthStart(back))]),
 ];
 
+/** @type {(snapshot: Snapshot, place: Place) => unknown} */
 export function availability({ status }, place) {
   const back = Number(place.month) - 1;
   const query = { timeZone, ...(back >= 0 ? { since: monthStart(back), until: monthStart(back - 1) } : { since: monthStart(11) }) };

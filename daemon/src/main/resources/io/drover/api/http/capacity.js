@@ -4,9 +4,12 @@ import { badge, counted, section, size, some, table, whenLoaded } from "./format
 import { load } from "./live.js";
 import { nodeLosses } from "./windows.js";
 
+/** @import * as api from "./api.js" */
+
 /** The cluster tries many failures for each answer. */
 const RELOAD_MILLIS = 10_000;
 
+/** @type {(what: string, loss: api.HostLoss, keepsQuorum: boolean, barred?: string[]) => unknown[]} */
 function row(what, { homeless, homelessMemory, memoryFree }, keepsQuorum, barred = []) {
   const troubles = [
     keepsQuorum ? "" : "quorum would be lost",
@@ -16,6 +19,7 @@ function row(what, { homeless, homelessMemory, memoryFree }, keepsQuorum, barred
   return [what, troubles.length ? badge("no", "warn") : badge("yes", "good"), size(memoryFree), troubles.join("; ")];
 }
 
+/** @param {{manualRecoveries: api.ManualRecovery[]}} capacity */
 const heads = ({ manualRecoveries }) => [
   "Failure of",
   manualRecoveries.length ? "Highly available VMs fail over" : "All VMs fail over",
@@ -23,7 +27,10 @@ const heads = ({ manualRecoveries }) => [
   "Reason",
 ];
 
-/** These VMs stay down with their own host, whichever that is, so they belong to no row. */
+/**
+ * These VMs stay down with their own host, whichever that is, so they belong to no row.
+ * @param {{worst: api.HostLoss[], manualRecoveries: api.ManualRecovery[]}} capacity
+ */
 function bound({ worst: [loss], manualRecoveries }) {
   const listedBelow = new Set(manualRecoveries.flatMap(({ recoverable, unrecoverable }) => [...recoverable, ...unrecoverable]));
   const vms = (loss?.barred ?? []).filter((vm) => !listedBelow.has(vm));
@@ -32,10 +39,12 @@ function bound({ worst: [loss], manualRecoveries }) {
     : nothing;
 }
 
+/** @param {api.GetCapacityResponse} capacity */
 function ofManualRecoveries({ manualRecoveries: hosts, noAutomaticFailover }) {
   if (hosts.length === 0) return nothing;
   const recoverable = hosts.flatMap((host) => host.recoverable).length;
   const others = noAutomaticFailover ? "No VM fails over automatically" : "The other VMs do not fail over automatically";
+  /** @param {string[]} vms */
   const names = (vms) => some(vms, vms.length, 8);
   return section("manual", recoverable ? `${counted(recoverable, "VM")} can be recovered from replicas` : others, nothing, [
     recoverable
@@ -53,6 +62,7 @@ function ofManualRecoveries({ manualRecoveries: hosts, noAutomaticFailover }) {
   ]);
 }
 
+/** @param {api.GetCapacityResponse} capacity */
 const ofRoles = ({ windowsRoles, windowsLosses, quorumUnneeded }) =>
   section(
     "of-roles",
@@ -63,6 +73,7 @@ const ofRoles = ({ windowsRoles, windowsLosses, quorumUnneeded }) =>
       ${windowsLosses.length ? nodeLosses(windowsLosses) : nothing}`,
   );
 
+/** @param {api.GetCapacityResponse} capacity */
 const ofOwnVms = ({ tolerated, toleratedByRoom, toleratedByQuorum, spareHosts, worst, places, manualRecoveries }) => [
   section(
     "tolerated",

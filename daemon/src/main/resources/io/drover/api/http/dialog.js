@@ -4,11 +4,43 @@ import { advice, inTermsOf, plain, refusal, sentence, size, table, words } from 
 import { field, offers } from "./fields.js";
 import { call } from "./live.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Field, Offers} from "./fields.js" */
+/** @import {Answers, Problem} from "./live.js" */
+
+/**
+ * @typedef {object} Action
+ * @property {string} verb
+ * @property {string} object
+ * @property {keyof Answers} method
+ * @property {Field[]} fields
+ * @property {(form: Form, offered?: Offers) => {subject?: string, request: object}[]} requests empty while the form is not complete
+ * @property {string} [hint] says what is missing then
+ * @property {string} [about] explains the verb
+ * @property {string} [text] of the button that opens the dialog, in place of the verb
+ * @property {string} [name] of that button, for screen readers
+ * @property {(request: any) => Promise<{request?: object, problem?: Problem}>} [prepare] completes a request before its dry run
+ * @property {boolean} [isManual] the dry run waits for a button
+ * @property {(answer: any) => Proposal | "" | undefined} [proposal]
+ * @property {boolean} [isPreviewFirst] the fields are only options, and follow the preview
+ * @property {(answer: any) => unknown} [present] draws the answer to a dry run
+ * @property {(answer: any) => boolean[]} [outcomes] if one request covers several VMs, whether each is possible
+ */
+
+/**
+ * @typedef {Record<string, any>} Form by field: a boolean for a checkbox, otherwise a text
+ * @typedef {{values: Record<string, string>, note: string}} Proposal values that are put into the form, and need another dry run
+ * @typedef {{plan?: api.Plan, report?: api.CompatibilityReport, notes?: string[], effects?: string[]}} Foresight
+ * @typedef {{subject?: string, request: object, key: string, answer?: Foresight, problem?: Problem, isDone?: boolean,
+ *   isIncomplete?: boolean}} Change
+ */
+
 const TYPING_MILLIS = 250;
 const REASON = { name: "reason", label: "Reason (recorded in the event history)" };
 
-const dialog = document.querySelector("dialog");
+const dialog = /** @type {HTMLDialogElement} */ (document.querySelector("dialog"));
 
+/** @type {(answer: Foresight, action: Action) => unknown} */
 function foreseen({ plan, report, notes = [], effects = [] }, { fields }) {
   const obstacles = [
     ...(plan?.blocked ?? []).map((each) => [each.vm, each.reason, each.remedy]),
@@ -27,12 +59,17 @@ function foreseen({ plan, report, notes = [], effects = [] }, { fields }) {
         )
       : nothing,
     [...effects, ...notes].map((note) => html`<p>${plain(note)}</p>`),
-    moves.length + obstacles.length + (plan ? 0 : effects.length) ? nothing : html`<p>${plan ? "No VM would be migrated." : "No problems found."}</p>`,
+    moves.length + obstacles.length + (plan ? 0 : effects.length)
+      ? nothing
+      : html`<p>${plan ? "No VM would be migrated." : "No problems found."}</p>`,
   ];
 }
 
-/** One VM's line of a dialog for several. */
-function inShort({ answer, problem, isDone }) {
+/**
+ * One VM's line of a dialog for several.
+ * @param {Change} change
+ */
+function inShort({ answer = {}, problem, isDone }) {
   if (problem) return refusal(problem);
   if (isDone) return "Done.";
   const moves = (answer.plan?.moves ?? []).map((move) => `migrates to ${move.target}`);
@@ -43,6 +80,7 @@ function inShort({ answer, problem, isDone }) {
   return [...moves, ...doubts, ...(answer.effects ?? []), ...(answer.notes ?? [])].join("; ") || "No problems found.";
 }
 
+/** @type {(changes: Change[], present: (answer: Foresight | undefined) => unknown) => unknown} */
 function preview(changes, present) {
   const known = changes.filter((change) => change.answer || change.problem);
   const waiting = known.length < changes.length ? html`<p class="muted">Checking…</p>` : nothing;
@@ -58,29 +96,30 @@ function preview(changes, present) {
 }
 
 /**
- * Opens the dialog for an action. `requests` turns the form's values into a list of {subject, request} for `method`.
- * It returns an empty one while the form is not complete, and `hint` then says what is missing. `about` explains the verb.
- * `prepare` completes a request before its dry run, and resolves to {request} or {problem}.
- * With `isManual`, the dry run waits for a button. `proposal` may turn its answer into {values, note}: those values are
- * put into the form, and need another dry run.
- * With `isPreviewFirst`, the fields are only options, and follow the preview.
- * `present` draws the answer to a dry run. If one request covers several VMs, `outcomes` returns whether each is possible.
+ * Opens the dialog for an action.
+ * @param {Action} action
  */
 export function ask(action) {
   const { verb, object, method, requests, fields, about, prepare, isManual, proposal } = action;
   const { hint = "Fill in the form.", present = (answer) => foreseen(answer, action), outcomes = () => [true] } = action;
   const holder = document.createElement("div");
+  /** @type {Change[]} */
   let changes = [];
-  let offered = {};
+  /** @type {Offers | undefined} */
+  let offered;
   let isBusy = false;
+  /** @type {number | undefined} */
   let typing;
 
-  const values = () =>
-    Object.fromEntries(
-      [...holder.querySelectorAll("[name]")].map((input) => [input.name, input.type === "checkbox" ? input.checked : input.value]),
-    );
+  const inputs = () => /** @type {HTMLInputElement[]} */ ([...holder.querySelectorAll("[name]")]);
 
-  /** Calls for one change after the other. An edit or closing the dialog leaves the rest undone. */
+  /** @type {() => Form} */
+  const values = () => Object.fromEntries(inputs().map((input) => [input.name, input.type === "checkbox" ? input.checked : input.value]));
+
+  /**
+   * Calls for one change after the other. An edit or closing the dialog leaves the rest undone.
+   * @type {(some: Change[], act: (change: Change) => Promise<void>) => Promise<void>}
+   */
   async function inTurn(some, act) {
     const shown = changes;
     isBusy = true;
@@ -94,6 +133,7 @@ export function ask(action) {
     draw();
   }
 
+  /** @param {{target: HTMLInputElement}} [event] */
   function edited(event) {
     if (event?.target.name === "reason") return;
     if (!isManual) return check(event ? TYPING_MILLIS : 0);
@@ -102,18 +142,21 @@ export function ask(action) {
     draw();
   }
 
+  /** @param {Change} change */
   function propose(change) {
     const proposed = change.answer && changes.includes(change) && proposal?.(change.answer);
     if (!proposed) return;
-    for (const [name, value] of Object.entries(proposed.values)) holder.querySelector(`[name="${name}"]`).value = value;
+    for (const input of inputs().filter(({ name }) => name in proposed.values)) input.value = proposed.values[input.name];
     Object.assign(change, { isIncomplete: true, answer: { ...change.answer, notes: [proposed.note] } });
   }
 
+  /** @param {number} afterMillis */
   function check(afterMillis) {
     // A repeated submission keeps its key, so that a lost answer cannot start a second operation.
     changes = requests(values(), offered).map((change) => ({ ...change, key: crypto.getRandomValues(new Uint32Array(4)).join("-") }));
     draw();
     clearTimeout(typing);
+    /** @param {Change} change */
     const dryRun = async (change) => {
       Object.assign(change, await prepare?.(change.request));
       if (!change.problem) Object.assign(change, await call(method, { ...change.request, context: { dryRun: true } }));
@@ -122,8 +165,10 @@ export function ask(action) {
     typing = setTimeout(() => inTurn(changes, dryRun), afterMillis);
   }
 
+  /** @param {Change} change */
   const isReady = (change) => change.answer && !change.isDone && !change.isIncomplete;
 
+  /** @param {SubmitEvent} event */
   async function submit(event) {
     event.preventDefault();
     const submitted = changes.filter(isReady);
@@ -134,9 +179,12 @@ export function ask(action) {
     if (holder.isConnected && submitted.every((change) => change.isDone)) dialog.close();
   }
 
-  /** Until a manual check has passed, the form has no button that Enter would press. */
+  /**
+   * Until a manual check has passed, the form has no button that Enter would press.
+   * @param {KeyboardEvent} event
+   */
   function checkOnEnter(event) {
-    if (!isManual || event.key !== "Enter" || !event.target.matches("input") || isBusy || changes.some(isReady)) return;
+    if (!isManual || event.key !== "Enter" || !(event.target instanceof HTMLInputElement) || isBusy || changes.some(isReady)) return;
     event.preventDefault();
     check(0);
   }
@@ -176,6 +224,6 @@ export function ask(action) {
   offers(fields).then((names) => {
     offered = names;
     if (isManual) draw();
-    else if (names.VMs) edited();
+    else if (names) edited();
   });
 }

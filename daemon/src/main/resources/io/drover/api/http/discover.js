@@ -19,29 +19,39 @@ import { load } from "./live.js";
 import { choice } from "./choosing.js";
 import * as actions from "./actions.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Place, Snapshot} from "./live.js" */
+
 const ROWS = 50;
 
 /** Each query makes every host read all its VMs. */
 const RELOAD_MILLIS = 30_000;
 
+/** @type {Record<string, string>} */
 const MANAGERS = { Host: "host only", Drover: "Drover", WindowsCluster: "Windows cluster", Replication: "Hyper-V Replica" };
 
 const chosen = choice(
-  (vm) => `${vm.name} on ${vm.node}`,
+  (/** @type {api.DiscoveredVm} */ vm) => `${vm.name} on ${vm.node}`,
   (vm) => `${vm.hypervisorId || vm.name} on ${vm.node}`,
 );
 
-/** A VM may have one name on its host, and another in the cluster. */
+/**
+ * A VM may have one name on its host, and another in the cluster.
+ * @param {api.DiscoveredVm} vm
+ */
 const otherNames = (vm) =>
   Object.entries({ "on the host": vm.nameOnHost, "in the cluster": vm.nameInCluster })
     .filter(([, name]) => name && name !== vm.name)
     .map(([where, name]) => html`<small class="lines">${where}: ${name}</small>`);
 
+/** @param {api.DiscoveredVm} vm */
 const canBeAdded = (vm) => actions.may("administrator") && !vm.clustered && vm.bestCare;
 
+/** @param {string[]} texts */
 const lines = (texts) =>
   texts.some(Boolean) ? html`<div class="lines">${texts.filter(Boolean).map((text) => html`<div>${text}</div>`)}</div>` : nothing;
 
+/** @param {api.DiscoveredVm} vm */
 const parts = (vm) => [
   vm.guestName,
   ...vm.addresses,
@@ -50,6 +60,7 @@ const parts = (vm) => [
   ...vm.devices,
 ];
 
+/** @param {api.DiscoveredVm} vm */
 const row = (vm) => [
   html`<span class="named">${canBeAdded(vm) ? chosen.box(vm) : nothing}${vm.clustered ? vmLink(vm.name) : vm.name}</span>${otherNames(vm)}`,
   vm.node,
@@ -60,6 +71,7 @@ const row = (vm) => [
   canBeAdded(vm) ? actions.addVms([vm]) : nothing,
 ];
 
+/** @type {(found: api.DiscoverVmsResponse, snapshot: Snapshot, place: Place) => unknown} */
 function list({ vms, silentNodes }, { status }, place) {
   const wanted = (place.filter ?? "").toLowerCase().split(/[\s*]+/);
   const matching = vms.filter((vm) => {
@@ -67,7 +79,7 @@ function list({ vms, silentNodes }, { status }, place) {
     const text = [...names, ...vm.addresses, MANAGERS[vm.manager], vm.obstacle].join(" ").toLowerCase();
     return wanted.every((word) => text.includes(word));
   });
-  matching.sort((one, other) => one.clustered - other.clustered || byName(one.name, other.name));
+  matching.sort((one, other) => Number(one.clustered) - Number(other.clustered) || byName(one.name, other.name));
   const pages = Math.ceil(matching.length / ROWS);
   const page = Math.max(0, Math.min(Number(place.page) || 0, pages - 1));
   return html`
@@ -84,6 +96,9 @@ function list({ vms, silentNodes }, { status }, place) {
     ${pager({ page, pages }, place)}`;
 }
 
-/** Asks again at once when a VM was added or removed. */
+/**
+ * Asks again at once when a VM was added or removed.
+ * @type {(snapshot: Snapshot, place: Place) => unknown}
+ */
 export const discover = (snapshot, place) =>
   whenLoaded(load("DiscoverVms", {}, { key: total(snapshot.vms), reloadMillis: RELOAD_MILLIS }), (found) => list(found, snapshot, place));

@@ -9,7 +9,7 @@ import { call } from "./live.js";
  */
 
 /** @type {(method: string, request: object) => Promise<{answer?: any, problem?: Problem}>} */
-export const send = (method, request) => call(method, request, undefined);
+export const send = (method, request) => call(/** @type {keyof import("./live.js").Answers} */ (method), request);
 
 /** @type {(step: Step) => Promise<Problem | undefined>} */
 const objection = async ({ method, request }) => (await send(method, { ...request, context: { dryRun: true, reason: "preview" } })).problem;

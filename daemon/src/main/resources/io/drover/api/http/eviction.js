@@ -115,7 +115,7 @@ function openDialog(host, { verb, title, hasSuccessor, planner, next }) {
     render(
       html`
         <h2 id="dialog-title">${title}</h2>
-        ${isDone ? nothing : html`<div class="fields" ?inert=${hasBegun}>${fields.map((each) => field(each, {}))}</div>`}
+        ${isDone ? nothing : html`<div class="fields" ?inert=${hasBegun}>${fields.map((each) => field(each))}</div>`}
         ${token ? joinInstructions(token, host) : nothing}
         <section class="preview" aria-live="polite" aria-labelledby="preview" tabindex="0">
           ${hasBegun || next ? nothing : remainingVms(host)}

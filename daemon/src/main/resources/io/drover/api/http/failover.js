@@ -3,36 +3,55 @@ import { html, nothing } from "./lit-html.js";
 import { address, badge, counted, sentence, time } from "./format.js";
 import { redraw } from "./live.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Cause, Failover, Snapshot} from "./live.js" */
+/** @typedef {{node: string, at: string, down: number, text: string, cause: string}} News */
+/** @typedef {Failover & {isToReplicas?: boolean, safeUntil?: string}} OwnFailover */
+
 const SEEN = "drover.seenFailover";
 
-/** A host's VMs that are not protected are no part of its failover. */
+/**
+ * A host's VMs that are not protected are no part of its failover.
+ * @param {Failover} failover
+ */
 const outcome = ({ vms, down }) =>
   down
     ? `${down} of ${counted(vms, "VM")} ${down === 1 ? "is" : "are"} still down`
     : `${counted(vms, "VM")} ${vms === 1 ? "is" : "are"} running again`;
 
+/** @param {{at?: string}} failover */
 export const story = ({ at }) => html`<a href=${address({ view: "incident", at })}>View incident</a>`;
 
+/** @param {{at: string}} failover */
 function dismiss({ at }) {
   localStorage.setItem(SEEN, at);
   redraw();
 }
 
-/** Returns the unfinished failover from a cause's host, if there is one. The cause then tells it, and the banner does not. */
+/**
+ * Returns the unfinished failover from a cause's host, if there is one. The cause then tells it, and the banner does not.
+ * @type {(snapshot: Snapshot, cause: Cause) => Failover | undefined}
+ */
 export const openFailover = ({ failovers }, { kind, subject }) =>
   kind === "node_down" ? failovers.find(({ node, down }) => down && node === subject) : undefined;
 
-/** Returns the latest failover from a node of a Windows cluster. Only the status's news tells of roles, as "HOST@TIME". */
+/**
+ * Returns the latest failover from a node of a Windows cluster. Only the status's news tells of roles, as "HOST@TIME".
+ * @type {(status: api.GetStatusResponse) => News | undefined}
+ */
 function lastInWindows({ news, newsDetails, windowsClusters }) {
   const hosts = windowsClusters.flatMap(({ nodes }) => nodes.map(({ host }) => host));
   return newsDetails
     .map((details, index) => ({ ...details, text: news[index] }))
     .filter(({ kind, nodes }) => kind === "failover" && hosts.includes(nodes[0]))
-    .map(({ subject, nodes, vms, text, cause }) => ({ node: nodes[0], at: subject.split("@").at(-1), down: vms.length, text, cause }))
+    .map(({ subject, nodes, vms, text, cause }) => ({ node: nodes[0], at: subject.replace(/.*@/, ""), down: vms.length, text, cause }))
     .sort((one, other) => Date.parse(other.at) - Date.parse(one.at))[0];
 }
 
-/** The news of a host covers Drover's own VMs too. */
+/**
+ * The news of a host covers Drover's own VMs too.
+ * @type {(snapshot: Snapshot) => News | OwnFailover | undefined}
+ */
 function latest({ failovers: [automatic], replicaFailover, status }) {
   const isLater = replicaFailover && (!automatic || Date.parse(replicaFailover.at) > Date.parse(automatic.at));
   const own = isLater ? { ...replicaFailover, isToReplicas: true } : automatic;
@@ -40,7 +59,10 @@ function latest({ failovers: [automatic], replicaFailover, status }) {
   return news && (!own || own.node === news.node || Date.parse(own.at) < Date.parse(news.at)) ? news : own;
 }
 
-/** The first clause of the news has the numbers, and the others have the names. */
+/**
+ * The first clause of the news has the numbers, and the others have the names.
+ * @param {News} news
+ */
 function newsText({ at, text, cause }) {
   const [numbers, ...names] = text.split("; ");
   const wait = cause === "windows_failover" ? " By default, Windows waits up to four minutes before it fails roles over." : "";
@@ -48,19 +70,22 @@ function newsText({ at, text, cause }) {
     <span class="advice">${names.map(sentence).join(". ")}.${wait}</span></p>`;
 }
 
+/** @param {OwnFailover} failover */
 function recoveryText({ node, at, vms, down, safeUntil }) {
   const recovered = `${down ? `${vms - down} of ` : ""}${counted(vms, "VM")} of ${node} ${vms === 1 ? "was recovered from its replica" : "were recovered from replicas"}`;
   return html`<p><strong>Replica failover:</strong> ${recovered} on ${time(at)}.
     ${safeUntil ? html`Writes after ${time(safeUntil)} may be lost.` : "It is unknown how much data is lost."}</p>`;
 }
 
+/** @param {News | OwnFailover} last */
 function text(last) {
-  if (last.isToReplicas) return recoveryText(last);
-  return last.text
-    ? newsText(last)
+  if ("text" in last) return newsText(last);
+  return last.isToReplicas
+    ? recoveryText(last)
     : html`<p><strong>Failover:</strong> ${last.node} failed on ${time(last.at)}, and ${outcome(last)}.</p>`;
 }
 
+/** @param {Snapshot} snapshot */
 export function banner(snapshot) {
   const last = latest(snapshot);
   const isTold = snapshot.causes.some((cause) => openFailover(snapshot, cause) === last);
@@ -69,10 +94,11 @@ export function banner(snapshot) {
   return html`
     <section class="verdict failover ${last.down ? "bad" : "warn"}" aria-label="Failover">
       ${text(last)}
-      <div class="buttons">${story(last.isToReplicas ? {} : last)} <button @click=${() => dismiss(last)}>Dismiss</button></div>
+      <div class="buttons">${story("isToReplicas" in last ? {} : last)} <button @click=${() => dismiss(last)}>Dismiss</button></div>
     </section>`;
 }
 
+/** @param {Failover} failover */
 export const failoverSummary = (failover) => html`
   <div class="operation">
     <div class="title"><h3>Failover from ${failover.node}</h3> ${failover.down ? badge("Running", "busy") : badge("Completed")}</div>

@@ -2,6 +2,14 @@
 import { html, nothing } from "./lit-html.js";
 import { withoutCommandLine } from "./command-line.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Field} from "./fields.js" */
+/** @import {Counts, Problem, Result} from "./live.js" */
+/** @typedef {{view: string} & Record<string, string | number | undefined>} Destination a place, without its empty parameters */
+/** @typedef {string | {label: string, title: unknown, order?: string}} Head */
+/** @typedef {ReturnType<typeof windowsRoles>[number]} Role */
+
+/** @type {Record<string, string[]>} */
 const MOODS = {
   good: ["Healthy", "Up", "Running", "Completed", "Done"],
   bad: ["NoCoordinator", "Down", "Failed", "Critical", "Fatal", "Error", "DecisionNeeded"],
@@ -9,14 +17,19 @@ const MOODS = {
   idle: ["Off", "Saved", "Waiting", "Cancelled", "Info"],
 };
 
-/** The glossary's terms for the API's values of `care`. */
+/**
+ * The glossary's terms for the API's values of `care`.
+ * @type {Record<string, string>}
+ */
 export const PROTECTION_LEVELS = { Protected: "highly available", Moved: "migration only", Watched: "monitor only" };
 
+/** @param {string} word */
 export const mood = (word) => Object.keys(MOODS).find((name) => MOODS[name].includes(word)) ?? "warn";
 
 /** Turns "NoAutoStart" into "no auto start". */
 export const words = (word = "") => word.replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase();
 
+/** @param {string} text */
 export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Rewords a message from the cluster: its UTC times are in the browser's time zone, and it has no command-line options. */
@@ -25,17 +38,22 @@ export const plain = (text = "") =>
     Number.isNaN(Date.parse(at)) ? at : localTime(new Date(at)),
   );
 
+/** @param {Counts} counts */
 export const total = (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
 
+/** @type {(count: number, noun: string) => string} */
 export const counted = (count, noun) => `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
 
+/** @type {(word: string, kind?: string) => unknown} */
 export const badge = (word, kind = mood(word)) => html`<span class="badge ${kind}">${words(word)}</span>`;
 
+/** @param {number} bytes */
 export function size(bytes) {
   const unit = bytes >= 2 ** 40 ? 40 : bytes >= 2 ** 30 ? 30 : 20;
   return `${Number((bytes / 2 ** unit).toFixed(1))} ${{ 20: "MiB", 30: "GiB", 40: "TiB" }[unit]}`;
 }
 
+/** @param {number | undefined} seconds */
 export function duration(seconds) {
   if (seconds === undefined) return "";
   if (seconds < 1) return `${Math.round(seconds * 1000)} ms`;
@@ -47,30 +65,46 @@ export function duration(seconds) {
 /** The order in which people look for names: web2 before web10, and Ärzte beside Archiv. */
 export const byName = new Intl.Collator(undefined, { numeric: true }).compare;
 
-/** Names the first of `count` things. */
+/**
+ * Names the first of `count` things.
+ * @type {(names: string[], count?: number, most?: number) => string}
+ */
 export function some(names, count = names.length, most = 3) {
   const named = names.slice(0, most);
   return named.join(", ") + (count > named.length ? ` and ${(count - named.length).toLocaleString("en")} more` : "");
 }
 
+/** @type {Record<string, string>} */
 const WAITS = { decision_needed: "DecisionNeeded", host_out_of_service: "WaitingForHost", planned_failover: "PlannedFailover" };
 
-/** A VM that is off although it should run is waiting for something. Only some waits end by themselves. */
+/**
+ * A VM that is off although it should run is waiting for something. Only some waits end by themselves.
+ * @param {api.VmStatus} vm
+ */
 export function stateOf({ state, desired, cause }) {
   const isWaiting = state === "Off" && desired === "Running";
   return isWaiting || cause === "decision_needed" ? (WAITS[cause] ?? "StartPending") : state;
 }
 
-/** Returns a VM's message. For a host that is down, the page has buttons in place of the message's commands. */
+/**
+ * Returns a VM's message. For a host that is down, the page has buttons in place of the message's commands.
+ * @param {api.VmStatus} vm
+ */
 export function noteOf({ state, cause, message }) {
   if (cause === "decision_needed") return "start its host, or fail over to its replica";
   return state === "Unmonitored" && cause === "host_down" ? "its host is down, but it may still run there" : plain(message);
 }
 
-/** Whether a node in this state takes no part in its Windows cluster. A paused node does. */
+/**
+ * Whether a node in this state takes no part in its Windows cluster. A paused node does.
+ * @param {string} state
+ */
 export const isOut = (state) => ["down", "joining", "unknown"].includes(state);
 
-/** Returns the roles of all Windows clusters. The state of one that `isStranded` on a node that is out may be outdated. */
+/**
+ * Returns the roles of all Windows clusters. The state of one that `isStranded` on a node that is out may be outdated.
+ * @param {{windowsClusters: api.WindowsCluster[]}} status
+ */
 export const windowsRoles = ({ windowsClusters }) =>
   windowsClusters.flatMap(({ nodes, roles }) => {
     const out = nodes.filter(({ state }) => isOut(state)).map(({ name }) => name.toLowerCase());
@@ -97,64 +131,100 @@ const PLANNED = new Intl.DateTimeFormat(undefined, {
   timeZoneName: "short",
 });
 
-/** A future time is shown in full, so that a wrong day or time zone is noticed. */
+/**
+ * A future time is shown in full, so that a wrong day or time zone is noticed.
+ * @param {Date} date
+ */
 const localTime = (date) => (date > new Date() ? PLANNED : CLOCK).format(date);
 
+/** @param {string | undefined} at */
 export const time = (at) => (at ? html`<time datetime=${at} title=${at}>${CLOCK.format(new Date(at))}</time>` : nothing);
 
 const CALENDAR = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
 
-/** For a time that may be in another year. */
+/**
+ * For a time that may be in another year.
+ * @param {string} at
+ */
 export const dateAndTime = (at) => html`<time datetime=${at} title=${at}>${CALENDAR.format(new Date(at))}</time>`;
 
+/** @param {Destination} destination */
 export function address({ view, ...query }) {
-  const given = new URLSearchParams(Object.entries(query).filter(([, value]) => value));
+  const given = new URLSearchParams(Object.entries(query).flatMap(([name, value]) => (value ? [[name, String(value)]] : [])));
   return "#" + view + (given.size ? "?" + given : "");
 }
 
+/** @param {string} name */
 export const vmLink = (name) => html`<a href=${address({ view: "vm", name })}>${name}</a>`;
 
+/** @param {string | undefined} name */
 export const hostLink = (name) => (name ? html`<a href=${address({ view: "host", name })}>${name}</a>` : nothing);
 
-/** Draws the entries of an object that have a value. */
+/**
+ * Draws the entries of an object that have a value.
+ * @param {Record<string, unknown>} entries
+ */
 export const facts = (entries) =>
   html`<dl class="card">${Object.entries(entries).map(([name, value]) => (value || value === 0 ? html`<dt>${name}</dt><dd>${value}</dd>` : nothing))}</dl>`;
 
+/** @type {(label: string, options: string[][], chosen: string | number, go: (value: string) => Destination) => unknown} */
 export const select = (label, options, chosen, go) => html`
-  <select aria-label=${label} @change=${(event) => location.replace(address(go(event.target.value)))}>
+  <select aria-label=${label} @change=${(/** @type {{target: HTMLSelectElement}} */ { target }) => location.replace(address(go(target.value)))}>
     ${options.map(([value, text]) => html`<option value=${value} ?selected=${value === String(chosen)}>${text}</option>`)}
   </select>`;
 
-/** Draws a table. Each row is a list of cells. On a narrow screen, each row becomes a list with the heads as its labels. */
-export const table = (label, heads, rows) => html`
+/**
+ * Draws a table. Each row is a list of cells. On a narrow screen, each row becomes a list with the heads as its labels.
+ * @type {(label: string, heads: Head[], rows: unknown[][]) => unknown}
+ */
+export function table(label, heads, rows) {
+  const columns = heads.map((head) => (typeof head === "string" ? { label: head, title: head } : head));
+  return html`
   <div class="table" role="region" aria-label=${label} tabindex="0">
     <table>
-      <thead><tr>${heads.map((head) => html`<th scope="col" aria-sort=${head.order ?? nothing}>${head.title ?? head}</th>`)}</tr></thead>
-      <tbody>${rows.map((cells) => html`<tr>${cells.map((cell, at) => html`<td data-label=${heads[at].label ?? heads[at]}>${cell}</td>`)}</tr>`)}</tbody>
+      <thead><tr>${columns.map(({ order, title }) => html`<th scope="col" aria-sort=${order ?? nothing}>${title}</th>`)}</tr></thead>
+      <tbody>${rows.map((cells) => html`<tr>${cells.map((cell, at) => html`<td data-label=${columns[at].label}>${cell}</td>`)}</tr>`)}</tbody>
     </table>
   </div>`;
+}
 
-/** Draws a section with a heading, and the buttons that belong to all of it. */
+/**
+ * Draws a section with a heading, and the buttons that belong to all of it.
+ * @type {(id: string, heading: string, buttons: unknown, content: unknown) => unknown}
+ */
 export const section = (id, heading, buttons, content) => html`
   <section class="card" aria-labelledby=${id}>
     <div class="title"><h2 id=${id}>${heading}</h2> <div class="buttons">${buttons}</div></div>
     ${content}
   </section>`;
 
-/** Sets the command at the end of an advice apart. */
+/**
+ * Sets the command at the end of an advice apart.
+ * @param {string} text
+ */
 export function withCommand(text) {
   const [, before, command, after] = plain(text).match(/^(.*): (drover [^;,]*)(.*)$/s) ?? [];
   return command ? html`${before}: <code>${command}</code>${after}` : plain(text);
 }
 
-/** Draws commands that have to be run elsewhere. One click selects them all. */
+/**
+ * Draws commands that have to be run elsewhere. One click selects them all.
+ * @param {string} commands
+ */
 export const block = (commands) => html`<pre class="script">${commands}</pre>`;
 
-/** A remedy that is only a command shows something, which the page does too. */
+/**
+ * A remedy that is only a command shows something, which the page does too.
+ * @param {string} remedy
+ */
 export const advice = (remedy) => (remedy.startsWith("drover ") ? "" : remedy);
 
-/** Names a command's option, and the word after it if that is one of its choices, as a dialog's fields do. */
+/**
+ * Names a command's option, and the word after it if that is one of its choices, as a dialog's fields do.
+ * @type {(fields: Field[], option: string, value: string) => string | undefined}
+ */
 function asField(fields, option, value) {
+  /** @param {string} name */
   const dashed = (name) => words(name).replaceAll(" ", "-");
   const field = fields.find(({ name }) => dashed(name) === option);
   if (!field) return undefined;
@@ -162,33 +232,46 @@ function asField(fields, option, value) {
   return choice ? `“${field.label}” set to “${choice[1]}”` : `the option “${field.label}”${value}`;
 }
 
-/** Words an advice for a dialog. */
+/**
+ * Words an advice for a dialog.
+ * @type {(fields: Field[], remedy: string) => unknown}
+ */
 export const inTermsOf = (fields, remedy) => withCommand(withoutCommandLine(remedy, (option, value) => asField(fields, option, value)));
 
+/** @param {Problem} problem */
 export const refusal = (problem) => html`
   <div class="refusal">
     <p><strong>${sentence(plain(problem.what))}:</strong> ${plain(problem.why)}</p>
     ${problem.remedies.filter(advice).map((remedy) => html`<p>${withCommand("To do: " + remedy)}</p>`)}
   </div>`;
 
-/** Draws the result of a query once it is there. */
+/**
+ * Draws the result of a query once it is there.
+ * @type {<Answer>(result: Partial<Result<Answer>>, draw: (answer: Answer) => unknown) => unknown}
+ */
 export const whenLoaded = ({ answer, problem }, draw) =>
   answer ? draw(answer) : problem ? refusal(problem) : html`<p class="muted">Loading…</p>`;
 
 const TYPING_MILLIS = 200;
+/** @type {number | undefined} */
 let typing;
 
-/** Waits for a pause in the typing, because each address opens a stream of its own. */
+/**
+ * Waits for a pause in the typing, because each address opens a stream of its own.
+ * @param {Destination} place
+ */
 function goAfterTyping(place) {
   const from = location.hash;
   clearTimeout(typing);
   typing = setTimeout(() => location.hash === from && location.replace(address(place)), TYPING_MILLIS);
 }
 
+/** @type {(label: string, place: Destination) => unknown} */
 export const filter = (label, place) => html`
   <input type="search" aria-label=${label} placeholder=${label} .defaultValue=${place.filter ?? ""}
-    @input=${(event) => goAfterTyping({ ...place, filter: event.target.value, page: 0 })}>`;
+    @input=${(/** @type {{target: HTMLInputElement}} */ { target }) => goAfterTyping({ ...place, filter: target.value, page: 0 })}>`;
 
+/** @type {(position: {page: number, pages: number}, place: Destination) => unknown} */
 export const pager = ({ page, pages }, place) =>
   pages > 1
     ? html`

@@ -3,6 +3,11 @@ import { html, nothing } from "./lit-html.js";
 import { section, size, whenLoaded } from "./format.js";
 import { load } from "./live.js";
 
+/** @import Plot from "./uplot.js" */
+/** @import * as api from "./api.js" */
+/** @typedef {{at: number, isFailure: boolean}} Mark */
+/** @typedef {{times: number[], values: (number | null)[], most: number, format: (value: number) => string, marks: Mark[]}} Content */
+
 const HEIGHT = 150;
 const RELOAD_MILLIS = 30_000;
 const DAY_SECONDS = 24 * 60 * 60;
@@ -15,15 +20,19 @@ const GAP_SECONDS = 150;
 
 const THEME = matchMedia("(prefers-color-scheme: dark)");
 const CLOCK = new Intl.DateTimeFormat(undefined, { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
+/** @param {number} seconds */
 const clock = (seconds) => CLOCK.format(seconds * 1000);
 
-/** Draws `content`: {times, values, most, format, marks}. The library is fetched when the first graph is shown. */
+/** Draws its `content`. The library is fetched when the first graph is shown. */
 class Graph extends HTMLElement {
-  #content;
+  /** @type {Content} */
+  #content = { times: [], values: [], most: 1, format: String, marks: [] };
+  /** @type {Plot | undefined} */
   #plot;
   #redraw = () => this.#draw();
   #resizes = new ResizeObserver(this.#redraw);
 
+  /** @param {Content} next */
   set content(next) {
     if (JSON.stringify(next) === JSON.stringify(this.#content)) return;
     this.#content = next;
@@ -41,15 +50,17 @@ class Graph extends HTMLElement {
     this.#plot?.destroy();
   }
 
+  /** @param {string} name */
   #colour = (name) => () => getComputedStyle(this).getPropertyValue("--" + name);
 
   async #draw() {
     const { default: Plot } = await import("./uplot.js");
     if (!this.isConnected || !this.clientWidth) return;
     const { times, values, most, format } = this.#content;
-    const last = times.at(-1);
+    const last = times[times.length - 1];
     const line = { stroke: this.#colour("line"), width: 1 };
     const axis = { stroke: this.#colour("muted"), grid: line, ticks: { show: false } };
+    /** @type {Plot.Options} */
     const options = {
       width: this.clientWidth,
       height: HEIGHT,
@@ -67,51 +78,64 @@ class Graph extends HTMLElement {
     this.#plot = new Plot(options, [times, values], this);
   }
 
+  /** @param {Plot} plot */
   #mark(plot) {
     const { ctx, bbox, scales } = plot;
-    for (const { at, isFailure } of this.#content.marks.filter(({ at }) => at >= scales.x.min)) {
+    const { min = -Infinity, max = Infinity } = scales.x;
+    for (const { at, isFailure } of this.#content.marks.filter(({ at }) => at >= min)) {
       ctx.fillStyle = this.#colour(isFailure ? "bad" : "good")();
-      ctx.fillRect(plot.valToPos(Math.min(at, scales.x.max), "x", true) - 1, bbox.top, 2, isFailure ? bbox.height : bbox.height / 4);
+      ctx.fillRect(plot.valToPos(Math.min(at, max), "x", true) - 1, bbox.top, 2, isFailure ? bbox.height : bbox.height / 4);
     }
   }
 
+  /** @param {Plot} plot */
   #tell({ cursor: { idx } }) {
     const { times, values, format } = this.#content;
-    this.dataset.reading = idx === null || values[idx] === null ? "" : `${clock(times[idx])}  ${format(values[idx])}`;
+    this.dataset.reading = idx == null || values[idx] === null ? "" : `${clock(times[idx])}  ${format(values[idx])}`;
   }
 }
 customElements.define("drover-graph", Graph);
 
 const FAILURES = ["vm_lost_its_host", "vm_crashed", "vm_hung", "vm_given_up", "node_fenced", "hardware_fault", "storage_lost"];
 
+/** @param {api.Event[]} events */
 const marksOf = (events) =>
   events
     .filter(({ kind }) => kind === "migration" || FAILURES.includes(kind))
     .map(({ at, kind }) => ({ at: Date.parse(at) / 1000, isFailure: kind !== "migration" }));
 
+/**
+ * @type {(title: string, points: api.LoadPoint[], valueOf: (point: api.LoadPoint) => number, most: number,
+ *   format: Content["format"], marks: Mark[]) => unknown}
+ */
 function graph(title, points, valueOf, most, format, marks) {
+  /** @type {number[]} */
   const times = [];
   const values = [];
   for (const point of points) {
     const at = Date.parse(point.at) / 1000;
-    if (at - times.at(-1) > GAP_SECONDS) {
+    if (at - times[times.length - 1] > GAP_SECONDS) {
       times.push(at - 1);
       values.push(null);
     }
     times.push(at);
     values.push(valueOf(point));
   }
-  const peak = Math.max(...values);
+  const peak = Math.max(...points.map(valueOf));
   return html`
     <div>
-      <h3>${title} <small>${format(values.at(-1))}, peak ${format(peak)}</small></h3>
+      <h3>${title} <small>${format(valueOf(points[points.length - 1]))}, peak ${format(peak)}</small></h3>
       <drover-graph role="img" aria-label="${title} over the last 24 hours" .content=${{ times, values, most: Math.max(most, peak) || 1, format, marks }}></drover-graph>
     </div>`;
 }
 
+/** @param {number} share */
 const percent = (share) => `${Math.round(share * 100)} %`;
 
-/** Draws both graphs of a {node} or a {vm} that has so many processors and bytes. */
+/**
+ * Draws both graphs of a {node} or a {vm} that has so many processors and bytes.
+ * @type {(subject: {node: string} | {vm: string}, cpus: number, memory: number, events?: api.Event[]) => unknown}
+ */
 export const graphs = (subject, cpus, memory, events = []) =>
   section(
     "load",

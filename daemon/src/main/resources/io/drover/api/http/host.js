@@ -26,10 +26,16 @@ import { recovery } from "./replicas.js";
 import { withReasons } from "./windows.js";
 import * as actions from "./actions.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Place, Snapshot} from "./live.js" */
+
 const EVENTS_LISTED = 15;
 const OBSTACLES_OF_A_KIND = 3;
 
-/** The status has only the first obstacles of each kind, and the dry run of a drain has all. */
+/**
+ * The status has only the first obstacles of each kind, and the dry run of a drain has all.
+ * @param {api.NodeStatus} node
+ */
 function staying({ drain }) {
   const parts = drain?.obstacle?.parts ?? [];
   if (parts.length === 0) return nothing;
@@ -46,6 +52,7 @@ function staying({ drain }) {
   ]);
 }
 
+/** @type {(snapshot: Snapshot, place: Place) => unknown} */
 function ownVms(snapshot, place) {
   const status = { ...snapshot.status, vms: withoutRoles(snapshot.status) };
   return status.vms.length || snapshot.pages > 1
@@ -53,6 +60,7 @@ function ownVms(snapshot, place) {
     : nothing;
 }
 
+/** @type {(snapshot: Snapshot, node: api.NodeStatus) => unknown} */
 function roleTable({ status }, { name }) {
   const hosted = rolesOn(status, name);
   if (hosted.length === 0) return nothing;
@@ -71,6 +79,7 @@ function roleTable({ status }, { name }) {
   ]);
 }
 
+/** @param {api.NodeWindowsStatus} windows */
 const inWindows = ({ cluster, node, state, stateInCluster, trouble, refusal, canBeEmptied, mayGoDown }) => ({
   "Windows cluster": cluster,
   "Windows node": node && `${node}, ${stateInCluster || state}`,
@@ -80,6 +89,7 @@ const inWindows = ({ cluster, node, state, stateInCluster, trouble, refusal, can
   "May go down once drained": withReasons(mayGoDown),
 });
 
+/** @param {api.NodeStatus} node */
 const checks = ({ name, probes, faults }) =>
   probes.length + faults.length === 0
     ? nothing
@@ -99,8 +109,10 @@ const checks = ({ name, probes, faults }) =>
         ),
       );
 
+/** @type {Partial<Record<api.ShareState, string>>} */
 const SHARE_MOODS = { Reached: "good", Missing: "bad", Hung: "bad" };
 
+/** @param {api.NodeStatus} node */
 const storage = ({ name, shares }) =>
   shares.length === 0
     ? nothing
@@ -115,6 +127,7 @@ const storage = ({ name, shares }) =>
         ),
       );
 
+/** @type {(snapshot: Snapshot, place: Place) => unknown} */
 export function host(snapshot, place) {
   const [node] = snapshot.status.nodes;
   if (!node) return html`<p class="card">The cluster has no host named ${place.name}.</p>`;
@@ -122,7 +135,7 @@ export function host(snapshot, place) {
   return html`
     <div class="title">
       <h2>${node.name}</h2> ${states(snapshot, node).map(stateBadge)}
-      <div class="buttons">${node.witness ? nothing : hostButtons(snapshot.status, node, node.vms.length)} ${evictionButtons(node)}</div>
+      <div class="buttons">${node.witness ? nothing : hostButtons(snapshot.status, node, node.vms.length > 0)} ${evictionButtons(node)}</div>
     </div>
     <div class="columns">
       <div class="side">

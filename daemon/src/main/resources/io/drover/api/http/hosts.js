@@ -19,20 +19,33 @@ import { recent } from "./operations.js";
 import { nodeMood, windowsCluster } from "./windows.js";
 import * as actions from "./actions.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Role} from "./format.js" */
+/** @import {Place, Snapshot} from "./live.js" */
+/** @typedef {[text: string, mood: string]} State */
+
 const ROLES_LISTED = 24;
+/** @type {Record<string, string>} */
 const ROLE_MOODS = { online: "good", offline: "idle", failed: "bad", pending: "busy" };
 const MOOD_ORDER = ["bad", "warn", "busy", "idle", "good"];
 
+/** @type {(one: string, other: string) => number} */
 const worstFirst = (one, other) => MOOD_ORDER.indexOf(one) - MOOD_ORDER.indexOf(other);
 
-/** Returns the state of a role, and its mood. Windows calls a role online although its VM is paused. */
+/**
+ * Returns the state of a role, and its mood. Windows calls a role online although its VM is paused.
+ * @type {(role: Role, vms: api.VmStatus[]) => State}
+ */
 export function roleState({ name, state, isStranded }, vms) {
   if (isStranded && state !== "offline" && state !== "failed") return ["awaiting failover", "warn"];
   if (state === "online" && vms.some((vm) => vm.name === name && vm.state === "Paused")) return ["paused", "warn"];
   return [state, ROLE_MOODS[state] ?? "warn"];
 }
 
-/** Returns a snapshot's VMs without the monitored roles that a Windows cluster lists, because those are drawn as roles. */
+/**
+ * Returns a snapshot's VMs without the monitored roles that a Windows cluster lists, because those are drawn as roles.
+ * @param {api.GetStatusResponse} status
+ */
 export function withoutRoles(status) {
   const listed = new Set(
     windowsRoles(status)
@@ -42,11 +55,13 @@ export function withoutRoles(status) {
   return status.vms.filter((vm) => !(vm.windowsRole && listed.has(vm.name)));
 }
 
+/** @type {(status: api.GetStatusResponse, node: string) => Role[]} */
 export const rolesOn = (status, node) =>
   windowsRoles(status)
     .filter(({ host }) => host === node)
     .sort((one, other) => byName(one.name, other.name));
 
+/** @type {(role: Role, state: State) => unknown} */
 function roleChip({ name, monitored }, [state, kind]) {
   const content = html`<b>${name}</b> <small>${state}</small>`;
   return html`
@@ -55,21 +70,23 @@ function roleChip({ name, monitored }, [state, kind]) {
     </li>`;
 }
 
+/** @type {(roles: Role[], status: api.GetStatusResponse, node: string) => unknown} */
 function roleList(roles, { vms }, node) {
   if (roles.length === 0) return nothing;
-  const all = roles.map((role) => [role, roleState(role, vms)]);
+  const all = roles.map((role) => ({ role, state: roleState(role, vms) }));
   // Only then, because roles that change places are hard to follow.
-  if (all.length > ROLES_LISTED) all.sort(([, one], [, other]) => worstFirst(one[1], other[1]));
+  if (all.length > ROLES_LISTED) all.sort((one, other) => worstFirst(one.state[1], other.state[1]));
   return html`
     <div class="roles">
       <p class="muted">${counted(roles.length, "Windows role")}</p>
       <ul class="vms">
-        ${all.slice(0, ROLES_LISTED).map((each) => roleChip(...each))}
+        ${all.slice(0, ROLES_LISTED).map(({ role, state }) => roleChip(role, state))}
         ${all.length > ROLES_LISTED ? html`<li class="more"><a href=${address({ view: "host", name: node })}>${all.length - ROLES_LISTED} more</a></li>` : nothing}
       </ul>
     </div>`;
 }
 
+/** @type {(vm: api.VmStatus, isArriving: boolean) => unknown} */
 function chip(vm, isArriving) {
   const state = stateOf(vm);
   const note = vm.move
@@ -87,18 +104,27 @@ function chip(vm, isArriving) {
     </li>`;
 }
 
-/** A VM that should run and can run on one host only stays on that host's card while it is down. */
+/**
+ * A VM that should run and can run on one host only stays on that host's card while it is down.
+ * @param {api.VmStatus} vm
+ */
 const cardOf = (vm) => vm.node || (vm.desired === "Running" && vm.registeredNode) || "";
 
-/** Counts the VMs of a card that are not drawn as roles. Of a long list, the snapshot has only the first. */
+/**
+ * Counts the VMs of a card that are not drawn as roles. Of a long list, the snapshot has only the first.
+ * @type {(snapshot: Snapshot, node: string) => number}
+ */
 function vmCount({ status, hosted }, node) {
+  /** @param {api.VmStatus} vm */
   const isHere = (vm) => cardOf(vm) === node;
   const shown = withoutRoles(status).filter(isHere).length;
   const isCut = hosted[node] > status.vms.filter(isHere).length;
+  /** @param {Role} role */
   const isCounted = ({ monitored, host, state }) => monitored && host && (state === "offline" || state === "failed" ? "" : host) === node;
   return isCut ? Math.max(shown, hosted[node] - windowsRoles(status).filter(isCounted).length) : shown;
 }
 
+/** @type {(snapshot: Snapshot, node: string, ifEmpty: unknown) => unknown} */
 function guests(snapshot, node, ifEmpty) {
   const vms = withoutRoles(snapshot.status);
   const own = vms.filter((vm) => cardOf(vm) === node);
@@ -113,6 +139,7 @@ function guests(snapshot, node, ifEmpty) {
     </ul>`;
 }
 
+/** @param {api.NodeStatus} node */
 function unclustered({ name, state, otherVms }) {
   if (otherVms.length === 0) return nothing;
   const count = counted(otherVms.length, "unclustered VM");
@@ -121,22 +148,32 @@ function unclustered({ name, state, otherVms }) {
     : html`<p><a href=${address({ view: "discover", filter: name })}>${count}</a></p>`;
 }
 
-/** Whether a host is away as a normal part of a rolling update. */
+/**
+ * Whether a host is away as a normal part of a rolling update.
+ * @type {(snapshot: Snapshot, host: string) => boolean}
+ */
 const isUpdating = ({ causes }, host) =>
   causes.some(({ isPlanned, subject, nodes }) => isPlanned && (subject === host || nodes.includes(host)));
 
+/** @type {(snapshot: Snapshot, cluster: api.WindowsCluster) => unknown} */
 const clusterCard = (snapshot, cluster) =>
   windowsCluster(cluster, (host) => isUpdating(snapshot, host), actions.monitorRoles(windowsRoles({ windowsClusters: [cluster] })));
 
+/** @type {(label: string, share: number, text: string) => unknown} */
 const gauge = (label, share, text) => html`
   <div class="gauge"><span>${label}</span><span>${text}</span>
     <progress class=${share > 0.9 ? "warn" : ""} value=${share} aria-label=${label}></progress>
   </div>`;
 
-/** Returns a host's states, the worst first, each with its mood. */
+/**
+ * Returns a host's states, the worst first, each with its mood.
+ * @type {(snapshot: Snapshot, node: api.NodeStatus) => State[]}
+ */
 export function states(snapshot, { name, state, health, faults, drainStatus, windows }) {
   const inWindows = windows && (windows.stateInCluster || windows.state);
+  /** @param {string} kind */
   const calm = (kind) => (isUpdating(snapshot, name) ? "busy" : kind);
+  /** @type {(State | false | "" | undefined)[]} */
   const all = [
     faults.length ? ["hardware fault", "bad"] : health && health !== "Healthy" && [words(health), calm(mood(health))],
     drainStatus === "Failed" && ["drain failed", "warn"],
@@ -144,16 +181,21 @@ export function states(snapshot, { name, state, health, faults, drainStatus, win
     inWindows &&
       inWindows !== "up" &&
       !(inWindows === "down" && state === "Down") && [`${inWindows} in Windows`, calm(nodeMood(inWindows))],
-  ].filter(Boolean);
-  return all.sort(([, one], [, other]) => worstFirst(one, other));
+  ];
+  return all.filter((each) => Array.isArray(each)).sort(([, one], [, other]) => worstFirst(one, other));
 }
 
-/** Draws one of a host's `states`. Unlike `badge`, it keeps the capital letter of Windows. */
+/**
+ * Draws one of a host's `states`. Unlike `badge`, it keeps the capital letter of Windows.
+ * @param {State} state
+ */
 export const stateBadge = ([text, kind]) => (text.includes(" ") ? html`<span class="badge ${kind}">${text}</span>` : badge(text, kind));
 
+/** @type {(status: api.GetStatusResponse, node: api.NodeStatus) => string} */
 export const roles = ({ coordinator }, node) =>
   [node.name === coordinator && "coordinator", node.witness ? "witness" : node.voter && "voter"].filter(Boolean).join(", ");
 
+/** @type {(status: api.GetStatusResponse, node: api.NodeStatus, hasVms: boolean) => unknown} */
 export const hostButtons = ({ coordinator }, node, hasVms) =>
   coordinator
     ? [
@@ -163,6 +205,7 @@ export const hostButtons = ({ coordinator }, node, hasVms) =>
       ]
     : nothing;
 
+/** @type {(snapshot: Snapshot, node: api.NodeStatus) => unknown} */
 function card(snapshot, node) {
   const used = node.memoryTotal - node.memoryAvailable;
   const isReporting = ["Up", "Paused", "Quarantined"].includes(node.state) && node.memoryTotal > 0;
@@ -194,11 +237,12 @@ function card(snapshot, node) {
           : html`
         ${guests(snapshot, node.name, hosted.length ? nothing : html`<p class="empty">${empty}</p>`)}
         ${roleList(hosted, snapshot.status, node.name)} ${unclustered(node)}
-        <div class="buttons">${hostButtons(snapshot.status, node, snapshot.hosted[node.name])}</div>`
+        <div class="buttons">${hostButtons(snapshot.status, node, snapshot.hosted[node.name] > 0)}</div>`
       }
     </article>`;
 }
 
+/** @type {(snapshot: Snapshot, quorum: api.QuorumStatus) => unknown} */
 const votes = (snapshot, quorum) => html`
   <section class="card" aria-labelledby="votes">
     <h2 id="votes">Quorum</h2>
@@ -210,6 +254,7 @@ const votes = (snapshot, quorum) => html`
     ${quorum.change ? html`<p class="muted">Next change: ${quorum.change}</p>` : nothing}
   </section>`;
 
+/** @type {(snapshot: Snapshot, place: Place) => unknown} */
 export function hosts(snapshot, place) {
   const { nodes, quorum, windowsClusters, coordinator } = snapshot.status;
   const latest = recent(snapshot).slice(0, 4);

@@ -4,11 +4,16 @@ import { address, byName, duration, plain, section, sentence, table, time, vmLin
 import { load } from "./live.js";
 import { eventTable } from "./timeline.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Place, Snapshot} from "./live.js" */
+
 const OUTAGES_MAX = 200;
 const MINUTE_MILLIS = 60_000;
 
+/** @type {(label: string, event: api.Event) => unknown} */
 const fact = (label, event) => html`<dt>${label}</dt><dd>${time(event.at)} ${event.subject}: ${plain(event.text)}</dd>`;
 
+/** @param {api.Outage[]} outages */
 const outageTable = (outages) =>
   table(
     "Outages",
@@ -19,6 +24,7 @@ const outageTable = (outages) =>
       .map(({ vm, since, source, length, target }) => [vmLink(vm), time(since), source, target ? duration(length) : "still down", target]),
   );
 
+/** @type {(incident: api.Incident, silentNodes: string[], others: unknown) => unknown} */
 const story = ({ summary, firstSign, proofs, outages, events }, silentNodes, others) => html`
   <div class="side">
     <section class="card" aria-labelledby="summary">
@@ -34,8 +40,10 @@ const story = ({ summary, firstSign, proofs, outages, events }, silentNodes, oth
     <div class="card">${eventTable(events)}</div>
   </div>`;
 
+/** @param {string} at */
 const around = (at) => ({ since: new Date(Date.parse(at) - MINUTE_MILLIS), until: new Date(Date.parse(at) + MINUTE_MILLIS) });
 
+/** @param {api.PastIncident[]} past */
 const list = (past) =>
   section(
     "past",
@@ -48,13 +56,15 @@ const list = (past) =>
     ),
   );
 
+/** @type {(snapshot: Snapshot, place: Place) => unknown} */
 export function incident(snapshot, { at }) {
   const all = load("GetIncident");
+  const past = all.answer?.past ?? [];
   return html`
     <div class="title"><h2>${Date.parse(at) ? html`Incident on ${time(at)}` : "Latest incident"}</h2></div>
     ${whenLoaded(Date.parse(at) ? load("GetIncident", around(at), { slot: "one" }) : all, (answer) =>
       answer.incident
-        ? story(answer.incident, answer.silentNodes, all.answer?.past.length > 1 ? list(all.answer.past) : nothing)
+        ? story(answer.incident, answer.silentNodes, past.length > 1 ? list(past) : nothing)
         : html`<p class="card muted">The event history contains no incident.</p>`,
     )}`;
 }

@@ -3,10 +3,11 @@ import { html, nothing } from "./lit-html.js";
 import { section, table } from "./format.js";
 import { administer } from "./actions.js";
 
+/** @import {IntegrationRecord as Integration} from "./api.js" */
+/** @import {Field} from "./fields.js" */
+
 /**
  * @typedef {Record<string, string>} Values
- * @typedef {{ type: string, name: string, values: { key: string, value: string }[], secretNames: string[] }} Integration
- * @typedef {{ name: string, label: string, type?: string, hint?: string, placeholder?: string, choices?: string[][], oneOf?: string }} Field
  * @typedef {{ noun: string, nameField: Field, fields: Field[], summary: (values: Values) => string }} Kind
  */
 

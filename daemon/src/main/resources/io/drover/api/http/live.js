@@ -1,18 +1,76 @@
 // Everything that talks to an agent: the stream of snapshots, calls, and the move to another agent.
 
+/** @import * as api from "./api.js" */
+
+/**
+ * What an agent streams: a status that is cut down to one view, and totals of the whole. LiveStatus.java makes it.
+ * @typedef {object} Snapshot
+ * @property {api.GetStatusResponse} status
+ * @property {string} name the visitor's
+ * @property {string} role the visitor's
+ * @property {boolean} hasLogin
+ * @property {string[]} others the origins of other agents' pages
+ * @property {Failover[]} failovers
+ * @property {(Failover & {safeUntil?: string}) | null} replicaFailover
+ * @property {Cause[]} causes the first of all `problems`
+ * @property {number} problems
+ * @property {number} guarded
+ * @property {number} recoverable
+ * @property {number} unguarded
+ * @property {number} off
+ * @property {number} outside
+ * @property {number} roles
+ * @property {number} guardedRoles
+ * @property {number} openNodes
+ * @property {Counts} nodes by state
+ * @property {Counts} vms by state
+ * @property {Record<string, Counts>} steps by operation and state
+ * @property {Counts} hosted VMs by host, in the Hosts view
+ * @property {string[]} targets the hosts that take VMs, in a view with the table of VMs
+ * @property {number} matching the items of the view's list, on all `pages`
+ * @property {number} page
+ * @property {number} pages
+ */
+
+/**
+ * A cause of trouble, with all the problems that follow from it.
+ * @typedef {{title: string, isCritical: boolean, isPlanned: boolean, kind: string, cause: string, remedy: string, subject: string,
+ *   toDo: string, why?: string, nodes: string[], vms: string[], vmCount: number, details: string[], count: number}} Cause
+ */
+
+/**
+ * @typedef {{node: string, at: string, vms: number, down: number}} Failover
+ * @typedef {Record<string, number>} Counts
+ * @typedef {{view: string} & Record<string, string>} Place a view and its parameters, as the address names them
+ * @typedef {api.ClusterService & api.AccessService} Answers by method
+ * @typedef {Pick<api.Problem, "what" | "why" | "remedies"> & {kind?: string, code?: string}} Problem
+ */
+
+/**
+ * @template Answer
+ * @typedef {{answer: Answer, problem?: undefined} | {answer?: undefined, problem: Problem}} Result
+ */
+
 /** Longer than an agent takes to give up on a lost coordinator and answer by itself. */
 const SILENCE_MILLIS = 7000;
 const FAILURE_MILLIS = 1500;
 const RELOAD_MILLIS = 2000;
 
-/** The latest snapshot, the view it was made for, and whether the agent has stopped answering. */
+/**
+ * The latest snapshot, the view it was made for, and whether the agent has stopped answering.
+ * @type {{snapshot?: Snapshot, view?: string, isLost: boolean}}
+ */
 export const live = { snapshot: undefined, view: undefined, isLost: false };
 
+/** @type {Map<string, {key: unknown, result: object, at: number}>} */
 const loaded = new Map();
 let changed = () => {};
+/** @type {EventSource | undefined} */
 let stream;
+/** @type {number | undefined} */
 let watchdog;
 
+/** @param {() => void} listener */
 export function onChange(listener) {
   changed = listener;
 }
@@ -20,7 +78,10 @@ export function onChange(listener) {
 /** Draws the page again, after a change that did not come from the agent. */
 export const redraw = () => changed();
 
-/** The agent answers the page's own address with the way to get in. */
+/**
+ * The agent answers the page's own address with the way to get in.
+ * @param {Response} response
+ */
 function leaveIfLoggedOut(response) {
   if (response.status === 401) location.reload();
   return response;
@@ -28,12 +89,16 @@ function leaveIfLoggedOut(response) {
 
 export const logOut = () => fetch("logout", { method: "POST" }).finally(() => location.replace("/"));
 
-/** Asks the agent for the snapshots that a place of the page needs. */
+/**
+ * Asks the agent for the snapshots that a place of the page needs.
+ * @param {Place} place
+ */
 export function follow(place) {
   stream?.close();
   stream = new EventSource("live?" + new URLSearchParams(place));
   let hasFailed = false;
   let hasReopened = false;
+  /** @param {number} millis */
   const expect = (millis) => {
     clearTimeout(watchdog);
     watchdog = setTimeout(() => lose(place), millis);
@@ -52,7 +117,7 @@ export function follow(place) {
   stream.onerror = () => {
     if (!hasFailed) expect(FAILURE_MILLIS);
     // A browser gives up on a stream that is refused, and does not say why.
-    if (stream.readyState === EventSource.CLOSED) fetch("healthz").then(leaveIfLoggedOut, () => {});
+    if (stream?.readyState === EventSource.CLOSED) fetch("healthz").then(leaveIfLoggedOut, () => {});
     hasFailed = true;
   };
   stream.onopen = () => {
@@ -62,10 +127,14 @@ export function follow(place) {
   expect(SILENCE_MILLIS);
 }
 
-/** Goes on at the first other agent that answers, or else keeps trying this one. */
+/**
+ * Goes on at the first other agent that answers, or else keeps trying this one.
+ * @param {Place} place
+ */
 async function lose(place) {
   live.isLost = true;
   changed();
+  /** @param {string} origin */
   const reach = async (origin) => {
     await fetch(origin + "/healthz", { mode: "no-cors", credentials: "include", signal: AbortSignal.timeout(2000) });
     return origin;
@@ -77,7 +146,10 @@ async function lose(place) {
   else follow(place);
 }
 
-/** Calls a method of the API. Resolves to {answer} or {problem}; never rejects. */
+/**
+ * Calls a method of the API. Resolves to {answer} or {problem}; never rejects.
+ * @type {<Method extends keyof Answers>(method: Method, request: object, key?: string) => Promise<Result<Answers[Method]>>}
+ */
 export async function call(method, request, key) {
   try {
     const response = await fetch("api/v1/" + method, {
@@ -85,7 +157,8 @@ export async function call(method, request, key) {
       headers: { "Content-Type": "application/json", ...(key && { "Idempotency-Key": key }) },
       body: JSON.stringify(request),
     }).then(leaveIfLoggedOut);
-    return { [response.ok ? "answer" : "problem"]: await response.json() };
+    const body = await response.json();
+    return response.ok ? { answer: body } : { problem: body };
   } catch {
     return {
       problem: {
@@ -100,10 +173,16 @@ export async function call(method, request, key) {
 /**
  * Returns the last result of a query, and repeats the query in the background if that is old. A view that asks a method
  * twice gives each query a `slot`.
+ * @template {keyof Answers} Method
+ * @param {Method} method
+ * @param {object} [request]
+ * @param {{key?: unknown, reloadMillis?: number, slot?: string}} [options]
+ * @returns {Partial<Result<Answers[Method]>>}
  */
 export function load(method, request = {}, { key = JSON.stringify(request), reloadMillis = RELOAD_MILLIS, slot = "" } = {}) {
-  if (loaded.get(method + slot)?.key !== key) loaded.set(method + slot, { key, result: {}, at: -Infinity });
-  const entry = loaded.get(method + slot);
+  const last = loaded.get(method + slot);
+  const entry = last && last.key === key ? last : { key, result: {}, at: -Infinity };
+  loaded.set(method + slot, entry);
   if (performance.now() - entry.at > reloadMillis) {
     entry.at = Infinity;
     call(method, request).then((result) => {

@@ -1,13 +1,17 @@
 // The page for somebody without credentials. It loads nothing else, because nothing else is served to them.
 
-const form = document.querySelector("form");
-const refusal = document.getElementById("refusal");
+/** @import {Problem} from "./live.js" */
 
+const form = /** @type {HTMLFormElement} */ (document.querySelector("form"));
+const refusal = /** @type {HTMLElement} */ (document.getElementById("refusal"));
+
+/** @param {object} credentials */
 async function logIn(credentials) {
   const request = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(credentials) };
   try {
     const response = await fetch("login", request);
     if (response.ok) return location.pathname === "/" ? location.reload() : location.replace("/");
+    /** @type {Problem} */
     const { why, remedies } = await response.json();
     refusal.textContent = ["Login failed: " + why, ...remedies.map((remedy) => "To do: " + remedy)].join(". ") + ".";
   } catch {
@@ -18,7 +22,7 @@ async function logIn(credentials) {
 
 form.addEventListener("submit", async (event) => {
   event.preventDefault();
-  const button = form.querySelector("button");
+  const button = /** @type {HTMLButtonElement} */ (form.querySelector("button"));
   button.disabled = refusal.hidden = true;
   await logIn(Object.fromEntries(new FormData(form)));
   button.disabled = false;

@@ -4,7 +4,10 @@ import { badge, counted, dateAndTime, duration, hostLink, plain, section, senten
 import { load } from "./live.js";
 import * as actions from "./actions.js";
 
+/** @import * as api from "./api.js" */
+
 const DAY_MILLIS = 24 * 60 * 60 * 1000;
+/** @type {Partial<Record<api.MaintenanceStage, string>>} */
 const STAGES = {
   Waiting: "is waiting to drain",
   Draining: "is draining",
@@ -12,12 +15,19 @@ const STAGES = {
   Returning: "is waiting for the return of",
 };
 
-/** Returns what the run waits for on its current host, or why it has stopped. */
+/**
+ * Returns what the run waits for on its current host, or why it has stopped.
+ * @type {(node: string, lead?: api.MaintenanceLead) => string}
+ */
 const noteOn = (node, lead) => plain(lead?.note.replace(node + ": ", ""));
 
+/** @param {api.TurnReportRecord | undefined} turn */
 const isSkipped = (turn) => turn?.check?.need === "None" && !turn.touched;
 
-/** Says how the run stands, worded to follow "The rolling update"; nothing if it has been over for a day. */
+/**
+ * Says how the run stands, worded to follow "The rolling update"; nothing if it has been over for a day.
+ * @param {api.GetStatusResponse} status
+ */
 export function progress({ at, settings: { maintenance: run, maintenanceLead: lead, updateHistory } }) {
   if (!run) return "";
   const { pending, done, failed, runner, paused, stage, changedAt } = run;
@@ -30,7 +40,7 @@ export function progress({ at, settings: { maintenance: run, maintenanceLead: le
     );
   }
   if (!runner) return `${paused ? "is paused" : "has stopped"}. The next host is ${pending[0]}.`;
-  if (Date.parse(lead?.order?.at) > Date.parse(at)) return html`starts on ${time(lead.order.at)}.`;
+  if (lead?.order?.at && Date.parse(lead.order.at) > Date.parse(at)) return html`starts on ${time(lead.order.at)}.`;
   const counts = `${done.length} of ${done.length + failed.length + pending.length} done`;
   // The other notes tell steps, which the stage tells too.
   const note = noteOn(pending[0], lead);
@@ -38,8 +48,10 @@ export function progress({ at, settings: { maintenance: run, maintenanceLead: le
     ${note.startsWith("waiting") ? html`<span class="advice">${sentence(note)}.</span>` : nothing}`;
 }
 
+/** @type {Record<string, string>} */
 const QUESTIONS = { PendingUpdates: "checking for updates", TestBefore: "starting a test VM", TestAfter: "starting a test VM" };
 
+/** @type {(run: api.MaintenanceRecord, lead: api.MaintenanceLead | undefined, updates: api.HostUpdateRecord[]) => unknown} */
 const hosts = ({ done, failed, pending, stage }, lead, updates) =>
   table(
     "Hosts of the rolling update",
@@ -50,11 +62,12 @@ const hosts = ({ done, failed, pending, stage }, lead, updates) =>
       ...pending.map((node, at) => [
         hostLink(node),
         at === 0 && stage !== "Waiting" ? badge(stage, "busy") : badge("Waiting"),
-        at === 0 ? (QUESTIONS[updates.find((each) => each.node === node)?.turn?.question?.kind] ?? noteOn(node, lead)) : "",
+        at === 0 ? (QUESTIONS[updates.find((each) => each.node === node)?.turn?.question?.kind ?? ""] ?? noteOn(node, lead)) : "",
       ]),
     ],
   );
 
+/** @param {api.TurnReportRecord} turn */
 function installedIn(turn) {
   if (!turn.touched) return isSkipped(turn) ? "nothing; no updates were pending" : "nothing";
   if (!turn.installed) return "not reported by the update command";
@@ -69,7 +82,10 @@ function installedIn(turn) {
     : counted(count, "update");
 }
 
-/** Only a start that worked before the update says something against it. */
+/**
+ * Only a start that worked before the update says something against it.
+ * @param {api.TurnReportRecord} turn
+ */
 function testVmOf({ touched, testBefore, testAfter }) {
   if (!touched) return "";
   if (testAfter?.outcome === "Started") return badge("Started", "good");
@@ -78,8 +94,9 @@ function testVmOf({ touched, testBefore, testAfter }) {
   return html`<span>${hasStarted && testAfter?.outcome === "Failed" ? badge("Failed") : badge("NotChecked", "idle")} ${why}</span>`;
 }
 
+/** @param {api.HostUpdateRecord[]} updates */
 function lastTurns(updates) {
-  const turns = updates.map(({ turn }) => turn).filter((turn) => turn?.endedAt);
+  const turns = updates.flatMap(({ turn }) => (turn?.endedAt ? [{ ...turn, endedAt: turn.endedAt }] : []));
   if (turns.length === 0) return nothing;
   return table(
     "Report of each host's last turn",
@@ -94,6 +111,7 @@ function lastTurns(updates) {
   );
 }
 
+/** @param {api.HostUpdateRecord[]} updates */
 const lastUpdates = (updates) =>
   table(
     "Last update of each host",
@@ -107,9 +125,10 @@ const lastUpdates = (updates) =>
     ]),
   );
 
+/** @type {(run: api.MaintenanceRecord | undefined, settings: Record<string, string>) => unknown} */
 function buttons(run, settings) {
   const setWindow = actions.setWindow(settings["maintenance.window"] ?? "");
-  if (!(run?.pending.length > 0)) return [actions.startMaintenance(settings), setWindow];
+  if (!run?.pending.length) return [actions.startMaintenance(settings), setWindow];
   return [run.paused || !run.runner ? actions.resumeMaintenance() : actions.pauseMaintenance(), actions.cancelMaintenance(), setWindow];
 }
 
@@ -124,7 +143,7 @@ export function maintenance() {
       ${until ? html`No host update starts after ${time(until)}.` : nothing}
       ${nextWindow ? html`The next maintenance window opens on ${time(nextWindow)} (${values["maintenance.window"]}).` : nothing}
     </p>`,
-    run?.pending.length + run?.done.length + run?.failed.length > 0 ? hosts(run, lead, hostUpdates) : nothing,
+    run && run.pending.length + run.done.length + run.failed.length > 0 ? hosts(run, lead, hostUpdates) : nothing,
     hostUpdates.length ? lastUpdates(hostUpdates) : nothing,
     lastTurns(hostUpdates),
   ]);

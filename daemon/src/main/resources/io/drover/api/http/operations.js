@@ -5,19 +5,31 @@ import { failoverSummary } from "./failover.js";
 import { maintenance } from "./maintenance.js";
 import * as actions from "./actions.js";
 
-/** A restart is a start whose step has a source. */
+/** @import * as api from "./api.js" */
+/** @import {Snapshot} from "./live.js" */
+
+/**
+ * A restart is a start whose step has a source.
+ * @param {api.OperationRecord} operation
+ */
 const verb = ({ kind, steps }) => (kind === "Start" && steps?.[0]?.source ? "Restart" : sentence(words(kind)));
 
+/** @param {api.OperationRecord} operation */
 const isOfReplicas = ({ kind }) => kind === "ReplicaFailover" || kind === "ReplicaTest";
 
+/** @param {api.OperationRecord} operation */
 function title(operation) {
   if (isOfReplicas(operation)) return verb(operation);
   return operation.node || operation.vm ? `${verb(operation)} ${operation.node || operation.vm}` : "Balance";
 }
 
-/** "Running" is good news of a VM, but of an operation it only means that it is not over. */
+/**
+ * "Running" is good news of a VM, but of an operation it only means that it is not over.
+ * @param {string} word
+ */
 const state = (word) => badge(word, word === "Running" ? "busy" : mood(word));
 
+/** @type {(snapshot: Snapshot, operation: api.OperationRecord) => unknown} */
 function summary(snapshot, operation) {
   const counts = snapshot.steps[operation.id];
   const done = counts.Done ?? 0;
@@ -30,11 +42,14 @@ function summary(snapshot, operation) {
     </div>`;
 }
 
+/** @type {<Cell>(operation: api.OperationRecord, cell: Cell) => Cell[]} */
 const ifLossy = ({ kind }, cell) => (kind === "ReplicaFailover" ? [cell] : []);
 
+/** @param {api.OperationStep} step */
 const loss = ({ attempts, attemptsPutOff = 0, safeUntil }) =>
   attempts > attemptsPutOff ? (safeUntil ? html`writes after ${time(safeUntil)}` : "unknown") : "";
 
+/** @param {api.OperationRecord} operation */
 const steps = (operation) =>
   table(
     `Steps of ${operation.id}`,
@@ -55,13 +70,19 @@ const steps = (operation) =>
     ]),
   );
 
-/** The steps say why it has failed, unless none of them has. */
+/**
+ * The steps say why it has failed, unless none of them has.
+ * @param {api.OperationRecord} operation
+ */
 function details(operation) {
   const isUntold = operation.state === "Failed" && operation.steps.every((step) => step.state !== "Failed");
   return [isUntold ? html`<p>${sentence(plain(operation.message))}</p>` : nothing, operation.steps.length ? steps(operation) : nothing];
 }
 
-/** Returns the operations and the failovers as {summary, operation}: those that run, and then the newest first. */
+/**
+ * Returns the operations and the failovers: those that run, and then the newest first.
+ * @type {(snapshot: Snapshot) => {summary: () => unknown, operation?: api.OperationRecord}[]}
+ */
 export const recent = (snapshot) =>
   [
     ...snapshot.failovers.map((each) => ({ at: each.at, isOpen: each.down > 0, summary: () => failoverSummary(each) })),
@@ -71,8 +92,9 @@ export const recent = (snapshot) =>
       summary: () => summary(snapshot, operation),
       operation,
     })),
-  ].sort((one, other) => other.isOpen - one.isOpen || Date.parse(other.at) - Date.parse(one.at));
+  ].sort((one, other) => Number(other.isOpen) - Number(one.isOpen) || Date.parse(other.at) - Date.parse(one.at));
 
+/** @param {Snapshot} snapshot */
 export function operations(snapshot) {
   const all = recent(snapshot);
   return html`

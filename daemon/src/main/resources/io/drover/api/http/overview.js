@@ -7,11 +7,22 @@ import { progress } from "./maintenance.js";
 import { failOverButton } from "./replicas.js";
 import * as actions from "./actions.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Destination} from "./format.js" */
+/** @import {Cause, Snapshot} from "./live.js" */
+/** @typedef {Record<string, ((subject: string, cause: Cause) => unknown) | undefined>} Buttons */
+
+/** @type {(text: string, place: Destination) => unknown} */
 const link = (text, place) => html`<a class="button" href=${address(place)}>${text}</a>`;
+/** @param {string} name */
 const openHost = (name) => link(`Open ${name}`, { view: "host", name });
+/** @param {string} name */
 const openVm = (name) => (name ? link(`Open ${name}`, { view: "vm", name }) : link("View VMs", { view: "vms", sort: "-state" }));
 
-/** The buttons for a cause: by its remedy, or else by its kind. Each takes its subject. */
+/**
+ * The buttons for a cause: by its remedy, or else by its kind. Each takes its subject.
+ * @type {Buttons}
+ */
 const BY_REMEDY = {
   arm: actions.arm,
   restore: actions.arm,
@@ -22,6 +33,7 @@ const BY_REMEDY = {
   resume_maintenance: () => [actions.resumeMaintenance(), actions.cancelMaintenance()],
   clear_faults: (node, { vmCount }) => (vmCount ? actions.drain(node) : actions.clearFaults(node)),
 };
+/** @type {Buttons} */
 const BY_KIND = {
   drain_failed: (node) => [link("Remaining VMs", { view: "host", name: node }), actions.drain(node, "Drain again")],
   maintenance_failed: (node) => [openHost(node), actions.resume(node)],
@@ -48,7 +60,10 @@ const BY_KIND = {
   no_spare_room: () => link("View capacity", { view: "capacity" }),
 };
 
-/** What no button can do stays in sight. */
+/**
+ * What no button can do stays in sight.
+ * @type {Record<string, string>}
+ */
 const IN_SIGHT = {
   restart_agent: "Restart its agent, or switch the host off and confirm that it is off.",
   start_host: "Start the host. It rejoins the cluster automatically.",
@@ -73,6 +88,7 @@ const IN_SIGHT = {
   check_signal: "Fix the cause. If Drover misreads a sound cluster, ignore the signal in the settings.",
 };
 
+/** @type {(cause: Cause, hasButton: boolean) => unknown} */
 function nextStep({ kind, cause, remedy, toDo, vmCount }, hasButton) {
   if (kind === "update_missed" && cause === "update_failed")
     return "Fix the host or remove the patch. No rolling update starts until you dismiss this.";
@@ -80,7 +96,10 @@ function nextStep({ kind, cause, remedy, toDo, vmCount }, hasButton) {
   return IN_SIGHT[remedy] ?? (toDo && !hasButton ? withCommand(sentence(toDo)) : "");
 }
 
-/** Returns why the first VM waits, why a drain has left it, or why the first host was not updated. */
+/**
+ * Returns why the first VM waits, why a drain has left it, or why the first host was not updated.
+ * @type {(cause: Cause, status: api.GetStatusResponse) => string | undefined}
+ */
 function reason({ kind, subject, why, details }, { operations }) {
   if (kind === "update_missed" || kind === "conflicting_copy") return details[0];
   if (kind === "windows_cluster_degraded" && details.length === 1) return sentence(details[0]);
@@ -89,7 +108,10 @@ function reason({ kind, subject, why, details }, { operations }) {
   return left ? `${left.vm} was not migrated: ${left.message}` : why;
 }
 
-/** Warns if a cause's host has taken the last spare vote with it. */
+/**
+ * Warns if a cause's host has taken the last spare vote with it.
+ * @type {(cause: Cause, status: api.GetStatusResponse) => string}
+ */
 const lastVote = ({ subject }, { quorum }) =>
   quorum?.spare === 0 && !quorum.unneeded && quorum.voters.some(({ node, alive }) => node === subject && !alive)
     ? " If one more voter fails, the cluster loses quorum."
@@ -97,10 +119,16 @@ const lastVote = ({ subject }, { quorum }) =>
 
 const isBrief = () => live.view !== "hosts";
 
-/** Nobody has to act on a normal part of a rolling update or a planned failover. */
+/**
+ * Nobody has to act on a normal part of a rolling update or a planned failover.
+ * @param {Cause} cause
+ */
 const plannedLine = ({ title }) => html`<li><span>${badge("planned", "busy")} ${title}</span></li>`;
 
-/** The worst problem is the headline. Outside the Hosts view, all but its title and buttons is folded away. */
+/**
+ * The worst problem is the headline. Outside the Hosts view, all but its title and buttons is folded away.
+ * @type {(cause: Cause, snapshot: Snapshot, isHeadline: boolean) => unknown}
+ */
 function line(cause, snapshot, isHeadline) {
   const { title, isCritical, kind, remedy, subject, toDo, vms, vmCount, details, count } = cause;
   const why = reason(cause, snapshot.status);
@@ -110,7 +138,7 @@ function line(cause, snapshot, isHeadline) {
   const affected = vmCount && vms[0] !== subject ? `Affects ${some(vms, Math.max(vmCount, failover?.down ?? 0))}. ` : "";
   const explanation = [
     why ? html`<span class="advice">${withCommand(why)}.</span>` : nothing,
-    html`<span class="advice">${affected}${nextStep(cause, buttons)}${lastVote(cause, snapshot.status)}</span>`,
+    html`<span class="advice">${affected}${nextStep(cause, Boolean(buttons))}${lastVote(cause, snapshot.status)}</span>`,
   ];
   return html`
     <li>
@@ -128,20 +156,29 @@ function line(cause, snapshot, isHeadline) {
     </li>`;
 }
 
+/** @param {Snapshot} snapshot */
 function protection({ guarded, recoverable, unguarded, off, roles, guardedRoles }) {
+  /** @type {([count: number, kind: string] | 0 | false)[]} */
   const kinds = [
     (guarded || !recoverable) && [guarded, "highly available"],
     recoverable && [recoverable, recoverable === 1 ? "recoverable from its replica" : "recoverable from replicas"],
     unguarded && [unguarded, "without failover"],
     off && [off, "off"],
-  ].filter(Boolean);
-  const own = kinds.map(([count, kind], at) => `${at ? count.toLocaleString("en") : counted(count, "VM")} ${kind}`).join(", ") + ".";
+  ];
+  const own =
+    kinds
+      .filter((each) => Array.isArray(each))
+      .map(([count, kind], at) => `${at ? count.toLocaleString("en") : counted(count, "VM")} ${kind}`)
+      .join(", ") + ".";
   if (!roles) return own;
   const others = guarded || recoverable ? own : unguarded ? `${counted(unguarded, "other VM")} without failover.` : "";
   return `${guardedRoles === roles ? "" : guardedRoles.toLocaleString("en") + " of "}${counted(roles, "role")} protected by Windows. ${others}`.trim();
 }
 
-/** Returns the mood and a sentence, and the cause that is the headline in place of that sentence, if there is one. */
+/**
+ * Returns the mood and a sentence, and the cause that is the headline in place of that sentence, if there is one.
+ * @type {(snapshot: Snapshot) => [mood: string, text: string, headline?: Cause]}
+ */
 function verdict(snapshot) {
   const { status, problems, guarded, recoverable, unguarded, roles, causes } = snapshot;
   const unplanned = causes.filter(({ isPlanned }) => !isPlanned);
@@ -164,7 +201,9 @@ function verdict(snapshot) {
   return ["good", `No problems. ${protection(snapshot)}`];
 }
 
+/** @param {Snapshot} snapshot */
 function figures({ status, nodes, vms, outside, openNodes }) {
+  /** @type {(count: number, all: number, noun: string) => string} */
   const part = (count, all, noun) => (count === all ? "" : `${count.toLocaleString("en")} of `) + counted(all, noun);
   const roles = windowsRoles(status);
   const online = roles.filter(({ state, isStranded }) => state === "online" && !isStranded);
@@ -181,13 +220,17 @@ function figures({ status, nodes, vms, outside, openNodes }) {
     </p>`;
 }
 
-/** Advice is collapsed where it would push problems off a small screen, and outside the Hosts view. */
+/**
+ * Advice is collapsed where it would push problems off a small screen, and outside the Hosts view.
+ * @param {Snapshot} snapshot
+ */
 const adviceList = ({ status, problems }) => html`
   <details id="advice" ?open=${!problems && !isBrief()}>
     <summary>Advice (${status.advice.length})</summary>
     ${status.advice.map((text) => html`<p class="advice">${withCommand(sentence(text))}</p>`)}
   </details>`;
 
+/** @type {(snapshot: Snapshot, headline?: Cause) => unknown} */
 function problemList(snapshot, headline) {
   const { problems, causes } = snapshot;
   const all = headline ? [headline, ...causes.filter((cause) => cause !== headline)] : causes;
@@ -199,6 +242,7 @@ function problemList(snapshot, headline) {
     </ul>`;
 }
 
+/** @param {Snapshot} snapshot */
 export function overview(snapshot) {
   const { status, problems, causes } = snapshot;
   const [mood, text, headline] = verdict(snapshot);
@@ -213,6 +257,6 @@ export function overview(snapshot) {
       </div>
       ${update && !(isBrief() && headline) ? html`<p id="rolling-update">The <a href="#operations">rolling update</a> ${update}</p>` : nothing}
       ${problems && !headline && !isBrief() ? problemList(snapshot) : nothing}
-      ${status.advice.length && ["hosts", "operations"].includes(live.view) ? adviceList(snapshot) : nothing}
+      ${status.advice.length && ["hosts", "operations"].includes(live.view ?? "") ? adviceList(snapshot) : nothing}
     </section>`;
 }

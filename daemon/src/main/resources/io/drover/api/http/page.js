@@ -18,7 +18,12 @@ import { capacity } from "./capacity.js";
 import { settings } from "./settings.js";
 import { banner } from "./failover.js";
 
-/** No element may have one of these names as its id, or the browser would scroll there, past the problems. */
+/** @import {Place, Snapshot} from "./live.js" */
+
+/**
+ * No element may have one of these names as its id, or the browser would scroll there, past the problems.
+ * @type {Record<string, (snapshot: Snapshot, place: Place) => unknown>}
+ */
 const VIEWS = { hosts, host, vms, vm, discover, operations, placement, capacity, availability, timeline, incident, settings };
 const TABS = {
   hosts: "Hosts",
@@ -33,11 +38,13 @@ const TABS = {
   settings: "Settings",
 };
 
+/** @type {() => Place} */
 function place() {
   const [name, query] = location.hash.slice(1).split("?");
   return { view: Object.hasOwn(VIEWS, name) ? name : "hosts", ...Object.fromEntries(new URLSearchParams(query)) };
 }
 
+/** @param {Snapshot} snapshot */
 const visitor = ({ name, role, hasLogin }) => html`
   <p class="visitor"><span><b>${name}</b> <small>${role}</small></span> ${hasLogin ? html`<button @click=${logOut}>Log out</button>` : nothing}</p>`;
 
@@ -65,7 +72,7 @@ function draw() {
     <footer>
       <a href="status.json">status.json</a> <a href="metrics">Metrics</a> <a href="api/v1/openapi.json">API</a>
     </footer>`,
-    document.getElementById("page"),
+    /** @type {HTMLElement} */ (document.getElementById("page")),
   );
 }
 

@@ -5,8 +5,13 @@ import { listed } from "./fields.js";
 import { load } from "./live.js";
 import * as actions from "./actions.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Place, Snapshot} from "./live.js" */
+
+/** @type {(label: string, heads: string[], rows: unknown[][], whenEmpty: string) => unknown} */
 const list = (label, heads, rows, whenEmpty) => (rows.length ? table(label, heads, rows) : html`<p class="muted">${whenEmpty}</p>`);
 
+/** @param {api.RuleStatus} status */
 const ruleRow = ({ rule, holds, where, why }) => [
   rule.name,
   [words(rule.kind), ["Rack", "Site"].includes(rule.scope) && "by " + words(rule.scope), rule.enforced && "enforced"]
@@ -17,6 +22,7 @@ const ruleRow = ({ rule, holds, where, why }) => [
   actions.removeRule(rule.name),
 ];
 
+/** @param {api.Rack} rack */
 const rackRow = (rack) => [
   rack.name,
   rack.site,
@@ -24,8 +30,10 @@ const rackRow = (rack) => [
   html`<div class="buttons">${actions.setRack(rack)} ${actions.removeRack(rack.name)}</div>`,
 ];
 
+/** @param {api.VmStatus} vm */
 const orderRow = (vm) => [vmLink(vm.name), listed(vm.spec.startAfter), actions.setStartOrder(vm)];
 
+/** @type {(snapshot: Snapshot, place: Place) => unknown} */
 export const placement = (snapshot, place) =>
   whenLoaded(load("GetConfig"), ({ rules, racks }) => [
     section(

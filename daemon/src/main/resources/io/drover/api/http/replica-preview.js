@@ -2,11 +2,7 @@
 import { html, nothing } from "./lit-html.js";
 import { advice, badge, dateAndTime, duration, plain, table, time, vmLink, withCommand } from "./format.js";
 
-/**
- * @typedef {{kind: string, node: string, why: string, remedy: string}} Obstacle
- * @typedef {{vm: string, target: string, copyAge?: number, safeUntil?: string, lastTest?: {at: string, passed: boolean},
- *   obstacles: Obstacle[], warnings: string[]}} Recovery
- */
+/** @import {Obstacle, ReplicaRecovery as Recovery} from "./api.js" */
 
 /** @param {Recovery} recovery */
 export const isPossible = ({ obstacles }) => obstacles.length === 0;

@@ -6,8 +6,9 @@ import { ask } from "./dialog.js";
 import { confirmPowerOff, isLost } from "./eviction.js";
 import { failoverPreview, isPossible, readiness, testPreview, toDo } from "./replica-preview.js";
 
+/** @import {Action} from "./dialog.js" */
 /** @import {Host} from "./eviction-plan.js" */
-/** @import {Obstacle, Recovery} from "./replica-preview.js" */
+/** @import {Obstacle, ReplicaRecovery as Recovery} from "./api.js" */
 /** @typedef {{node: string} | {vms: [string]}} Scope */
 /** @typedef {{replicas: Recovery[]}} Answer */
 
@@ -27,6 +28,7 @@ export function failOverButton(scope) {
       ? html`<p>To do: make sure that ${obstacle.node} is powered off and will stay off.</p>
           <button type="button" @click=${() => confirmPowerOff(obstacle.node, () => ask(action))}>Confirm power-off</button>`
       : toDo(obstacle);
+  /** @type {Action} */
   const action = {
     ...forScope(scope),
     verb: "Fail over",

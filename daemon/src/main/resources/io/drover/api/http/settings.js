@@ -7,8 +7,13 @@ import { integrations } from "./integrations.js";
 import { save, today } from "./save.js";
 import * as actions from "./actions.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Snapshot} from "./live.js" */
+
+/** @type {unknown} */
 let backupNews = nothing;
 
+/** @param {string} cluster */
 async function backUp(cluster) {
   const { answer, problem } = await call("GetBackup", {});
   if (answer) save(`${cluster}-${today()}.backup`, "text/plain", answer.text);
@@ -16,6 +21,7 @@ async function backUp(cluster) {
   redraw();
 }
 
+/** @param {api.GetStatusResponse} status */
 const backup = ({ cluster }) =>
   section(
     "backup",
@@ -35,9 +41,12 @@ const GROUPS = {
   lease: "Leases",
 };
 
+/** @param {api.Setting} setting */
 const groupOf = ({ name }) => (Object.hasOwn(GROUPS, name.split(".")[0]) ? name.split(".")[0] : "");
 
+/** @param {api.Setting} setting */
 function settingRow(setting) {
+  /** @param {string} value */
   const shown = (value) => (setting.choices.length ? choiceText(value) : value || "none");
   return [
     html`${setting.label || setting.name}<small class="lines">${setting.name}</small>`,
@@ -49,7 +58,10 @@ function settingRow(setting) {
   ];
 }
 
-/** Most clusters keep the defaults, so only the settings of rolling updates are unfolded. */
+/**
+ * Most clusters keep the defaults, so only the settings of rolling updates are unfolded.
+ * @param {api.GetConfigResponse} config
+ */
 const groups = ({ settings }) =>
   Object.entries(GROUPS).map(([group, title]) => {
     const own = settings.filter((setting) => groupOf(setting) === group);
@@ -62,6 +74,7 @@ const groups = ({ settings }) =>
       </details>`;
   });
 
+/** @param {Snapshot} snapshot */
 export function settings(snapshot) {
   const isArmed = !snapshot.status.settings.failover?.disarmed;
   return html`

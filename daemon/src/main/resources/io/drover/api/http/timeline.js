@@ -4,6 +4,9 @@ import { address, badge, counted, filter, mood, pager, plain, refusal, select, t
 import { call, load, redraw } from "./live.js";
 import { csv, save, today } from "./save.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Place, Snapshot} from "./live.js" */
+
 const DAY_MILLIS = 24 * 60 * 60 * 1000;
 const PERIODS = { 1: "Last 24 hours", 7: "Last 7 days", 30: "Last 30 days", 365: "Last 365 days" };
 const LEVELS = { Info: "All events", Warning: "Warnings and errors", Error: "Errors" };
@@ -12,13 +15,20 @@ const LOADED_MAX = 2000;
 const ROWS = 100;
 const SEVERITIES = Object.keys(LEVELS);
 
+/** @type {unknown} */
 let exportNews = nothing;
 
-/** Both hosts of a move tell how it has ended. */
+/**
+ * Both hosts of a move tell how it has ended.
+ * @type {(event: api.Event, before?: api.Event) => boolean}
+ */
 const isEcho = (event, before) =>
   event.subject === before?.subject && event.text === before.text && Date.parse(event.at) - Date.parse(before.at) < 1000;
 
-/** Lists events, newest first. */
+/**
+ * Lists events, newest first.
+ * @param {api.Event[]} events
+ */
 export const eventTable = (events) =>
   events.length === 0
     ? html`<p class="muted">No events.</p>`
@@ -36,7 +46,10 @@ export const eventTable = (events) =>
           ]),
       );
 
-/** A bar has the colour of its worst event. */
+/**
+ * A bar has the colour of its worst event.
+ * @type {(events: api.Event[], from: number, days: number) => unknown}
+ */
 function chart(events, from, days) {
   const bars = Array.from({ length: BARS }, () => ({ count: 0, worst: 0 }));
   for (const event of events) {
@@ -56,10 +69,16 @@ function chart(events, from, days) {
     <p class="axis muted"><span>${days === 1 ? "24 hours" : days + " days"} ago</span><span>now</span></p>`;
 }
 
-/** Saves all events of a query. An answer has only the newest, so it asks again for those before them. */
+/**
+ * Saves all events of a query. An answer has only the newest, so it asks again for those before them.
+ * @type {(cluster: string, query: object) => Promise<void>}
+ */
 async function exportAll(cluster, query) {
+  /** @type {Map<string, api.Event>} */
   const found = new Map();
-  for (let until, before = -1; found.size > before;) {
+  /** @type {Date | undefined} */
+  let until;
+  for (let before = -1; found.size > before;) {
     before = found.size;
     const { answer, problem } = await call("ListEvents", { ...query, until });
     exportNews = answer ? html`<p role="status">Exporting: ${counted(found.size, "event")}</p>` : refusal(problem);
@@ -77,6 +96,7 @@ async function exportAll(cluster, query) {
   redraw();
 }
 
+/** @type {(events: api.Event[], place: Place) => unknown} */
 function list(events, place) {
   const pages = Math.ceil(events.length / ROWS);
   const page = Math.max(0, Math.min(Number(place.page) || 0, pages - 1));
@@ -87,6 +107,7 @@ function list(events, place) {
     ${hasOlder ? html`<p class="pager"><a href=${address({ ...place, page: 0, before: events[0].at })}>Older events</a></p>` : nothing}`;
 }
 
+/** @type {(snapshot: Snapshot, place: Place) => unknown} */
 export function timeline({ status }, place) {
   const days = Object.hasOwn(PERIODS, place.days) ? Number(place.days) : 1;
   const from = Date.parse(status.at ?? new Date().toISOString()) - days * DAY_MILLIS;

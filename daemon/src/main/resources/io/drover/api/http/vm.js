@@ -27,20 +27,27 @@ import { lastCopy, manualFailover, replicationHealth, vmSettings } from "./vms.j
 import { recovery } from "./replicas.js";
 import * as actions from "./actions.js";
 
+/** @import * as api from "./api.js" */
+/** @import {Place, Snapshot} from "./live.js" */
+
 const HOSTS_LISTED = 50;
 const EVENTS_LISTED = 30;
 const GUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
+/** @param {string[]} texts */
 const lines = (texts) => texts.length > 0 && texts.map((text) => html`<div>${text}</div>`);
 
+/** @param {api.VmSpec} spec */
 const needs = ({ traits }) =>
   (traits?.needs ?? []).filter(({ values }) => values.length).map(({ kind, values }) => `${words(kind)} ${values.join(" or ")}`);
 
+/** @param {api.FailoverEstimate} estimate */
 function failoverTime({ total, known, unknownWaits }) {
   const estimated = known < 120 ? `${Math.ceil(known)} s` : duration(known);
   return total ? `about ${estimated}` : `unknown: ${estimated} plus the wait for ${unknownWaits.join(" and ").replaceAll("_", " ")}`;
 }
 
+/** @type {(vm: api.VmStatus, live?: Partial<api.VmStatus>) => unknown} */
 function about(vm, { failover, protection } = {}) {
   const move = vm.lastMigration;
   return facts({
@@ -68,6 +75,7 @@ function about(vm, { failover, protection } = {}) {
   });
 }
 
+/** @param {Pick<api.ExplainVmResponse, "vm" | "candidates">} explained */
 const controls = ({ vm, candidates }) => [
   vm.node
     ? actions.migrate(
@@ -80,13 +88,17 @@ const controls = ({ vm, candidates }) => [
   vm.desired === "Running" ? actions.stop([vm]) : nothing,
 ];
 
-/** Only Windows starts and stops its roles. */
+/**
+ * Only Windows starts and stops its roles.
+ * @param {api.ExplainVmResponse} explained
+ */
 const buttons = ({ vm, candidates, settings }) => [
   vm.windowsRole ? (vm.node ? actions.migrateRole(vm) : nothing) : controls({ vm, candidates }),
   actions.setVms([vm], vmSettings(), Object.fromEntries(settings.map(({ key, value }) => [key, value]))),
   actions.removeVms([vm]),
 ];
 
+/** @param {api.ExplainVmResponse} explained */
 const why = ({ vm, sentences, candidates }) =>
   section("why", "Placement", nothing, [
     sentences.map((text) => html`<p>${withCommand(text.startsWith(vm.name) ? text : sentence(text))}.</p>`),
@@ -100,9 +112,13 @@ const why = ({ vm, sentences, candidates }) =>
         ),
   ]);
 
+/** @param {api.HostScript} script */
 const script = ({ host, lines }) => html`<p>In PowerShell on ${host}:</p>${block(lines.join("\n"))}`;
 
-/** A remedy with scripts ends with the command that prints them, which the page leaves out. */
+/**
+ * A remedy with scripts ends with the command that prints them, which the page leaves out.
+ * @param {api.ReplicationStatus | undefined} status
+ */
 function replication(status) {
   if (!status) return nothing;
   const { role, state, peer, interval, findings } = status;
@@ -119,10 +135,13 @@ function replication(status) {
   ]);
 }
 
-/** Only Hyper-V knows a VM by a GUID. Unlike a name, that needs no quoting in any shell. */
+/**
+ * Only Hyper-V knows a VM by a GUID. Unlike a name, that needs no quoting in any shell.
+ * @type {(vm: api.VmStatus, host?: api.NodeStatus) => unknown}
+ */
 function vmConsole({ name, spec: { hypervisorId } }, host) {
   const address = /^([\w.-]+|\[[0-9a-f:.]+\]):\d+$/i.exec(host?.grpcAddress ?? "")?.[1];
-  if (!address || !GUID.test(hypervisorId)) return nothing;
+  if (!host || !address || !GUID.test(hypervisorId)) return nothing;
   const settings = [`full address:s:${address}`, "server port:i:2179", `pcb:s:${hypervisorId}`, "negotiate security layer:i:0", ""];
   const download = () => save(`${name}.rdp`, "application/x-rdp", settings.join("\r\n"));
   return section(
@@ -134,6 +153,7 @@ function vmConsole({ name, spec: { hypervisorId } }, host) {
   );
 }
 
+/** @type {(snapshot: Snapshot, place: Place) => unknown} */
 export const vm = (snapshot, { name = "" }) =>
   whenLoaded(load("ExplainVm", { vm: name }), (explained) => {
     const { vm } = explained;

@@ -22,8 +22,13 @@ import { load } from "./live.js";
 import { choice } from "./choosing.js";
 import * as actions from "./actions.js";
 
-const chosen = choice((vm) => vm.name);
+/** @import * as api from "./api.js" */
+/** @import {Head} from "./format.js" */
+/** @import {Place, Snapshot} from "./live.js" */
 
+const chosen = choice((/** @type {api.VmStatus} */ vm) => vm.name);
+
+/** @type {Record<string, [label: string, cell: (vm: api.VmStatus) => unknown]>} */
 const COLUMNS = {
   name: ["VM", (vm) => html`<span class="named">${actions.may("operator") ? chosen.box(vm) : nothing}${vmLink(vm.name)}</span>`],
   state: ["State", (vm) => badge(stateOf(vm))],
@@ -33,6 +38,7 @@ const COLUMNS = {
   priority: ["Priority", (vm) => words(vm.priority)],
 };
 
+/** @type {(column: string, place: Place) => Head} */
 function head(column, place) {
   const sort = place.sort ?? "name";
   const [label] = COLUMNS[column];
@@ -43,30 +49,41 @@ function head(column, place) {
   };
 }
 
+/** @param {api.VmStatus} vm */
 function note(vm) {
   if (vm.move) return `to ${vm.move.target}, ${vm.move.percent} %`;
   const text = noteOf(vm) || (vm.protection !== "replica" && plain(vm.failover?.why));
   return text ? withCommand(text) : nothing;
 }
 
-/** Says whether a VM that does not fail over automatically could be failed over to its replica. */
+/**
+ * Says whether a VM that does not fail over automatically could be failed over to its replica.
+ * @param {{protection?: string}} vm
+ */
 export const manualFailover = ({ protection }) => (protection === "replica" ? "manually, to its replica" : badge("no", "warn"));
 
+/** @param {api.VmStatus} vm */
 function failover(vm) {
   const { possible, byWindows, notChecked, target } = vm.failover ?? {};
   if (possible) return byWindows ? "by Windows" : "to " + target;
   return notChecked ? badge("not checked", "idle") : vm.failover && manualFailover(vm);
 }
 
+/** @param {api.ReplicationStatus} replication */
 export const replicationHealth = ({ health }) => badge(health, { ok: "good", failing: "bad" }[health] ?? "warn");
 
+/** @param {api.ReplicationStatus} replication */
 export const lastCopy = ({ age }) => (typeof age === "number" ? `${duration(age)} ago` : "");
 
+/** @param {api.VmStatus} vm */
 const replica = ({ replication }) => replication && html`<span>${replicationHealth(replication)} ${lastCopy(replication)}</span>`;
 
 export const vmSettings = () => load("GetConfig").answer?.vmSettings ?? [];
 
-/** Only Windows starts, stops and moves its roles. */
+/**
+ * Only Windows starts, stops and moves its roles.
+ * @type {(hosts: string[]) => (vms: api.VmStatus[]) => unknown}
+ */
 const buttons = (hosts) => (vms) => {
   const own = vms.filter((vm) => !vm.windowsRole);
   return [
@@ -76,9 +93,13 @@ const buttons = (hosts) => (vms) => {
   ];
 };
 
-/** Draws a snapshot's VMs, without the column that is named. */
+/**
+ * Draws a snapshot's VMs, without the column that is named.
+ * @type {(snapshot: Snapshot, place: Place, without?: string) => unknown}
+ */
 export function vmTable({ status, targets }, place, without) {
   const columns = Object.keys(COLUMNS).filter((column) => column !== without);
+  /** @type {<Cell>(cell: Cell) => Cell[]} */
   const ifReplicated = (cell) => (status.vms.some((vm) => vm.replication) ? [cell] : []);
   return [
     actions.may("operator") ? chosen.bar(status.vms, buttons(targets)) : nothing,
@@ -90,6 +111,7 @@ export function vmTable({ status, targets }, place, without) {
   ];
 }
 
+/** @param {Snapshot} snapshot */
 function unmonitoredRoles({ status }) {
   const roles = windowsRoles(status).filter(({ monitored, host }) => !monitored && host);
   if (roles.length === 0) return nothing;
@@ -100,6 +122,7 @@ function unmonitoredRoles({ status }) {
     </div></div>`;
 }
 
+/** @type {(snapshot: Snapshot, place: Place) => unknown} */
 export const vms = (snapshot, place) => html`
   <div class="title">
     <h2>${counted(snapshot.matching, "VM")}</h2>

@@ -1,6 +1,6 @@
 // Converts between the setting maintenance.window and the fields of its dialog.
 
-/** @typedef {{week: string, day: string, daysLater: string, from: string, until: string, zone: string}} WindowForm */
+/** @import {Form} from "./dialog.js" */
 
 const WEEKS = ["1st", "2nd", "3rd", "4th", "last"];
 const DAYS = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
@@ -42,7 +42,7 @@ export function windowFields(stored) {
 
 /**
  * Returns the setting's value for a form.
- * @param {WindowForm} form
+ * @param {Form} form
  */
 export function windowText({ week, day, daysLater, from, until, zone }) {
   return week === "never" ? "" : `${week} ${day}${daysLater === "0" ? "" : "+" + daysLater} ${from}-${until} ${zone}`.trim();

@@ -2,18 +2,7 @@
 import { html, nothing } from "./lit-html.js";
 import { badge, isOut, sentence, size, table } from "./format.js";
 
-/**
- * @typedef {object} Part a WindowsClusterPart of the API
- * @property {string} kind
- * @property {string} name
- * @property {string} state
- * @property {string} host
- * @property {number} usedBytes
- * @property {number} totalBytes
- *
- * @typedef {{ name: string, nodes: Part[], volumes: Part[], others: Part[], notices: string[] }} Cluster
- * @typedef {{ answer: string, reasons: string[] }} Ruling
- */
+/** @import {WindowsCluster as Cluster, WindowsClusterPart as Part, WindowsNodeLoss, WindowsRuling as Ruling} from "./api.js" */
 
 /** @type {Record<string, string>} Any other state is a warning. */
 const PART_MOODS = {
@@ -113,7 +102,7 @@ const answer = ({ answer }) => badge(answer, ANSWER_MOODS[answer] ?? "idle");
  */
 export const withReasons = (ruling) => ruling && html`${answer(ruling)} ${ruling.reasons.join("; ")}`;
 
-/** @param {{ node: string, roles: number, memory: number, failOver: Ruling }[]} losses */
+/** @param {WindowsNodeLoss[]} losses */
 export const nodeLosses = (losses) =>
   table(
     "Failures of Windows nodes",
