@@ -4,6 +4,9 @@ import io.drover.coordination.codec.Enums;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
+import io.drover.model.remedy.Remedy;
+import io.drover.platform.messages.RemedyMessages;
+import io.drover.platform.messages.RemedyText;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -56,9 +59,13 @@ public final class ProblemTrailer {
                 problem.code(),
                 shortened(problem.what(), WHAT_BYTES),
                 shortened(problem.why(), WHY_BYTES),
-                problem.remedies().stream()
-                        .map(remedy -> shortened(remedy, WHAT_BYTES))
-                        .toList());
+                problem.remedies().stream().map(ProblemTrailer::shortened).toList());
+    }
+
+    private static Remedy shortened(Remedy remedy) {
+        return new Remedy(remedy.steps().stream()
+                .map(step -> new Remedy.Step(shortened(step.text(), WHAT_BYTES), step.action(), step.isLater()))
+                .toList());
     }
 
     /** Leaves out the middle, because the end often says what is expected. */
@@ -84,7 +91,8 @@ public final class ProblemTrailer {
                 .setCode(problem.code().label())
                 .setWhat(problem.what())
                 .setWhy(problem.why())
-                .addAllRemedies(problem.remedies())
+                .addAllRemedies(RemedyText.of(problem.remedies()))
+                .addAllRemedySteps(RemedyMessages.toProto(problem.remedies()))
                 .build();
     }
 

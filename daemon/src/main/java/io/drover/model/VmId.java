@@ -2,6 +2,7 @@ package io.drover.model;
 
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Printable;
+import io.drover.model.text.ShellWords;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -140,16 +141,7 @@ public record VmId(String value) implements Comparable<VmId> {
 
     /** Returns the name as one argument of a suggested command, for sh and PowerShell. */
     public String argument() {
-        if (isPlain()) {
-            return value;
-        }
-        // PowerShell ends a text at typographic quotes too.
-        boolean isExpanded = value.chars().anyMatch(each -> "$`!\u201c\u201d\u201e".indexOf(each) >= 0);
-        if (!isExpanded) {
-            return '"' + value + '"';
-        }
-        // The shells disagree on how a quote is escaped, so such a name gets a placeholder.
-        return value.matches(".*['\u2018-\u201b].*") ? "VM" : "'" + value + "'";
+        return ShellWords.argument(value, "VM");
     }
 
     @Override

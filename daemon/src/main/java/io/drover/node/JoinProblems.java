@@ -4,6 +4,8 @@ import io.drover.coordination.Candidate;
 import io.drover.model.Limits;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.Remedy;
+import java.util.stream.Collectors;
 
 /** Explains why a node cannot join and what to do about it. */
 final class JoinProblems {
@@ -54,6 +56,7 @@ final class JoinProblems {
 
     /** Formats the problem as one log line. */
     static String line(RequestError problem) {
-        return "does not join: " + problem.why() + "; to do: " + String.join("; or: ", problem.remedies());
+        return "does not join: " + problem.why() + "; to do: "
+                + problem.remedies().stream().map(Remedy::withoutActions).collect(Collectors.joining("; or: "));
     }
 }

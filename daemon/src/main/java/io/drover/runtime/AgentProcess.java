@@ -12,6 +12,7 @@ import io.drover.disk.DataDirectory;
 import io.drover.disk.FolderIdentity;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.problem.RequestException;
+import io.drover.platform.messages.RemedyText;
 import io.drover.platform.supervision.ProcessPriority;
 import io.drover.runtime.guard.GuardProcess;
 import io.drover.runtime.process.LogSetup;
@@ -235,7 +236,7 @@ public final class AgentProcess {
             // Use the same error format as every other command.
             System.err.println("drover: " + known.problem().what());
             System.err.println("  why:   " + known.problem().why());
-            known.problem().remedies().forEach(remedy -> System.err.println("  to do: " + remedy));
+            RemedyText.of(known.problem().remedies()).forEach(remedy -> System.err.println("  to do: " + remedy));
             return NOT_STARTED;
         }
         System.err.println("drover: the configuration is not accepted:");

@@ -12,6 +12,7 @@ import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.model.vm.MoveKind;
+import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.MigrateVmRequest;
 import io.drover.proto.v1.MigrateVmResponse;
 import io.drover.proto.v1.Objection;
@@ -157,7 +158,7 @@ class VmMovesTest {
                 .isInstanceOfSatisfying(RequestException.class, refusal -> {
                     assertThat(refusal.problem().kind()).isEqualTo(ErrorKind.REFUSED);
                     assertThat(refusal.problem().why()).contains("the processor lacks features");
-                    assertThat(refusal.problem().remedies()).contains("choose another host");
+                    assertThat(RemedyText.of(refusal.problem().remedies())).contains("choose another host");
                 });
         assertThat(requests()).containsExactly("LIVE dry");
     }

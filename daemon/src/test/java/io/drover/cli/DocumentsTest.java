@@ -20,6 +20,8 @@ import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.UnknownWait;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.SettingTable;
 import io.drover.model.vm.Protection;
@@ -150,6 +152,8 @@ class DocumentsTest {
                 EventKind.class,
                 Grounds.class,
                 ObstacleKind.class,
+                ActionKind.class,
+                ActionOption.class,
                 RefusalCode.class,
                 UnknownWait.class,
                 FailoverAdviceKind.class,

@@ -1,6 +1,8 @@
 package io.drover.model.problem;
 
+import io.drover.model.remedy.Remedy;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The error of a request. Programs go by its kind and code; the rest is written for an operator.
@@ -8,17 +10,26 @@ import java.util.List;
  * @param what what happened, naming the object and the value
  * @param remedies what to do about it, best first
  */
-public record RequestError(ErrorKind kind, RefusalCode code, String what, String why, List<String> remedies) {
+public record RequestError(ErrorKind kind, RefusalCode code, String what, String why, List<Remedy> remedies) {
     public RequestError {
-        remedies = List.copyOf(remedies);
+        remedies = remedies.stream().filter(remedy -> !remedy.isEmpty()).toList();
     }
 
-    public RequestError(ErrorKind kind, String what, String why, List<String> remedies) {
+    public RequestError(ErrorKind kind, String what, String why, List<Remedy> remedies) {
         this(kind, RefusalCode.OTHER, what, why, remedies);
     }
 
     public static RequestError of(ErrorKind kind, String what, String why, String... remedies) {
-        return new RequestError(kind, what, why, List.of(remedies));
+        return new RequestError(
+                kind, what, why, Stream.of(remedies).map(Remedy::of).toList());
+    }
+
+    public static RequestError of(ErrorKind kind, String what, String why, Remedy best, Remedy... others) {
+        return new RequestError(
+                kind,
+                what,
+                why,
+                Stream.concat(Stream.of(best), Stream.of(others)).toList());
     }
 
     public RequestError coded(RefusalCode code) {

@@ -8,6 +8,7 @@ import io.drover.api.http.Pages.Condition;
 import io.drover.coordination.ensemble.TestPorts;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestException;
+import io.drover.platform.messages.RemedyText;
 import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateLedger;
 import io.drover.tls.TestPki;
@@ -281,7 +282,7 @@ class PageServerTest {
 
         assertThat(failure.problem().kind()).isEqualTo(ErrorKind.FAILED);
         assertThat(failure.problem().what()).contains(":" + server.port());
-        assertThat(failure.problem().remedies().get(0)).contains("http");
+        assertThat(RemedyText.of(failure.problem().remedies()).get(0)).contains("http");
     }
 
     @Test

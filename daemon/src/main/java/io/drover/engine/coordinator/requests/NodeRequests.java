@@ -31,6 +31,8 @@ import io.drover.model.operation.Purpose;
 import io.drover.model.operation.RoleStep;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.Phase;
@@ -211,7 +213,9 @@ final class NodeRequests {
                     ErrorKind.REFUSED,
                     "node '" + node.id() + "' is not resumed",
                     "it is not paused",
-                    notes.isEmpty() ? List.of("drover node show " + node.id()) : notes));
+                    notes.isEmpty()
+                            ? List.of(Remedy.of(ActionKind.SHOW_NODE, node.id()))
+                            : notes.stream().map(Remedy::of).toList()));
         }
         Operation operation = operation(view, OperationKind.RESUME, node.id(), request.context())
                 .failback(request.failback())

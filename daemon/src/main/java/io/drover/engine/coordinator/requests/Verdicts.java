@@ -15,12 +15,12 @@ import io.drover.model.operation.Operation;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -33,7 +33,17 @@ final class Verdicts {
     }
 
     static Verdict refused(RefusalCode code, String what, String why, String... remedies) {
-        return new Verdict.Refused(new RequestError(ErrorKind.REFUSED, code, what, why, List.of(remedies)));
+        return new Verdict.Refused(
+                RequestError.of(ErrorKind.REFUSED, what, why, remedies).coded(code));
+    }
+
+    static Verdict refused(String what, String why, Remedy best, Remedy... others) {
+        return refused(RefusalCode.OTHER, what, why, best, others);
+    }
+
+    static Verdict refused(RefusalCode code, String what, String why, Remedy best, Remedy... others) {
+        return new Verdict.Refused(
+                RequestError.of(ErrorKind.REFUSED, what, why, best, others).coded(code));
     }
 
     static Verdict unknownNode(ClusterView view, NodeId node) {

@@ -15,6 +15,7 @@ import io.drover.model.operation.StepState;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.vm.GuestState;
+import io.drover.platform.messages.RemedyText;
 import org.junit.jupiter.api.Test;
 
 /** Cancelling what is under way. */
@@ -105,7 +106,7 @@ class CancelTest {
         assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.what()).isEqualTo("nothing is cancelled");
         assertThat(problem.why()).isEqualTo("VM 'vm1' is not being moved, started or stopped");
-        assertThat(problem.remedies()).containsExactly("drover vm show vm1");
+        assertThat(RemedyText.of(problem.remedies())).containsExactly("drover vm show vm1");
     }
 
     @Test
@@ -117,7 +118,7 @@ class CancelTest {
         RequestError problem = cluster.refused(Requests.cancel("vm3"));
         assertThat(problem.what()).isEqualTo("VM 'vm3' is not cancelled");
         assertThat(problem.why()).isEqualTo("its move has not begun");
-        assertThat(problem.remedies()).containsExactly("drover op cancel " + drain);
+        assertThat(RemedyText.of(problem.remedies())).containsExactly("drover op cancel " + drain);
     }
 
     @Test
@@ -140,7 +141,7 @@ class CancelTest {
 
         RequestError problem = cluster.refused(Requests.cancel("vm1"));
         assertThat(problem.why()).isEqualTo("operation " + stop + " stops it; only moves can be cancelled");
-        assertThat(problem.remedies()).containsExactly("drover vm start vm1");
+        assertThat(RemedyText.of(problem.remedies())).containsExactly("drover vm start vm1");
         assertThat(cluster.refused(Requests.cancel(stop)).what()).isEqualTo("operation " + stop + " is not cancelled");
     }
 
@@ -166,7 +167,7 @@ class CancelTest {
         RequestError problem = cluster.refused(Requests.cancel(drain));
         assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.why()).isEqualTo("it has ended: 2 of 2 moved");
-        assertThat(problem.remedies()).containsExactly("drover op show " + drain);
+        assertThat(RemedyText.of(problem.remedies())).containsExactly("drover op show " + drain);
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.drover.model.operation.OperationState;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.ErrorKind;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -90,7 +91,7 @@ class DrainRequestsTest {
         assertThat(problem.kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(problem.what()).isEqualTo("there is no node 'hv9'");
         assertThat(problem.why()).isEqualTo("the cluster's nodes are hv1, hv2, did you mean 'hv1'?");
-        assertThat(problem.remedies()).containsExactly("drover node list");
+        assertThat(RemedyText.of(problem.remedies())).containsExactly("drover node list");
     }
 
     @Test
@@ -131,7 +132,7 @@ class DrainRequestsTest {
 
         assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.why()).isEqualTo("it is the last node that is up: no other host could take its VMs");
-        assertThat(problem.remedies()).isNotEmpty();
+        assertThat(RemedyText.of(problem.remedies())).isNotEmpty();
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);
     }
 
@@ -175,7 +176,7 @@ class DrainRequestsTest {
 
         assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.why()).isEqualTo("operation " + drain + " is already draining it");
-        assertThat(problem.remedies()).containsExactly("drover op watch " + drain);
+        assertThat(RemedyText.of(problem.remedies())).containsExactly("drover op watch " + drain);
     }
 
     @Test

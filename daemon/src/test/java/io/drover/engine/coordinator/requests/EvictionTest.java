@@ -17,6 +17,7 @@ import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,10 @@ class EvictionTest {
 
         assertThat(NodeMessages.of(cluster.view().nodes().get(DEAD), NodeState.DOWN, cluster.view()))
                 .doesNotContain("runs no VMs");
-        assertThat(String.join("; ", cluster.refused(Requests.removeNode("hv3")).remedies()))
+        assertThat(String.join(
+                        "; ",
+                        RemedyText.of(
+                                cluster.refused(Requests.removeNode("hv3")).remedies())))
                 .contains("drover node confirm-dead hv3 --reason")
                 .doesNotContain("drover failover resume");
         cluster.ask(Requests.confirmDead("hv3", false));

@@ -10,6 +10,7 @@ import io.drover.model.NodeId;
 import io.drover.model.node.FencingState;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,7 @@ class FencingRequestsTest {
         RequestError problem = cluster.refused(Requests.fence("hv3"));
         assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.why()).contains("has no fencing device");
-        assertThat(problem.remedies()).contains("drover node drain hv3");
+        assertThat(RemedyText.of(problem.remedies())).contains("drover node drain hv3");
     }
 
     @Test
@@ -76,7 +77,7 @@ class FencingRequestsTest {
         Request.Context wordless = new Request.Context("admin", " ", false, "");
         RequestError problem = cluster.refused(new Request.ConfirmDead(wordless, new NodeId("hv3"), false));
         assertThat(problem.kind()).isEqualTo(ErrorKind.USAGE);
-        assertThat(problem.remedies()).containsExactly("drover node confirm-dead hv3 --reason TEXT");
+        assertThat(RemedyText.of(problem.remedies())).containsExactly("drover node confirm-dead hv3 --reason TEXT");
     }
 
     @Test

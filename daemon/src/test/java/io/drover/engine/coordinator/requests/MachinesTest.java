@@ -27,6 +27,7 @@ import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmSpecBuilder;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +118,7 @@ class MachinesTest {
                 new StoragePlan("/new", new TreeMap<>()));
 
         for (Request request : List.of(add(vm("a").networks(List.of("br0"))), move)) {
-            assertThat(cluster.refused(request).remedies())
+            assertThat(RemedyText.of(cluster.refused(request).remedies()))
                     .containsExactly("once all nodes run this version: drover upgrade commit");
         }
     }

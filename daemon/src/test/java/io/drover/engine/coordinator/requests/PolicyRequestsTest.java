@@ -20,6 +20,7 @@ import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Priority;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,7 @@ class PolicyRequestsTest {
                 .isEqualTo("hv2: is not among its possible owners");
         RequestError live = cluster.refused(Requests.migrateTo("vm3", "hv2"));
         assertThat(live.why()).isEqualTo("it cannot be live migrated");
-        assertThat(live.remedies())
+        assertThat(RemedyText.of(live.remedies()))
                 .containsExactly("move it with --type restart: it is stopped, and started on the other node");
         assertThat(cluster.operations()).isEmpty();
     }

@@ -19,6 +19,7 @@ import io.drover.model.vm.Phase;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
+import io.drover.platform.messages.RemedyText;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class ProtectionLevelsTest {
         for (Request request : List.of(Requests.stop("db"), Requests.start("db"), Requests.migrate("db"))) {
             RequestError problem = cluster.refused(request);
             assertThat(problem.why()).isEqualTo("it is only monitored");
-            assertThat(problem.remedies()).containsExactly("drover vm set db protection=migration-only");
+            assertThat(RemedyText.of(problem.remedies())).containsExactly("drover vm set db protection=migration-only");
         }
     }
 
@@ -72,7 +73,8 @@ class ProtectionLevelsTest {
         cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE - 1))
                 .running("db", "hv1", 4);
 
-        assertThat(cluster.refused(Requests.set("db", "care", "watched")).remedies())
+        assertThat(RemedyText.of(
+                        cluster.refused(Requests.set("db", "care", "watched")).remedies()))
                 .containsExactly("once all nodes run this version: drover upgrade commit");
     }
 

@@ -15,6 +15,7 @@ import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.messages.RemedyText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -148,7 +149,7 @@ class ReferencesTest {
 
     @Test
     void onlyPlainNamesMayDifferInCaseAlone() {
-        assertThat(cluster.refused(add("sql server 01")).remedies())
+        assertThat(RemedyText.of(cluster.refused(add("sql server 01")).remedies()))
                 .containsExactly("drover vm show \"SQL Server 01\"");
         assertThat(cluster.refused(add(new VmId(SQL).plain().value())).why()).endsWith("has a VM of that name");
 
@@ -162,7 +163,7 @@ class ReferencesTest {
         ClusterModel older = atLevel(FeatureLevel.STEP_PAGES);
 
         for (Request request : List.of(add(SQL), rule("vm1", SQL))) {
-            assertThat(older.refused(request).remedies().get(0)).endsWith("drover upgrade commit");
+            assertThat(RemedyText.of(older.refused(request).remedies()).get(0)).endsWith("drover upgrade commit");
         }
     }
 

@@ -12,6 +12,7 @@ import io.drover.model.report.HostAbilities;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.VmRecord;
+import io.drover.platform.messages.RemedyText;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +38,8 @@ class ResizingTest {
 
     @Test
     void runningVmKeepsItsSize() {
-        assertThat(cluster.refused(Requests.set("vm1", "memory", "8GiB")).remedies())
+        assertThat(RemedyText.of(
+                        cluster.refused(Requests.set("vm1", "memory", "8GiB")).remedies()))
                 .contains("drover vm stop vm1 --wait");
         assertThat(cluster.refused(Requests.set("vm1", "cpus", "2")).why()).endsWith("only while it is off");
     }
@@ -54,7 +56,8 @@ class ResizingTest {
     void hypervTakesOnlyEvenMebibytes() {
         cluster.off(Specs.of("vm2", 4).knownAs("5D1A1B7C-0000-4000-8000-000000000001", ""));
 
-        assertThat(cluster.refused(Requests.set("vm2", "memory", "1025MiB")).remedies())
+        assertThat(RemedyText.of(cluster.refused(Requests.set("vm2", "memory", "1025MiB"))
+                        .remedies()))
                 .containsExactly("drover vm set vm2 memory=1026MiB");
         cluster.ask(Requests.set("vm2", "memory", "1026MiB"));
         assertThat(cluster.vm("vm2").spec().isResizePending()).isTrue();

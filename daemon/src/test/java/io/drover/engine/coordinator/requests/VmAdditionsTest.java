@@ -17,6 +17,7 @@ import io.drover.model.problem.RequestError;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +88,7 @@ class VmAdditionsTest {
         assertThat(problem.why())
                 .isEqualTo("it may run on node hv3, which ran it outside the cluster when it was last reachable;"
                         + " self-fencing stops only highly available VMs");
-        assertThat(problem.remedies()).anyMatch(remedy -> remedy.contains("--confirmed-off --reason"));
+        assertThat(RemedyText.of(problem.remedies())).anyMatch(remedy -> remedy.contains("--confirmed-off --reason"));
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.drover.model.problem.RequestError;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -109,7 +110,7 @@ class VmRequestsTest {
         assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.what()).isEqualTo("VM 'vm1' is not added");
         assertThat(problem.why()).isEqualTo("the cluster has a VM of that name");
-        assertThat(problem.remedies()).containsExactly("drover vm show vm1");
+        assertThat(RemedyText.of(problem.remedies())).containsExactly("drover vm show vm1");
     }
 
     @Test
@@ -123,7 +124,7 @@ class VmRequestsTest {
         RequestError problem = cluster().refused(Requests.addTo(Specs.of("vm3", 100), "hv1"));
 
         assertThat(problem.why()).isEqualTo("no node can take it: hv1: has 60 GiB of memory free, 100 GiB needed");
-        assertThat(problem.remedies())
+        assertThat(RemedyText.of(problem.remedies()))
                 .containsExactly("free memory on another node, or add a node", "or add it with --state off");
     }
 
@@ -255,7 +256,7 @@ class VmRequestsTest {
         assertThat(again.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(again.what()).isEqualTo("VM 'vm1' is not migrated");
         assertThat(again.why()).isEqualTo("it is already moving");
-        assertThat(again.remedies()).containsExactly("drover vm show vm1");
+        assertThat(RemedyText.of(again.remedies())).containsExactly("drover vm show vm1");
     }
 
     @Test
@@ -265,7 +266,7 @@ class VmRequestsTest {
 
         RequestError problem = cluster.refused(Requests.migrate("vm1"));
         assertThat(problem.why()).isEqualTo("operation " + stop + " is working on it");
-        assertThat(problem.remedies()).containsExactly("drover op watch " + stop);
+        assertThat(RemedyText.of(problem.remedies())).containsExactly("drover op watch " + stop);
     }
 
     @Test
@@ -282,7 +283,8 @@ class VmRequestsTest {
         assertThat(cluster.nodeOf("vm2")).isEqualTo("hv2");
         assertThat(cluster.refused(Requests.migrateTo("vm2", "hv3")).why())
                 .isEqualTo("hv3: has no virtual switch 'dmz'");
-        assertThat(cluster.refused(Requests.migrateTo("vm2", "hv3")).remedies())
+        assertThat(RemedyText.of(
+                        cluster.refused(Requests.migrateTo("vm2", "hv3")).remedies()))
                 .anyMatch(remedy -> remedy.endsWith("for QEMU a Linux bridge"));
         assertThat(cluster.refused(Requests.migrateTo("vm1", "hv2")).why())
                 .isEqualTo("hv2: is not among its possible owners");

@@ -14,6 +14,7 @@ import io.drover.model.node.HealthLevel;
 import io.drover.model.operation.OperationState;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FailbackMode;
+import io.drover.platform.messages.RemedyText;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,8 @@ class BalanceTest extends AffinityRulesFixture {
         assertThat(cluster.operations()).isEmpty();
 
         OperationId id = cluster.begin(BALANCE);
-        assertThat(cluster.refused(BALANCE).remedies()).containsExactly("wait for it to finish: drover op watch " + id);
+        assertThat(RemedyText.of(cluster.refused(BALANCE).remedies()))
+                .containsExactly("wait for it to finish: drover op watch " + id);
         cluster.ticks(2).newCoordinator();
 
         assertThat(cluster.end(id).message()).isEqualTo("6 of 6 moved");

@@ -12,6 +12,7 @@ import io.drover.model.VmId;
 import io.drover.model.node.NodeMode;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.Priority;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,7 +80,8 @@ class ClusterStopTest {
         assertThat(cluster.begin(STOP)).isEqualTo(stop);
         cluster.ticks(20).newCoordinator().ticks(20);
         assertThat(running()).isEmpty();
-        assertThat(cluster.refused(Requests.start("dc")).remedies()).containsExactly("drover cluster start");
+        assertThat(RemedyText.of(cluster.refused(Requests.start("dc")).remedies()))
+                .containsExactly("drover cluster start");
 
         cluster.ask(Requests.cancel(stop));
         cluster.ticks(20);
@@ -93,7 +95,7 @@ class ClusterStopTest {
     void aClusterThatAdmitsOlderVersionsIsNotStopped() {
         cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.RULE_SCOPES));
 
-        assertThat(cluster.refused(STOP).remedies())
+        assertThat(RemedyText.of(cluster.refused(STOP).remedies()))
                 .containsExactly("once all nodes run this version: drover upgrade commit");
     }
 }

@@ -25,6 +25,7 @@ import io.drover.model.vm.Priority;
 import io.drover.model.vm.SavedState;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmState;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,7 @@ class PowerTest {
         assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.what()).isEqualTo("VM 'vm1' is not started");
         assertThat(problem.why()).isEqualTo("it runs or is being started");
-        assertThat(problem.remedies()).containsExactly("drover vm show vm1");
+        assertThat(RemedyText.of(problem.remedies())).containsExactly("drover vm show vm1");
     }
 
     @Test
@@ -93,7 +94,7 @@ class PowerTest {
         assertThat(problem.why())
                 .isEqualTo("no node can take it: hv1: has 64 GiB of memory free, 80 GiB needed; "
                         + "hv2: has 64 GiB of memory free, 80 GiB needed");
-        assertThat(problem.remedies()).containsExactly("free memory on another node, or add a node");
+        assertThat(RemedyText.of(problem.remedies())).containsExactly("free memory on another node, or add a node");
         assertThat(cluster.vm("vm1").desired()).isEqualTo(DesiredState.OFF);
     }
 
@@ -247,7 +248,7 @@ class PowerTest {
         assertThat(moving.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(moving.what()).isEqualTo("VM 'vm2' is not stopped");
         assertThat(moving.why()).isEqualTo("it is moving from hv1 to hv2");
-        assertThat(moving.remedies())
+        assertThat(RemedyText.of(moving.remedies()))
                 .containsExactly("wait for the move to finish, or cancel it with 'drover vm cancel vm2'");
     }
 

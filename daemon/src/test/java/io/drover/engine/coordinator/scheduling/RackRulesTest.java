@@ -16,6 +16,7 @@ import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.PlacementPolicy;
 import io.drover.model.settings.Racks;
 import io.drover.model.settings.RuleScope;
+import io.drover.platform.messages.RemedyText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -122,8 +123,8 @@ class RackRulesTest extends AffinityRulesFixture {
         ClusterModel cluster = racked();
         cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.FREE_NAMES));
 
-        assertThat(cluster.refused(add(by(RuleScope.RACK, apart("a", "b"))))
-                        .remedies()
+        assertThat(RemedyText.of(cluster.refused(add(by(RuleScope.RACK, apart("a", "b"))))
+                                .remedies())
                         .get(0))
                 .endsWith("drover upgrade commit");
     }

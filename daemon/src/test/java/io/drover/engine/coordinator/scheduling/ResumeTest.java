@@ -19,6 +19,7 @@ import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MigrationResult;
 import io.drover.model.vm.Phase;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -74,7 +75,8 @@ class ResumeTest {
                 .containsExactly("not returning: vm2, because by default only VMs that prefer hv1 return; to bring back"
                         + " the drained VMs: drover node resume hv1 --failback immediate");
         cluster.end(first.operation().orElseThrow());
-        assertThat(cluster.refused(Requests.resume("hv1", FailbackMode.POLICY)).remedies())
+        assertThat(RemedyText.of(cluster.refused(Requests.resume("hv1", FailbackMode.POLICY))
+                        .remedies()))
                 .isEqualTo(first.plan().notes());
         cluster.end(cluster.begin(Requests.resume("hv1", FailbackMode.IMMEDIATE)));
         assertThat(cluster.nodeOf("vm2")).isEqualTo("hv1");
@@ -230,7 +232,7 @@ class ResumeTest {
         assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.what()).isEqualTo("node 'hv1' is not resumed");
         assertThat(problem.why()).isEqualTo("it is not paused");
-        assertThat(problem.remedies()).containsExactly("drover node show hv1");
+        assertThat(RemedyText.of(problem.remedies())).containsExactly("drover node show hv1");
     }
 
     @Test

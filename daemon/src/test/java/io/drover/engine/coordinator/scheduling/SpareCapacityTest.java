@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.model.problem.FailureImpact;
 import io.drover.model.settings.PlacementPolicy;
 import io.drover.model.vm.DesiredState;
+import io.drover.platform.messages.RemedyText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -45,8 +46,8 @@ class SpareCapacityTest extends AffinityRulesFixture {
         assertThat(cluster.refused(Requests.start("c")).why())
                 .isEqualTo("placement.spareHosts is 1, and with this VM, a failure of hv1 would leave 40 GiB"
                         + " without capacity: a");
-        assertThat(cluster.refused(Requests.add(Specs.of("d", 30), DesiredState.RUNNING))
-                        .remedies())
+        assertThat(RemedyText.of(cluster.refused(Requests.add(Specs.of("d", 30), DesiredState.RUNNING))
+                        .remedies()))
                 .contains("drover capacity");
         assertThat(cluster.ask(Requests.add(Specs.of("d", 20), DesiredState.RUNNING)))
                 .isInstanceOf(Verdict.Accepted.class);

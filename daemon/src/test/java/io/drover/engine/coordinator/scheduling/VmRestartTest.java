@@ -11,6 +11,7 @@ import io.drover.model.VmId;
 import io.drover.model.operation.OperationState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
+import io.drover.platform.messages.RemedyText;
 import org.junit.jupiter.api.Test;
 
 class VmRestartTest {
@@ -45,7 +46,7 @@ class VmRestartTest {
         cluster.end(cluster.begin(Requests.stop("vm1")));
 
         assertThat(cluster.end(restart).state()).isEqualTo(OperationState.CANCELLED);
-        assertThat(cluster.refused(RESTART).remedies()).containsExactly("drover vm start vm1");
+        assertThat(RemedyText.of(cluster.refused(RESTART).remedies())).containsExactly("drover vm start vm1");
     }
 
     @Test
