@@ -188,6 +188,9 @@ builtInProbes: true
 ##  update: [/usr/bin/drover-update, update]
   # Must schedule the reboot, and exit with 0 before the reboot begins. Required.
 ##  reboot: [/usr/bin/drover-update, reboot]
+  # Lists the pending updates. The host is skipped if it prints "Pending updates: 0" and exits with 0.
+  # Default: the check of a packaged update command; with any other, the host is never skipped
+##  check: [/usr/bin/drover-update, check]
 
 # Sends a notification when a problem appears in "drover status", and when it is resolved. Add this section to at least
 # three nodes, including the witness. If several nodes have a target with the same name, only one of them sends to it.

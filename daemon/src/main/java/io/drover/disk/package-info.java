@@ -41,8 +41,9 @@
  *       {@code api.history.HistoryReplicator} copies.
  *   <li>{@code availability}, {@code load}: the uptime history, which the same replicator copies; when its own guests
  *       ran; and the last day of its host's load ({@code history.proto}).
- *   <li>{@code maintenance}: the last output of its update and reboot commands, and the process and result of the last
- *       one.
+ *   <li>{@code maintenance}: the last output of its check, update and reboot commands, and the process and result of
+ *       the last one.
+ *   <li>{@code test-vm}: the test VM that a rolling update has made on this host.
  * </ul>
  */
 @NullMarked

@@ -8,6 +8,8 @@
  *   <li>What is the next step of a rolling update? {@link NextStep}.
  *   <li>May a further host get a patch after one has failed? {@link PatchGuard}, and for requests {@code
  *       engine.coordinator.requests.FailedHosts}.
+ *   <li>Is a host skipped, and does its test VM count against it? {@code engine.coordinator.view.TurnQuestions} and {@code
+ *       model.maintenance.TurnReport}.
  *   <li>Does the cluster begin one, and may a host reboot? {@code engine.coordinator.requests.MaintenanceOrders} and
  *       {@code engine.coordinator.requests.HostTurns}.
  * </ul>

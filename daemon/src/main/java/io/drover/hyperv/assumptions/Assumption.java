@@ -388,7 +388,15 @@ public enum Assumption {
     REPLICATION_RESUMES(
             Coverage.REPLICA,
             "Requesting state 3 resumes a primary whose replication is critical.",
-            "A planned failover waits until you run Resume-VMReplication.");
+            "A planned failover waits until you run Resume-VMReplication."),
+    UPDATE_TEST_VM(
+            Coverage.ROLLING_UPDATE,
+            "A VM without an operating system starts in Hyper-V's default folder, also on a paused node of a Windows cluster.",
+            "The report says not checked, and a patch that breaks only starts can reach every host."),
+    UPDATE_REFUSED(
+            Coverage.SMOKE_TEST,
+            "OperatingSystemSKU is 406 on Azure Local, whose build is at least 25398 from 23H2 on. S2DEnabled is 0 or 1.",
+            "The packaged command updates a host that Microsoft's tools must update, or fails on another.");
 
     /** Whether one host can test an assumption. */
     public enum Coverage {
@@ -399,6 +407,7 @@ public enum Assumption {
         /** The self-test does not run on a node of a Windows cluster. */
         SMOKE_TEST("no; the smoke test on a cluster node", "needs the smoke test on a node of a Windows cluster"),
         WINDOWS_CLUSTER("no", "needs a Windows cluster, and a node that may go down"),
+        ROLLING_UPDATE("no; the report of a rolling update", "needs a rolling update"),
         REPLICA("no", "needs a Replica server"),
         PLANNED_FAILOVER(
                 "no; the test of a planned failover",

@@ -50,7 +50,7 @@ public enum Grounds implements Labelled {
     /** A backup's checkpoint is merged, because the VM has been taken from the host that made it. */
     BACKUP_BROKEN_OFF("the backup that made it ended with the VM's former host"),
 
-    /** A test VM is turned off or removed, or a folder is deleted, because a test failover created it. */
+    /** A test VM is turned off or removed, or a folder is deleted, because a test failover or a rolling update created it. */
     MADE_BY_REHEARSAL("Drover created it for a test"),
 
     /** An old primary becomes a replica, because it has been off since it sent its last changes. */
