@@ -297,6 +297,14 @@ groups:
           summary: 'The heartbeat network path from {{ $labels.subject }} is down'
           description: 'Leases are still renewed over the other networks. Repair this network to restore redundancy.'
 
+      - alert: DroverProbesBlocked
+        expr: max by (job, subject) (drover_problem{kind="probes_blocked"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'No probe reaches {{ $labels.subject }}'
+          description: 'If this host fails, its VMs wait until their disks are free. Let the voters through its firewall.'
+
       - alert: DroverNoColdStart
         expr: max by (job, subject) (drover_problem{kind="no_cold_start"})
         for: 5m
@@ -326,8 +334,8 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: 'A Windows failover cluster has lost its {{ $labels.subject }}'
-          description: 'A node is out, a role has failed, or a volume has no access. Run "drover status" to see what to do.'
+          summary: 'A Windows failover cluster is degraded: {{ $labels.subject }}'
+          description: 'A node, a role, a volume, the storage, the witness or a network has failed. Run "drover status" to see what to do.'
 
       - alert: DroverNodeTooOld
         expr: max by (job, subject) (drover_problem{kind="node_too_old"})

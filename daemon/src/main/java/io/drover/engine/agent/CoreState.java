@@ -215,4 +215,8 @@ final class CoreState {
     Instant in(Duration time) {
         return now.plus(time);
     }
+
+    ShutdownWait.Host forShutdown() {
+        return new ShutdownWait.Host(settings, isHostLeaving, hasRegistrations, now);
+    }
 }

@@ -57,7 +57,7 @@ final class DesiredStates implements VmRule {
                 && record.stopRequest().filter(StopRequest::turnOff).isEmpty()
                 && duty.orElse(null) instanceof GuestCall call
                 && (call.kind() == GuestCall.Kind.SHUT_DOWN || call.kind() == GuestCall.Kind.TURN_OFF);
-        return waits ? vm.shutdown.decide(record, core, vm.isBusyOnHost()) : Answer.of(duty);
+        return waits ? vm.shutdown.decide(record, core.forShutdown(), vm.isBusyOnHost()) : Answer.of(duty);
     }
 
     /** Hyper-V applies its automatic stop actions while the agent still runs. The agent must not undo them. */

@@ -35,7 +35,7 @@ final class SavedStates implements VmRule {
         SavedState known = record.savedState();
         if (vm.is(GuestState.RUNNING) || vm.is(GuestState.PAUSED)) {
             // This is written before the save, so that it survives a crash of the agent.
-            SavedState next = Duties.isToBeSaved(record) || vm.shutdown.isToBeSaved(record, core)
+            SavedState next = Duties.isToBeSaved(record) || vm.shutdown.isToBeSaved(record, core.forShutdown())
                     ? SavedState.BY_DROVER
                     : known.afterStart();
             return next.equals(known) ? Answer.NONE : Answer.of(new Duty.Store(record.withSavedState(next), ""));

@@ -39,6 +39,13 @@ final class ShutdownWait {
         OVERDUE
     }
 
+    /**
+     * What the guest's host allows at this moment.
+     *
+     * @param hasRegistrations whether a saved state is among a VM's files
+     */
+    record Host(ClusterSettings settings, boolean isLeaving, boolean hasRegistrations, Instant now) {}
+
     private State state = State.NONE;
     private boolean isAccepted;
     private boolean hasSaveFailed;
@@ -102,19 +109,19 @@ final class ShutdownWait {
      * Returns whether the guest's time is up only because its host's power is about to go, so that a save can take the
      * place of a turn-off.
      */
-    boolean isToBeSaved(VmRecord record, CoreState core) {
+    boolean isToBeSaved(VmRecord record, Host host) {
         return state == State.WAITING
                 && !hasSaveFailed
-                && maySave(record, core)
-                && !core.now.isBefore(orderedAt.plus(core.settings.shutdownTimeout()));
+                && maySave(record, host)
+                && !host.now().isBefore(orderedAt.plus(host.settings().shutdownTimeout()));
     }
 
     /** Only where a saved state is among the VM's files can another host go on with it. */
-    private static boolean maySave(VmRecord record, CoreState core) {
+    private static boolean maySave(VmRecord record, Host host) {
         Optional<StopRequest> request = record.stopRequest();
-        return core.hasRegistrations
+        return host.hasRegistrations()
                 && request.filter(StopRequest::turnOff).isEmpty()
-                && (core.isHostLeaving
+                && (host.isLeaving()
                         || request.filter(asked -> asked.isUrgent() && !asked.isExtensible())
                                 .isPresent());
     }
@@ -128,17 +135,17 @@ final class ShutdownWait {
      *
      * @param isBusy whether a backup or the like keeps it from being saved now
      */
-    Answer decide(VmRecord record, CoreState core, boolean isBusy) {
-        Instant now = core.now;
-        Duration timeout = core.settings.shutdownTimeout();
-        if (isToBeSaved(record, core)) {
+    Answer decide(VmRecord record, Host host, boolean isBusy) {
+        Instant now = host.now();
+        Duration timeout = host.settings().shutdownTimeout();
+        if (isToBeSaved(record, host)) {
             return isBusy ? askAgain(Instant.MAX, Instant.MAX, now) : Answer.of(GuestCall.of(GuestCall.Kind.SAVE));
         }
-        boolean canWait = core.settings.extendsShutdowns()
-                && !core.isHostLeaving
+        boolean canWait = host.settings().extendsShutdowns()
+                && !host.isLeaving()
                 && record.stopRequest().map(StopRequest::isExtensible).orElse(true);
         // A guest that cannot be saved gains nothing by a turn-off before its host's.
-        boolean isExtended = isAccepted && (canWait || (hasSaveFailed && core.isHostLeaving));
+        boolean isExtended = isAccepted && (canWait || (hasSaveFailed && host.isLeaving()));
         Instant limit = isExtended ? askedAt.plus(ClusterSettings.LONGEST_SHUTDOWN) : orderedAt.plus(timeout);
         Instant idleLimit = isExtended ? activeAt.plus(timeout) : limit;
         // Only an answer shows that the disks are still idle.

@@ -21,7 +21,7 @@ public final class WsmanSession implements CimSession {
 
     private final WsmanSettings settings;
     private final Envelopes envelopes;
-    private final Logins logins;
+    private final HostLogins logins;
     private final Prover prover;
     private final Consumer<? super WsmanExchange> listener;
 
@@ -39,7 +39,7 @@ public final class WsmanSession implements CimSession {
         this.settings = settings;
         this.prover = prover;
         this.envelopes = new Envelopes(settings.endpoint().toString(), settings.limits());
-        this.logins = new Logins(new HttpExchanges(settings, prover), local, askEvery);
+        this.logins = new HostLogins(new HttpExchanges(settings, prover), local, askEvery);
     }
 
     /** Returns the way to log in while Kerberos gives no ticket, if there is one. */

@@ -42,4 +42,9 @@ public record ReplicaRecord(
     public Optional<PlannedFailover> underWay() {
         return planned.filter(PlannedFailover::isUnderWay);
     }
+
+    /** Returns the planned failover of one attempt of an operation, if it is on record. */
+    public Optional<PlannedFailover> plannedBy(OperationId operation, int attempt) {
+        return planned.filter(its -> its.operation().equals(operation) && its.attempt() == attempt);
+    }
 }

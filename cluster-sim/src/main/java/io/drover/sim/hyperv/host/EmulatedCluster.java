@@ -36,7 +36,7 @@ public final class EmulatedCluster {
     private final Site site;
     private final Map<String, ClusterNode> nodes = new TreeMap<>();
     private final List<ClusterRole> roles = new ArrayList<>();
-    private final RoleMoves moves = new RoleMoves(this);
+    private final EmulatedRoleMoves moves = new EmulatedRoleMoves(this);
     private final ClusterVotes votes = new ClusterVotes(this);
     private final ClusterNetworks networks = new ClusterNetworks();
     private final OtherGroups otherGroups = new OtherGroups();

@@ -20,12 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Merges the hosts' reports into one picture of each Windows failover cluster that answers. Immutable.
+ * Merges the hosts' reports into one picture of each Windows failover cluster that answers. Not thread-safe.
  *
  * <p>Hosts read their cluster at different moments, and a host that has just died still counts as heard. So a node is out
  * as soon as any host says so, and what such a node has reported itself is left out.
@@ -37,7 +36,7 @@ public final class WindowsClusters {
     private final Map<VmId, Role> roles = new HashMap<>();
 
     /** Made on first use, because most rounds need none. */
-    private final Map<String, WindowsPicture> pictures = new ConcurrentHashMap<>();
+    private final Map<String, WindowsPicture> pictures = new HashMap<>();
 
     /** A role as one host reports it. */
     private record Claim(Role role, boolean isOwnerIn, boolean isRunningThere, boolean isOwn) {

@@ -144,7 +144,7 @@ class HousekeepingTest {
     @Test
     void patienceEndsAnOperationThatCanStartNothing() {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4);
-        cluster.host("hv1").guest("vm1", GuestState.PAUSED, 4);
+        cluster.host("hv1").guest("vm1", GuestState.INCOMING, 4);
         cluster.hear();
         OperationId drain = cluster.begin(Requests.drain("hv1"));
         cluster.ticks((int) Operation.IDLE_LIMIT.toSeconds() - 1);

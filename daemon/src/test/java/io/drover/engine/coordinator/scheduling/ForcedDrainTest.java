@@ -16,6 +16,7 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.StopRequest;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,9 +62,11 @@ class ForcedDrainTest {
         cluster.ticks(10);
 
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
-        assertThat(cluster.host("hv2").guest("vm1")).contains(GuestState.RUNNING);
-        assertThat(cluster.host("hv1").guest("vm2")).contains(GuestState.RUNNING);
-        assertThat(cluster.vm("vm2").stopRequest()).isEmpty();
+        // One of the two would fit, but its restart would not empty the host.
+        for (String vm : List.of("vm1", "vm2")) {
+            assertThat(cluster.host("hv1").guest(vm)).contains(GuestState.RUNNING);
+            assertThat(cluster.vm(vm).stopRequest()).isEmpty();
+        }
     }
 
     @Test

@@ -110,7 +110,7 @@ final class DrainStops {
 
     /** The steps of the other VMs, except those for which {@link Immovable} is a sure way out. */
     private static Stream<OperationStep> others(Round round, Operation drain, VmId vm) {
-        return drain.steps().stream().filter(step -> !step.vm().equals(vm) && !KeptSteps.canKeep(round, drain, step));
+        return drain.steps().stream().filter(step -> !step.vm().equals(vm) && !StayingVms.canKeep(round, drain, step));
     }
 
     /** A planned failover's record shows its failure before its step does. */
@@ -125,7 +125,7 @@ final class DrainStops {
         if (step.isPlannedFailover()) {
             return planned(round, drain, step)
                     .filter(planned -> planned.stage() != Stage.CHECKING
-                            || PlannedFailoverWaits.own(
+                            || PlannedFailoverNeeds.unmet(
                                             round, round.vm(step.vm()).orElseThrow(), planned)
                                     .isEmpty())
                     .isPresent();
@@ -137,7 +137,7 @@ final class DrainStops {
     private static Optional<PlannedFailover> planned(Round round, Operation drain, OperationStep step) {
         return round.vm(step.vm())
                 .filter(vm -> step.isPlannedFailover() && step.state() == StepState.RUNNING)
-                .flatMap(vm -> PlannedFailoverSteps.of(drain, vm, step.attempts()));
+                .flatMap(vm -> vm.replica().plannedBy(drain.id(), step.attempts()));
     }
 
     /** A VM that must stay with one that restarts can migrate only afterwards. */

@@ -18,7 +18,6 @@ import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.OutsideAct;
-import io.drover.model.vm.Phase;
 import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
@@ -36,22 +35,6 @@ final class KeptSteps {
     private static final Duration PAUSED_BY_A_PERSON = Duration.ofSeconds(10);
 
     private KeptSteps() {}
-
-    /** Returns whether the drain can complete although this step fails. */
-    static boolean canKeep(Round round, Operation drain, OperationStep step) {
-        return drain.policy().immovable() != Immovable.FAIL
-                && staying(round, drain, step)
-                        .filter(vm ->
-                                MovePlanner.objectionToStop(round, drain, vm).isEmpty())
-                        .isPresent();
-    }
-
-    private static Optional<VmRecord> staying(Round round, Operation drain, OperationStep step) {
-        return round.vm(step.vm())
-                .filter(vm -> !step.isKept() && !vm.failed())
-                .filter(vm ->
-                        vm.phase() instanceof Phase.Placed && vm.phase().node().equals(drain.node()));
-    }
 
     /** Keeps a rolling update's reboot from being taken for the reason why somebody has just saved or shut down a guest. */
     static void settleOutsideActs(Round round, Operation drain) {
@@ -93,7 +76,7 @@ final class KeptSteps {
                 || WindowsDrains.progress(round.view(), drain) instanceof WindowsDrains.Progress.Pending) {
             return drain;
         }
-        return drain.mapSteps(step -> staying(round, drain, step)
+        return drain.mapSteps(step -> StayingVms.of(round, drain, step)
                 .filter(vm -> step.state() == StepState.FAILED && !ShutdownRules.isOverridden(round, drain, vm.id()))
                 .map(vm -> MovePlanner.objectionToStop(round, drain, vm)
                         .map(obstacle -> step.saying(obstacle.why(), obstacle.remedy()))

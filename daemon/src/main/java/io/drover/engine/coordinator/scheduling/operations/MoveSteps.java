@@ -74,7 +74,7 @@ public final class MoveSteps {
      */
     private static OperationStep adopted(Operation operation, OperationStep step, VmRecord vm, Instant now) {
         int next = step.attempts() + 1;
-        Optional<PlannedFailover> planned = PlannedFailoverSteps.of(operation, vm, next);
+        Optional<PlannedFailover> planned = vm.replica().plannedBy(operation.id(), next);
         if (planned.isPresent()) {
             return step.byPlannedFailover().begun(planned.get().target(), now);
         }

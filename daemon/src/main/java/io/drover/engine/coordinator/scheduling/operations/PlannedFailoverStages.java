@@ -97,7 +97,7 @@ public final class PlannedFailoverStages {
                             (isToStop ? "is shut down on " : "is off on ") + planned.source()
                                     + " for a planned failover to " + planned.target()));
         } else if (hasLasted(WAIT_STEP)
-                && PlannedFailoverWaits.own(round, vm, planned).isEmpty()) {
+                && PlannedFailoverNeeds.unmet(round, vm, planned).isEmpty()) {
             // The time that it waits for other VMs counts against no limit of its own.
             round.put(with(vm, planned.withSince(view.now())));
         }
@@ -152,7 +152,7 @@ public final class PlannedFailoverStages {
                 return result.map(ReplicaResult::text);
             }
         }
-        return PlannedFailoverWaits.own(round, vm, planned)
+        return PlannedFailoverNeeds.unmet(round, vm, planned)
                 .filter(why -> hasLasted(PROGRESS_LIMIT))
                 .map(why -> "it has waited too long for " + why);
     }

@@ -78,17 +78,11 @@ final class PlannedFailoverSteps {
         return begun;
     }
 
-    /** Returns the planned failover of one attempt of an operation, if it is on record. */
-    static Optional<PlannedFailover> of(Operation operation, VmRecord vm, int attempt) {
-        return vm.replica()
-                .planned()
-                .filter(planned -> planned.operation().equals(operation.id()) && planned.attempt() == attempt);
-    }
-
     /** Brings a running step up to date. It goes by the stored record, because a write of this round may still fail. */
     static OperationStep settle(Round round, Operation operation, OperationStep step) {
         VmRecord vm = round.view().vm(step.vm()).orElseThrow();
-        PlannedFailover planned = of(operation, vm, step.attempts()).orElse(null);
+        PlannedFailover planned =
+                vm.replica().plannedBy(operation.id(), step.attempts()).orElse(null);
         if (planned == null) {
             return vm.phase() instanceof Phase.Placed && vm.phase().node().equals(step.source())
                     ? Retries.again(round, operation, step, "its planned failover was not stored", show(step), true)

@@ -1,18 +1,12 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverRules;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
-import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.PlannedFailovers;
-import io.drover.engine.coordinator.view.Reports;
-import io.drover.model.report.ReplicaOrder;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.PlannedFailover.Stage;
 import io.drover.model.vm.VmRecord;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Says what a planned failover waits for before its guest is shut down, worded to follow "waiting for". VMs that move together
@@ -23,33 +17,11 @@ final class PlannedFailoverWaits {
 
     /** Returns empty if the guest may be shut down now. */
     static Optional<String> of(Round round, VmRecord vm, PlannedFailover planned) {
-        return own(round, vm, planned)
+        return PlannedFailoverNeeds.unmet(round, vm, planned)
                 .or(() -> ofDependencies(round, vm))
                 .or(() -> round.operation(planned.operation())
                         .flatMap(operation -> DrainStops.awaited(round, operation, vm.id())))
                 .or(() -> ofDependents(round, vm));
-    }
-
-    /** Returns what the VM itself or its two hosts lack. */
-    static Optional<String> own(Round round, VmRecord vm, PlannedFailover planned) {
-        ClusterView view = round.view();
-        boolean isSteady = vm.phase() instanceof Phase.Stopped
-                || (vm.phase() instanceof Phase.Placed
-                        && vm.stopRequest().isEmpty()
-                        && vm.storageMove().isEmpty()
-                        && Reports.isRunningOn(view, vm.id(), planned.source()));
-        return PlannedFailoverRules.catchingUp(view, vm)
-                .map(why -> "replication to catch up: " + why)
-                .or(() -> Stream.of(planned.source(), planned.target())
-                        .filter(host -> !PlannedFailovers.hasPassedCheck(view, vm, host))
-                        .findFirst()
-                        .map(host -> host + " to find its copy replicating"
-                                + PlannedFailovers.result(view, vm, host, ReplicaOrder.Kind.CHECK)
-                                        .filter(result -> !result.isSuccess())
-                                        .map(result -> ": " + result.text())
-                                        .orElse("")))
-                .or(() -> HostActivity.awaited(round, vm.id()))
-                .or(() -> isSteady ? Optional.empty() : Optional.of("it to finish starting or stopping"));
     }
 
     private static Optional<String> ofDependencies(Round round, VmRecord vm) {
@@ -59,7 +31,7 @@ final class PlannedFailoverWaits {
                 .filter(other -> other.replica()
                         .underWay()
                         .filter(its -> its.stage() == Stage.CHECKING
-                                && own(round, other, its).isPresent())
+                                && PlannedFailoverNeeds.unmet(round, other, its).isPresent())
                         .isPresent())
                 .findFirst()
                 .map(other -> other.id() + ", which it starts after, to be ready to move");

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  * Sends each request with the configured login or, while Kerberos gives no ticket, with a local one. Self-fencing could
  * otherwise not pause a guest without a domain controller, and would have to turn it off. Thread-safe.
  */
-final class Logins implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
+final class HostLogins implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HostLogins.class);
 
     /** A small part of the time that a host has to pause its guests. */
     private static final Duration TICKET_WAIT = Duration.ofSeconds(1);
@@ -45,7 +45,7 @@ final class Logins implements AutoCloseable {
     private volatile Optional<String> outage = Optional.empty();
 
     /** Takes how often to ask for a ticket again while the local login is in use. */
-    Logins(HttpExchanges usual, Optional<HttpExchanges> local, Duration askEvery) {
+    HostLogins(HttpExchanges usual, Optional<HttpExchanges> local, Duration askEvery) {
         this.usual = usual;
         this.local = local;
         this.askEvery = askEvery;

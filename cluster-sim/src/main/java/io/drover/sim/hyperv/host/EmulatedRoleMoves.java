@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Chooses nodes for the roles of a Windows cluster, and brings them there. Not thread-safe. */
-final class RoleMoves {
+final class EmulatedRoleMoves {
     private final EmulatedCluster cluster;
 
-    RoleMoves(EmulatedCluster cluster) {
+    EmulatedRoleMoves(EmulatedCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -82,8 +82,8 @@ final class RoleMoves {
 
     /** Ends the moves to and from a running host whose cluster service stops, and turns its roles' VMs off. */
     void interrupt(EmulatedHost host) {
-        cluster.roles().stream().filter(role -> role.destination() == host).forEach(RoleMoves::abortMove);
-        on(host).forEach(RoleMoves::turnOff);
+        cluster.roles().stream().filter(role -> role.destination() == host).forEach(EmulatedRoleMoves::abortMove);
+        on(host).forEach(EmulatedRoleMoves::turnOff);
     }
 
     void fail(ClusterRole role) {
