@@ -179,6 +179,10 @@ public enum Assumption {
             Coverage.CLUSTER,
             "The service's account can install updates through the COM API.",
             "A rolling update stops at its first host."),
+    UPDATE_REBOOT_PENDING(
+            Coverage.ROLLING_UPDATE,
+            "A host that must reboot to finish an update has the registry key RebootRequired or RebootPending.",
+            "A rolling update skips such a host as up to date. Reboot it yourself."),
     LIVE_MIGRATION(
             Coverage.CLUSTER,
             "Live migration works with constrained delegation.",
@@ -240,6 +244,10 @@ public enum Assumption {
             "With S2DEnabled, each node lists all virtual disks and the clustered pool. A virtual disk has HealthStatus"
                     + " 1 while a copy is missing or stale, and a repair's name ends in Repair or Regeneration.",
             "A host may reboot during a repair, or an update waits although the storage is whole."),
+    WINDOWS_POOL(
+            Coverage.SMOKE_TEST,
+            "A pool has HealthStatus 2 or 5 only while it is read-only. A lost pool disk has HealthStatus 2 or OperationalStatus 13, and a retired one has Usage 4.",
+            "A drain is refused or an update waits although the pool is whole, or a lost disk is overlooked."),
     WINDOWS_SLOW_QUERIES(
             Coverage.SMOKE_TEST,
             "A storage query ends within five minutes, and its enumeration outlasts a Pull that times out.",
@@ -249,6 +257,10 @@ public enum Assumption {
             "MSCluster_ClusterToQuorumResource names a witness of any kind, whose State is 2 while it works. Without"
                     + " one, it is empty, and QuorumTypeValue is 1 or 4.",
             "The witness is unknown, and an update of two nodes waits; or a failed witness is overlooked."),
+    WINDOWS_FORCED_QUORUM(
+            Coverage.WINDOWS_CLUSTER,
+            "FixQuorum is 1 from a forced start until a majority of the nodes has joined.",
+            "An update overlooks a forced quorum, or waits after it has ended."),
     WINDOWS_VOLUME_SPACE(
             Coverage.SMOKE_TEST,
             "MSCluster_ClusterSharedVolumeToPartition joins a volume's Name to the Path of a partition, whose sizes are"
@@ -308,6 +320,10 @@ public enum Assumption {
             "Both copies of a replicated VM report their peer, state and last replication time, and the primary its"
                     + " disks.",
             "Replication is shown as unknown or overdue, or its disks as excluded."),
+    REPLICATION_HEALTH(
+            Coverage.REPLICA,
+            "A relationship's ReplicationHealth is 1, 2 or 3 where Get-VMReplication shows Normal, Warning or Critical.",
+            "A planned failover is refused, or stops the guest although replication is broken."),
     REPLICA_PROMOTED(
             Coverage.REPLICA,
             "A replica has its primary's GUID, and reports state 5 or 6 after a failover.",
@@ -335,6 +351,10 @@ public enum Assumption {
             Coverage.REPLICA,
             "The automatic start action can be set on each copy, and replication does not change it.",
             "Hyper-V may start the old copy of a prepared VM when its host boots."),
+    REPLICA_START_DELAY(
+            Coverage.REPLICA,
+            "After a boot, Hyper-V starts no VM before its AutomaticStartupActionDelay, and none whose start action was disabled meanwhile.",
+            "The old copy of a recovered VM runs until Drover stops it. Disconnect a repaired host before you start it."),
     REPLICA_EXTENDED(
             Coverage.REPLICA,
             "Extended replication shows as mode 4, or as a second relationship that is not disabled.",
