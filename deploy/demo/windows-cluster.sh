@@ -5,7 +5,7 @@
 windows_says() { ask_hosts GET cluster/state | grep -qx "$1"; }    # LINE
 runs_exactly() { [[ $(vms_on "$1" RUNNING) == "$2" ]]; }           # NODE VMS
 has_booted() { ask_hosts GET boots | grep -qx "${1/node/HV} $2"; } # NODE TIMES
-has_fault() { ! is_healthy && grep -im1 'hardware' "$work/status" >"$work/fault"; }
+has_fault() { ! is_healthy && grep -m1 'has a hardware fault' "$work/status" >"$work/fault"; }
 
 update_status() { "$drover" rolling-update status --timeout 5s >"$work/update" 2>&1; }
 has_update_ended() { update_status; grep -qE '^node. +(Failed|Skipped)|^node2 +Done' "$work/update"; }
@@ -58,7 +58,11 @@ show_refused_evacuation() {
     end_repair
     await windows_says 'node HV1 PAUSED' || fail "Windows has not paused node1"
     run "$drover" node clear-faults node1 --yes --reason quickstart
-    expect_back_in_service node1 "$first"
+    expect_back_in_service node1 ''
+
+    say "the roles' own policy is not to fail back, so somebody asks for it"
+    run "$drover" node resume node1 --failback immediate --wait
+    runs_exactly node1 "$first" || fail "the resume ended before node1 had $first back"
     expect_all_to_run 0
     await windows_says 'repairing false' || die "the storage is not repaired"
     expect_health
