@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.problem.RequestError;
 import io.drover.model.report.FoundVm;
 import io.drover.proto.v1.ExplainVmResponse;
 import io.drover.proto.v1.GetCapacityResponse;
@@ -40,8 +41,14 @@ public interface ClusterAccess {
     /** Returns the cluster status as the coordinator sees it. */
     CompletionStage<GetStatusResponse> status();
 
-    /** Returns the stored state without a coordinator's assessment, falling back to the last read. */
+    /** Returns the status that this node can give without a coordinator. */
     CompletionStage<GetStatusResponse> lastKnown();
+
+    /** Returns the coordinator's view on that node, and the last known one on any other. */
+    CompletionStage<ClusterView> lastKnownView();
+
+    /** Returns the refusal of a call for which this node reaches no coordinator. */
+    RequestError noCoordinator();
 
     /** Carries out a request, as the coordinator. */
     CompletionStage<Submitted> submit(Request request);
@@ -82,7 +89,7 @@ public interface ClusterAccess {
      */
     Subscription watch(OperationId id, Consumer<WatchOperationResponse> listener, Consumer<Optional<Throwable>> end);
 
-    /** Returns the channel to any node's agent, including this one; empty if the node has no session. */
+    /** Returns the channel to any node's agent, including this one; empty if another has no session, or is lost. */
     Optional<Channel> agent(NodeId node);
 
     /** Channels to the other live agents, by name. */

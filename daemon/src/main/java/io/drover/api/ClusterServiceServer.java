@@ -50,7 +50,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** The operator service. Status and events are served by every node, all else by the coordinator. Thread-safe. */
+/** The operator service. Status, events and uptime are served by every node, all else by the coordinator. Thread-safe. */
 public final class ClusterServiceServer implements BindableService {
     private static final Duration FORWARD_LIMIT = Duration.ofSeconds(30);
 
@@ -143,7 +143,7 @@ public final class ClusterServiceServer implements BindableService {
                         : cluster.config().thenApply(ConfigResponses::withoutSecrets));
         query(ClusterServiceGrpc.getExplainVmMethod(), request -> cluster.explain(request.getVm()));
 
-        query(ClusterServiceGrpc.getGetAvailabilityMethod(), history::availability);
+        queryAnyNode(ClusterServiceGrpc.getGetAvailabilityMethod(), history::availability);
         query(ClusterServiceGrpc.getGetLoadMethod(), history::load);
         query(ClusterServiceGrpc.getGetBackupMethod(), request -> backup());
         coordinate(ClusterServiceGrpc.getGetQuorumMethod(), request -> quorum());
@@ -172,6 +172,25 @@ public final class ClusterServiceServer implements BindableService {
     private <Q, R> void query(MethodDescriptor<Q, R> method, Function<Q, CompletionStage<R>> here) {
         Turns turns = new Turns(QUERIES_AT_ONCE);
         coordinate(method, request -> turns.next(() -> here.apply(request)));
+    }
+
+    /** Like {@link #query}, but a node that reaches no coordinator answers from what it knows. */
+    private <Q, R> void queryAnyNode(MethodDescriptor<Q, R> method, Function<Q, CompletionStage<R>> here) {
+        Turns turns = new Turns(QUERIES_AT_ONCE);
+        add(method, (request, out) -> {
+            Runnable answerHere = () -> Observers.answer(turns.next(() -> here.apply(request)), out);
+            StreamObserver<R> orHere = Observers.of(
+                    out::onNext,
+                    failure -> {
+                        if (Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE) {
+                            answerHere.run();
+                        } else {
+                            out.onError(failure);
+                        }
+                    },
+                    out::onCompleted);
+            Forwarding.toCoordinator(cluster, method, request, Optional.of(FORWARD_LIMIT), orHere, answerHere);
+        });
     }
 
     private <Q, R extends Message> void decide(MethodDescriptor<Q, R> method) {

@@ -1,6 +1,8 @@
 package io.drover.api;
 
 import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.platform.remote.LostCalls;
@@ -50,15 +52,14 @@ public final class Forwarding {
                 out.onError(ProblemTrailer.toStatus(e));
             }
         } else if (isForwarded() || coordinator.isEmpty()) {
-            out.onError(noCoordinator(
-                    "the cluster has no coordinator: an election is in progress, or ZooKeeper has no quorum"));
+            out.onError(ProblemTrailer.toStatus(cluster.noCoordinator()));
         } else {
             CallOptions options =
                     limit.map(CallOptions.DEFAULT::withDeadlineAfter).orElse(CallOptions.DEFAULT);
             ClientCalls.asyncServerStreamingCall(
                     marked(coordinator.get().newCall(method, options)),
                     request,
-                    Observers.of(out::onNext, failure -> out.onError(translated(failure)), out::onCompleted));
+                    Observers.of(out::onNext, failure -> out.onError(translated(failure, cluster)), out::onCompleted));
         }
     }
 
@@ -90,18 +91,22 @@ public final class Forwarding {
     }
 
     /** Returns the error for a failed forwarded call: the coordinator's own problem, or "no coordinator". */
-    private static Throwable translated(Throwable failure) {
+    private static Throwable translated(Throwable failure, ClusterAccess cluster) {
         boolean gone = LostCalls.isLost(Status.fromThrowable(failure))
                 && ProblemTrailer.of(failure).isEmpty();
-        return gone ? noCoordinator("the coordinator does not answer; another is elected within seconds") : failure;
+        return gone ? ProblemTrailer.toStatus(cluster.noCoordinator()) : failure;
     }
 
-    private static Throwable noCoordinator(String why) {
-        return ProblemTrailer.toStatus(RequestError.of(
-                ErrorKind.NO_COORDINATOR,
-                "the cluster cannot take requests now",
-                why,
-                "try again in a few seconds",
-                "drover status"));
+    /** Words the refusal of a request. Trying again helps only if an election can succeed. */
+    public static RequestError refusal(Fault why) {
+        String what = "the cluster cannot take requests now";
+        return why.remedy() == FaultRemedy.NONE
+                ? RequestError.of(
+                        ErrorKind.NO_COORDINATOR,
+                        what,
+                        "no coordinator answers; another is elected within seconds",
+                        "try again in a few seconds",
+                        "drover status")
+                : RequestError.of(ErrorKind.NO_COORDINATOR, what, why.text(), "drover status");
     }
 }

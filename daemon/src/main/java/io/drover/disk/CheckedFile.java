@@ -12,20 +12,26 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * A file that stores one small message atomically, even across a power failure. Not thread-safe.
+ * A file that stores one message atomically, even across a power failure. Not thread-safe.
  *
  * @param <M> the message type
  */
-final class CheckedFile<M extends Message> {
+public final class CheckedFile<M extends Message> {
     private static final int CHECKSUM_BYTES = 8;
 
-    /** Larger than any valid file. */
-    private static final long BYTES_MAX = 1 << 20;
+    private static final long SMALL = 1 << 20;
 
     private final Path file;
     private final Parser<M> parser;
+    private final long bytesMax;
 
     CheckedFile(Path file, Parser<M> parser) {
+        this(file, parser, SMALL);
+    }
+
+    /** Takes a size that no valid file reaches. */
+    public CheckedFile(Path file, Parser<M> parser, long bytesMax) {
+        this.bytesMax = bytesMax;
         this.file = file;
         this.parser = parser;
     }
@@ -48,11 +54,11 @@ final class CheckedFile<M extends Message> {
      *
      * @throws DamagedException if the file is corrupt
      */
-    Optional<M> read() throws IOException {
+    public Optional<M> read() throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        if (Files.size(file) < CHECKSUM_BYTES || Files.size(file) > BYTES_MAX) {
+        if (Files.size(file) < CHECKSUM_BYTES || Files.size(file) > bytesMax) {
             throw new DamagedException(file, Files.size(file) + " bytes");
         }
         ByteBuffer stored = ByteBuffer.wrap(Files.readAllBytes(file));
@@ -70,7 +76,7 @@ final class CheckedFile<M extends Message> {
     }
 
     /** Writes the message and syncs it to disk. */
-    void write(M message) throws IOException {
+    public void write(M message) throws IOException {
         byte[] bytes = message.toByteArray();
         ByteBuffer stored = ByteBuffer.allocate(CHECKSUM_BYTES + bytes.length);
         stored.putLong(checksumOf(bytes)).put(bytes);

@@ -34,6 +34,7 @@
  *   <li>{@code zookeeper/server.listening}, {@code zookeeper/server.stop}: the server's process. The agent renames the
  *       file to stop it, because Windows has no signal for that.
  *   <li>{@code leaving}, {@code left}: the progress of {@code node leave --for-good}.
+ *   <li>{@code records}: the last known nodes, VMs and settings, for a status without ZooKeeper.
  *   <li>{@code integrations}: the last known integrations, with their secrets encrypted.
  *   <li>{@code notified.<target>}: the problems it reported while ZooKeeper was away.
  *   <li>{@code events}: the journal of its own events.

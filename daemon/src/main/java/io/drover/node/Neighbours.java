@@ -10,6 +10,7 @@ import io.drover.model.node.LiveNode;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -38,6 +39,7 @@ public final class Neighbours {
 
     private volatile SortedMap<NodeId, String> addresses = Collections.emptySortedMap();
     private volatile Optional<NodeId> coordinator = Optional.empty();
+    private volatile Instant readAt = Instant.MIN;
     private final Set<NodeId> seen = new HashSet<>();
     private final Set<NodeId> followed = new HashSet<>();
     private boolean isReading;
@@ -84,6 +86,7 @@ public final class Neighbours {
             SortedMap<NodeId, String> next = new TreeMap<>();
             found.stream().map(Versioned::value).forEach((LiveNode node) -> next.put(node.id(), node.grpcAddress()));
             addresses = Collections.unmodifiableSortedMap(next);
+            readAt = loop.instant();
             seen.addAll(next.keySet());
             List.copyOf(listeners).forEach(Runnable::run);
         });
@@ -122,6 +125,11 @@ public final class Neighbours {
                                 live -> live.ifPresent(node -> found.accept(voter, node.grpcAddress())));
             }
         }
+    }
+
+    /** Returns when the live nodes were last read, or {@link Instant#MIN}. */
+    public Instant readAt() {
+        return readAt;
     }
 
     /** Returns the last known coordinator. */

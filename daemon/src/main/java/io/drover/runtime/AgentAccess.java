@@ -3,15 +3,15 @@ package io.drover.runtime;
 import io.drover.api.CapacityResponses;
 import io.drover.api.ClusterAccess;
 import io.drover.api.ConfigResponses;
+import io.drover.api.Forwarding;
 import io.drover.api.OperationResponses;
 import io.drover.api.SharedAnswer;
 import io.drover.api.StateWatch;
 import io.drover.api.StatusResponses;
-import io.drover.api.StoredStatus;
 import io.drover.api.Turns;
 import io.drover.api.access.MissedReplacements;
 import io.drover.api.access.TlsProbe;
-import io.drover.coordination.RecordStore;
+import io.drover.config.AgentConfig;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.engine.coordinator.requests.Discoveries;
 import io.drover.engine.coordinator.requests.Discovery;
@@ -23,7 +23,6 @@ import io.drover.model.OperationId;
 import io.drover.model.operation.Operation;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.model.report.FoundVm;
@@ -31,8 +30,6 @@ import io.drover.node.Neighbours;
 import io.drover.node.Node;
 import io.drover.node.seat.AcceptedRequest;
 import io.drover.node.seat.CoordinatorSeat;
-import io.drover.platform.messages.FaultMessages;
-import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ExplainVmResponse;
 import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.GetConfigResponse;
@@ -54,24 +51,16 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Serves the API from the coordinator's seat, or from the records if there is no coordinator. */
 final class AgentAccess implements ClusterAccess {
-    /** After this long, the coordination service is shown as not answering. */
-    private static final long READ_SECONDS = 2;
-
-    /** How long a status waits for a busy loop or ZooKeeper before falling back on the last round. */
+    /** How long a status waits for a busy loop before falling back on the last round. */
     private static final Duration STATUS_WAIT = Duration.ofMillis(10);
 
     /** Rounds run twice a second. An older view means the loop is stuck, and is not shown. */
     private static final Duration VIEW_AGE_MAX = Duration.ofSeconds(1);
-
-    /** Roughly how long a ZooKeeper leader election takes. No reads are answered during it. */
-    private static final Duration ELECTION = Duration.ofSeconds(2);
 
     private static final Duration IDLE_STATUS_KEPT = Duration.ofSeconds(30);
 
@@ -81,15 +70,13 @@ final class AgentAccess implements ClusterAccess {
 
     private final String cluster;
     private final NodeId self;
+    private final String ownAddress;
     private final EventLoop loop;
     private final CoordinatorSeat seat;
     private final Neighbours neighbours;
     private final StateWatch states;
-    private final StoredStatus stored;
     private final Function<String, Channel> channels;
-    private final Supplier<Optional<Fault>> ensembleOutage;
     private final Optional<AgentTls> security;
-    private final Supplier<Optional<String>> hypervisorFailure;
     private final SurvivorWatch survivor;
     private final Validations validations = new Validations();
     private final SharedAnswer<GetStatusResponse> statuses = new SharedAnswer<>(this::buildStatus);
@@ -97,30 +84,24 @@ final class AgentAccess implements ClusterAccess {
     private volatile boolean coordinates;
     private volatile Optional<Published> published = Optional.empty();
     private Optional<Built> built = Optional.empty();
-    private volatile GetStatusResponse lastRead = GetStatusResponse.getDefaultInstance();
 
     AgentAccess(
-            String cluster,
-            NodeId self,
+            AgentConfig config,
             EventLoop loop,
             Node node,
             StateWatch states,
             SurvivorWatch survivor,
-            RecordStore store,
             Function<String, Channel> channels,
-            Optional<AgentTls> security,
-            Supplier<Optional<Fault>> ensembleOutage) {
-        this.cluster = cluster;
-        this.self = self;
+            Optional<AgentTls> security) {
+        this.cluster = config.cluster();
+        this.self = config.node();
+        this.ownAddress = config.advertisedGrpc().toString();
         this.loop = loop;
         this.seat = node.seat();
         this.neighbours = node.neighbours();
         this.states = states;
-        this.stored = new StoredStatus(store, loop, Duration.ofSeconds(READ_SECONDS));
         this.channels = channels;
-        this.ensembleOutage = ensembleOutage;
         this.security = security;
-        this.hypervisorFailure = node::hypervisorFailure;
         this.survivor = survivor;
         seat.onChange(() -> {
             coordinates = seat.isSeated();
@@ -151,7 +132,11 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public Optional<Channel> agent(NodeId node) {
-        return neighbours.address(node).map(channels);
+        return neighbours
+                .address(node)
+                .or(() -> Optional.of(ownAddress).filter(unused -> node.equals(self)))
+                .filter(unused -> node.equals(self) || !survivor.isLost(node))
+                .map(channels);
     }
 
     @Override
@@ -199,14 +184,14 @@ final class AgentAccess implements ClusterAccess {
     }
 
     private CompletionStage<GetStatusResponse> buildStatus() {
-        return orLastRound(view(), VIEW_AGE_MAX).thenApplyAsync(this::picture);
+        return orLastRound(view()).thenApplyAsync(this::picture);
     }
 
     /** Falls back on the view of this node's last round if the fresh view is late and that round is recent. */
-    private CompletableFuture<ClusterView> orLastRound(CompletionStage<ClusterView> fresh, Duration maxAge) {
+    private CompletableFuture<ClusterView> orLastRound(CompletionStage<ClusterView> fresh) {
         CompletableFuture<ClusterView> view = fresh.toCompletableFuture();
         return published
-                .filter(last -> last.at.plus(maxAge).isAfter(loop.instant()))
+                .filter(last -> last.at.plus(VIEW_AGE_MAX).isAfter(loop.instant()))
                 .map(last -> view.completeOnTimeout(last.view, STATUS_WAIT.toNanos(), TimeUnit.NANOSECONDS))
                 .orElse(view);
     }
@@ -247,45 +232,23 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<GetStatusResponse> lastKnown() {
-        // This limit includes the wait for an earlier read.
-        return orLastRound(stored.view(), ELECTION)
-                .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
-                .handle((view, failure) -> staleStatuses.compute(() -> failure == null ? stale(view) : unread(failure)))
-                .thenCompose(Function.identity());
+        return survivor.refresh()
+                .thenCompose(unused -> staleStatuses.compute(() -> withoutCoordinator(survivor.why())));
     }
 
-    private GetStatusResponse stale(ClusterView view) {
-        Fault why = hypervisorFailure
-                .get()
-                .map(failure -> FaultCatalog.waitsForHypervisor(self, failure))
-                .orElseGet(() -> StoredStatus.problem(view));
-        GetStatusResponse answer = withoutCoordinator(StoredStatus.of(view), why);
-        lastRead = answer;
-        return answer;
+    GetStatusResponse withoutCoordinator(Fault why) {
+        return survivor.status(why).setCluster(cluster).build();
     }
 
-    private GetStatusResponse unread(Throwable failure) {
-        return withoutCoordinator(
-                lastRead.toBuilder().setQuorate(false),
-                ensembleOutage.get().orElseGet(() -> FaultCatalog.recordsUnread(text(failure))));
+    @Override
+    public CompletionStage<ClusterView> lastKnownView() {
+        return view().exceptionallyCompose(resigned -> survivor.refresh()
+                .thenApplyAsync(unused -> survivor.view().orElseThrow(() -> new RequestException(noCoordinator()))));
     }
 
-    GetStatusResponse withoutCoordinator(GetStatusResponse.Builder status, Fault why) {
-        FaultMessages.setProblems(status, List.of(why));
-        FaultMessages.setNews(status, List.of());
-        survivor.addTo(status);
-        // Without a coordinator there are no reports, so advice could be wrong.
-        return status.clearAdvice()
-                .setCluster(cluster)
-                .setAnsweredBy(self.value())
-                .setHealth(ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR)
-                .build();
-    }
-
-    private static String text(Throwable failure) {
-        return failure instanceof TimeoutException || failure.getCause() instanceof TimeoutException
-                ? "no answer within " + READ_SECONDS + " s"
-                : String.valueOf(failure.getMessage());
+    @Override
+    public RequestError noCoordinator() {
+        return Forwarding.refusal(survivor.why());
     }
 
     @Override

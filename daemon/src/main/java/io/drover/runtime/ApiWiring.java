@@ -40,7 +40,7 @@ record ApiWiring(
         Closing closing = agent.closing();
         Path data = agent.data().path();
         CompletableFuture<AgentEnsemble> ensemble = new CompletableFuture<>();
-        AgentAccess access = access(agent, host, ensemble);
+        AgentAccess access = access(agent, lease, host, ensemble);
         EventArchive archive = new EventArchive(data.resolve("event-archive"));
         Histories histories =
                 closing.add("histories", new Histories(data, lease.memory().bootId(), archive, access, agent.clock()));
@@ -68,19 +68,20 @@ record ApiWiring(
         return api;
     }
 
-    private static AgentAccess access(AgentBasics agent, NodeWiring host, CompletableFuture<AgentEnsemble> ensemble) {
+    private static AgentAccess access(
+            AgentBasics agent, LeaseWiring lease, NodeWiring host, CompletableFuture<AgentEnsemble> ensemble) {
         return new AgentAccess(
-                agent.config().cluster(),
-                agent.config().node(),
+                agent.config(),
                 host.loop(),
                 host.node().node(),
                 new StateWatch(agent.reasons()::tell),
                 SurvivorWatch.start(
-                        host.loop(), host.node().node(), host.coordination().records(), agent.reasons()::tell),
-                host.coordination().records(),
+                        agent,
+                        host,
+                        lease::isVoter,
+                        () -> Optional.ofNullable(ensemble.getNow(null)).flatMap(AgentEnsemble::outage)),
                 host.channels()::to,
-                agent.security(),
-                () -> Optional.ofNullable(ensemble.getNow(null)).flatMap(AgentEnsemble::outage));
+                agent.security());
     }
 
     private List<BindableService> services(AgentBasics agent, LeaseWiring lease, NodeWiring host) {

@@ -162,7 +162,7 @@ record Notifications(
 
     @Override
     public List<Fault> problemsAlone(Fault why) {
-        return FaultMessages.all(access.withoutCoordinator(GetStatusResponse.newBuilder(), why));
+        return FaultMessages.all(access.withoutCoordinator(why));
     }
 
     @Override

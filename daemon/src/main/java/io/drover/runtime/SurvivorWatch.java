@@ -1,73 +1,144 @@
 package io.drover.runtime;
 
+import io.drover.api.SurvivorEvents;
 import io.drover.api.SurvivorStatus;
-import io.drover.coordination.RecordKind;
-import io.drover.coordination.RecordStore;
-import io.drover.coordination.Versioned;
-import io.drover.model.event.Reason;
+import io.drover.engine.coordinator.status.LastKnown;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.NodeId;
+import io.drover.model.node.VoterSet;
+import io.drover.model.problem.Fault;
+import io.drover.node.Neighbours;
 import io.drover.node.Node;
 import io.drover.node.port.Loop;
+import io.drover.node.seat.LastRecords;
 import io.drover.proto.v1.GetStatusResponse;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
- * Feeds a {@link SurvivorStatus} on a node of a Windows cluster: with the nodes' records while there is a coordinator, and
- * with this node's reports while there is none. Thread-safe.
+ * Keeps what this node knows without a coordinator. The nodes that copy the histories follow the records all the time,
+ * and the others only while they are asked, because each follower reads every change. Thread-safe.
  */
 final class SurvivorWatch {
-    private static final Duration EVERY = Duration.ofSeconds(3);
+    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration STORE_EVERY = Duration.ofSeconds(10);
 
-    /** A read that is overdue by this much means that there is no coordinator. */
-    private static final Duration OUTAGE = Duration.ofSeconds(6);
+    /** How long a question waits for the first read of the records. */
+    private static final Duration FIRST_READ = Duration.ofSeconds(2);
 
+    private static final Duration FOLLOWS_AFTER_QUESTION = Duration.ofMinutes(1);
+
+    /** An orderly handover takes seconds. One that takes longer has failed. */
+    private static final Duration HANDOVER = Duration.ofSeconds(30);
+
+    private final NodeId self;
     private final Loop loop;
     private final Node node;
-    private final RecordStore store;
-    private final SurvivorStatus survivor;
-    private Instant dueAt = Instant.MIN;
-    private boolean isReading;
+    private final LastRecords records;
+    private final BooleanSupplier isVoter;
+    private final Supplier<Optional<Fault>> ensembleOutage;
+    private final SurvivorEvents events;
+    private volatile LastKnown known;
+    private volatile CompletableFuture<Void> loaded = new CompletableFuture<>();
+    private volatile Instant wantedUntil = Instant.MIN;
+    private volatile Instant coordinatedAt = Instant.MIN;
 
-    private SurvivorWatch(Loop loop, Node node, RecordStore store, Consumer<Reason> events) {
-        this.loop = loop;
-        this.node = node;
-        this.store = store;
-        this.survivor = new SurvivorStatus(events);
+    private SurvivorWatch(
+            AgentBasics agent,
+            NodeWiring host,
+            LastKnown stored,
+            BooleanSupplier isVoter,
+            Supplier<Optional<Fault>> ensembleOutage) {
+        this.self = agent.config().node();
+        this.loop = host.loop();
+        this.node = host.node().node();
+        this.isVoter = isVoter;
+        this.ensembleOutage = ensembleOutage;
+        this.events = new SurvivorEvents(self, agent.reasons()::tell);
+        this.known = stored;
+        this.records = new LastRecords(loop, host.coordination().records(), agent.reasons(), this::recordsAre);
     }
 
-    static SurvivorWatch start(Loop loop, Node node, RecordStore store, Consumer<Reason> events) {
-        SurvivorWatch watch = new SurvivorWatch(loop, node, store, events);
-        loop.every(EVERY, watch::poll);
+    static SurvivorWatch start(
+            AgentBasics agent, NodeWiring host, BooleanSupplier isVoter, Supplier<Optional<Fault>> ensembleOutage) {
+        LastKnownFile file = new LastKnownFile(agent.data().path());
+        SurvivorWatch watch = new SurvivorWatch(agent, host, file.read(), isVoter, ensembleOutage);
+        agent.newLoop("last known records", "drover-records")
+                .every(STORE_EVERY, () -> file.update(watch.known, host.loop().instant()));
+        host.loop().every(EVERY, watch::poll);
         return watch;
     }
 
-    /** See {@link SurvivorStatus#addTo}. */
-    void addTo(GetStatusResponse.Builder status) {
-        node.lastReport().ifPresent(own -> survivor.addTo(status, own, loop.instant()));
+    /** Completes once the records have been read, or that has taken too long. */
+    CompletionStage<Void> refresh() {
+        wantedUntil = loop.instant().plus(FOLLOWS_AFTER_QUESTION);
+        if (ensembleOutage.get().isPresent()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        loop.execute(() -> records.follow(true));
+        return loaded.copy().completeOnTimeout(null, FIRST_READ.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns empty if this node has never read the records. */
+    Optional<ClusterView> view() {
+        return known.at().map(unused -> known.view(node.lastReport(), loop.instant()));
+    }
+
+    /** Returns why this node has no coordinator, as far as it can tell. */
+    Fault why() {
+        return ensembleOutage
+                .get()
+                .orElseGet(() -> known.whyNoCoordinator(
+                        self, node.hypervisorFailure(), node.neighbours().readAt(), loop.instant()));
+    }
+
+    /** Returns whether a node has gone, and ZooKeeper's majority with it. A call to it would only time out. */
+    boolean isLost(NodeId other) {
+        return !known.isCurrent(loop.instant())
+                && ensembleOutage
+                        .get()
+                        .filter(outage -> outage.nodes().contains(other))
+                        .isPresent();
+    }
+
+    /** Builds the status, which is slow in a large cluster. */
+    GetStatusResponse.Builder status(Fault why) {
+        Instant now = loop.instant();
+        Optional<NodeId> recent =
+                node.neighbours().coordinator().filter(unused -> now.isBefore(coordinatedAt.plus(HANDOVER)));
+        return new SurvivorStatus(self, known, node.lastReport(), now).of(why, recent);
+    }
+
+    private boolean follows() {
+        return isVoter.getAsBoolean()
+                || node.neighbours().addresses().size() <= VoterSet.MOST
+                || loop.instant().isBefore(wantedUntil);
+    }
+
+    private void recordsAre(ClusterView view) {
+        known = new LastKnown(view, Optional.of(loop.instant()));
+        loaded.complete(null);
     }
 
     private void poll() {
-        node.lastReport().filter(own -> own.windows().isPresent()).ifPresent(own -> {
-            Instant now = loop.instant();
-            if (node.neighbours().coordinator().isPresent() && !now.isBefore(dueAt) && !isReading) {
-                read();
-            }
-            if (now.minus(OUTAGE).isAfter(dueAt)) {
-                survivor.observe(own, now);
-            }
-        });
-    }
-
-    /** The more nodes there are, the more a read costs, and the less likely the coordinator is lost for long. */
-    private void read() {
-        isReading = true;
-        loop.when(store.list(RecordKind.NODES), (nodes, failure) -> {
-            isReading = false;
-            if (failure == null) {
-                dueAt = loop.instant().plus(EVERY.multipliedBy(nodes.size() - 1));
-                survivor.recordsAre(nodes.stream().map(Versioned::value).toList());
-            }
-        });
+        Neighbours neighbours = node.neighbours();
+        records.follow(follows());
+        if (!records.isCurrent()) {
+            loaded = loaded.isDone() ? new CompletableFuture<>() : loaded;
+            return;
+        }
+        known = known.confirmedAt(neighbours.readAt());
+        if (!known.isCurrent(loop.instant())) {
+            node.lastReport()
+                    .ifPresent(own -> known = events.observe(known, own, ensembleOutage.get(), loop.instant()));
+        } else if (neighbours.coordinator().flatMap(neighbours::address).isPresent()) {
+            coordinatedAt = neighbours.readAt();
+        }
     }
 }

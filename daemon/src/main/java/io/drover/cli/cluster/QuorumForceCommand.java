@@ -2,6 +2,8 @@ package io.drover.cli.cluster;
 
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.WriteCommand;
+import io.drover.cli.output.Quantities;
+import io.drover.cli.output.RecoveryView;
 import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.EnsembleServiceGrpc;
@@ -12,6 +14,7 @@ import io.drover.proto.v1.ForceQuorumResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.ReplicaRecovery;
 import io.drover.proto.v1.RequestContext;
 import java.time.Duration;
 import java.util.List;
@@ -42,12 +45,9 @@ final class QuorumForceCommand extends WriteCommand {
         ForceEnsembleResponse planned = forceEnsemble(client, true);
         List<String> formerServers = planned.getFormerServersList();
         if (planned.getDroppedCount() > 0 || planned.getAcceptsDamage()) {
-            String title = consequences(planned);
+            String title = consequences(planned) + replicas(client.status());
             if (isDryRun()) {
-                return dryRun(
-                        title
-                                + "\n  - afterwards, the quorum of voters is also forced if no majority of them is reachable",
-                        planned);
+                return dryRun(title, planned);
             } else if (!confirmedDanger(title, CONFIRMATION)) {
                 return ExitCode.FAILED;
             }
@@ -59,16 +59,31 @@ final class QuorumForceCommand extends WriteCommand {
     private static String consequences(ForceEnsembleResponse planned) {
         String text = "force ZooKeeper to continue";
         if (planned.getDroppedCount() > 0) {
-            text += " without " + String.join(", ", planned.getDroppedList())
+            List<String> lost =
+                    planned.getDroppedNodesCount() > 0 ? planned.getDroppedNodesList() : planned.getDroppedList();
+            text += " without " + String.join(", ", lost)
                     + "\n  - changes that only those servers have stored are lost"
                     + "\n  - if those servers are still running, the cluster splits in two, and VMs run"
                     + " twice (split brain)";
         }
+        String voters = "\n  - afterwards, the quorum of voters is also forced if no majority of them is reachable";
         return planned.getAcceptsDamage()
                 ? text + "\n  - no server's data is intact, so the most recent copy is used"
                         + (planned.getNode().isEmpty() ? "" : ", that of " + planned.getNode())
-                        + ": all changes after its damage are lost"
-                : text;
+                        + ": all changes after its damage are lost" + voters
+                : text + voters;
+    }
+
+    /** What a failover would lose decides whether to force. */
+    private String replicas(GetStatusResponse status) {
+        List<ReplicaRecovery> replicas = RecoveryView.withoutQuorum(status);
+        RecoveryView view = new RecoveryView(
+                Quantities.instant(status.getAt()),
+                program().surroundings().zone(),
+                program().colours());
+        return replicas.isEmpty()
+                ? ""
+                : "\n  - no replica starts until you order it:\n    " + String.join("\n    ", view.failover(replicas));
     }
 
     private ForceEnsembleResponse forceEnsemble(ClusterClient client, boolean isDry) {

@@ -1,10 +1,13 @@
 package io.drover.cli.command;
 
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.output.StatusView;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.model.VmId;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
+import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.VmStatus;
@@ -19,6 +22,32 @@ public final class Lookup {
 
     private Lookup() {}
 
+    /**
+     * Returns a status whose lists can be believed.
+     *
+     * @throws CommandException if its agent has no coordinator, and has never read the records
+     */
+    public static GetStatusResponse known(GetStatusResponse status) {
+        if (StatusView.knowsNothing(status)) {
+            throw CommandException.of(
+                    ExitCode.NO_COORDINATOR,
+                    "the nodes and VMs are not known",
+                    status.getAnsweredBy() + " has no coordinator, and no copy of the cluster database",
+                    "ask another agent with --agents HOST:PORT",
+                    "see why with: drover status");
+        }
+        return status;
+    }
+
+    /** Returns the status for a command that only shows a part of it, and warns if it is not current. */
+    public static GetStatusResponse shown(ClusterClient client, RootCommand program) {
+        GetStatusResponse status = known(client.status());
+        if (status.getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR) {
+            program.warn("the cluster has no coordinator; " + StatusView.age(status));
+        }
+        return status;
+    }
+
     public static NodeStatus node(GetStatusResponse status, String name) {
         return node(status, name, NameMatch::ofNode);
     }
@@ -30,12 +59,13 @@ public final class Lookup {
 
     private static NodeStatus node(
             GetStatusResponse status, String name, BiFunction<String, List<String>, Optional<String>> match) {
-        List<String> names = nodeNames(status);
+        List<String> names = nodeNames(known(status));
         return status.getNodes(names.indexOf(match.apply(name, names).orElseThrow(() -> unknown("node", name, names))));
     }
 
     public static VmStatus vm(GetStatusResponse status, String name) {
-        List<String> names = status.getVmsList().stream().map(VmStatus::getName).toList();
+        List<String> names =
+                known(status).getVmsList().stream().map(VmStatus::getName).toList();
         return status.getVms(names.indexOf(byNameOnHost(status, name)
                 .or(() -> NameMatch.of(name, names))
                 .orElseThrow(() -> unknown("vm", name, names))));

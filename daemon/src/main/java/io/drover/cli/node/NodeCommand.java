@@ -57,7 +57,7 @@ public final class NodeCommand {
     static final class ListNodes extends BaseCommand.Client {
         @Override
         protected ExitCode run(ClusterClient client) {
-            GetStatusResponse status = client.status();
+            GetStatusResponse status = Lookup.shown(client, program());
             Printer printer = program().printer();
             printer.print(
                     () -> ProtoJson.array(status.getNodesList()),
@@ -74,7 +74,7 @@ public final class NodeCommand {
 
         @Override
         protected ExitCode run(ClusterClient client) {
-            GetStatusResponse status = client.status();
+            GetStatusResponse status = Lookup.shown(client, program());
             NodeStatus node = Lookup.node(status, name);
             Printer printer = program().printer();
             printer.print(

@@ -4,6 +4,7 @@ import io.drover.model.Labelled;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.text.NameOrder;
 import io.drover.model.vm.StartAction;
+import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ReplicaRecovery;
 import io.drover.proto.v1.VmStatus;
 import java.time.Instant;
@@ -69,6 +70,15 @@ public record RecoveryView(Instant now, ZoneId zone, boolean colours) {
                     hasReplica ? oldCopy(each) : "");
         }
         return section("replica failover of " + share(replicas), table, replicas);
+    }
+
+    /** Returns the replicas that a host without quorum could start once that is forced; none while there is quorum. */
+    public static List<ReplicaRecovery> withoutQuorum(GetStatusResponse status) {
+        return status.hasKnownAt() && !status.getQuorate()
+                ? byHost(status.getVmsList()).values().stream()
+                        .flatMap(List::stream)
+                        .toList()
+                : List.of();
     }
 
     /** Previews a test. */

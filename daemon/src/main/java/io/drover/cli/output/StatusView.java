@@ -21,6 +21,7 @@ import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.WindowsCluster;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,6 +47,23 @@ public final class StatusView {
         this.status = status;
         this.at = Quantities.instant(status.getAt());
         this.colours = colours;
+    }
+
+    /** Returns whether the agent has neither a coordinator nor any records. One of release 0.7.0 gives no time. */
+    public static boolean knowsNothing(GetStatusResponse status) {
+        return status.getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR
+                && !status.hasKnownAt()
+                && status.getVmsCount() == 0;
+    }
+
+    /** Says how old a status without a coordinator is. */
+    public static String age(GetStatusResponse status) {
+        if (knowsNothing(status)) {
+            return "the nodes and VMs are not known";
+        }
+        Duration age = Quantities.between(status.getKnownAt(), Quantities.instant(status.getAt()));
+        return "showing the last stored state"
+                + (status.hasKnownAt() ? ", of " + Quantities.duration(age) + " ago" : "");
     }
 
     /** Renders the full status. */
@@ -175,7 +193,8 @@ public final class StatusView {
         lines.add(line(
                 "vms",
                 counts(status.getVmsList().stream().map(VmStatus::getState).toList())));
-        if (status.getVmsList().stream().anyMatch(VmStatus::hasReplicaRecovery)) {
+        // Without a coordinator, only the replicas on the answering host are known.
+        if (!status.hasKnownAt() && status.getVmsList().stream().anyMatch(VmStatus::hasReplicaRecovery)) {
             lines.add(line("protection", protection()));
         }
         for (WindowsCluster windows : status.getWindowsClustersList()) {
@@ -272,7 +291,7 @@ public final class StatusView {
             case CLUSTER_HEALTH_HEALTHY -> Colour.GREEN.paint("Healthy", colours) + quorum;
             case CLUSTER_HEALTH_DEGRADED -> Colour.YELLOW.paint("Degraded", colours) + quorum;
             case CLUSTER_HEALTH_NO_COORDINATOR ->
-                Colour.RED.paint("NoCoordinator", colours) + quorum + "; showing the last stored state";
+                Colour.RED.paint("NoCoordinator", colours) + quorum + "; " + age(status);
             case CLUSTER_HEALTH_UNSPECIFIED, UNRECOGNIZED -> "unknown" + quorum;
         };
     }
@@ -320,9 +339,9 @@ public final class StatusView {
                         || Quantities.instant(one.getFinishedAt()).isAfter(Quantities.instant(other.getFinishedAt())));
     }
 
-    private static String counts(List<? extends ProtocolMessageEnum> states) {
+    private String counts(List<? extends ProtocolMessageEnum> states) {
         if (states.isEmpty()) {
-            return "none";
+            return knowsNothing(status) ? "not known" : "none";
         }
         Map<String, Integer> counts = new LinkedHashMap<>();
         states.forEach(state -> counts.merge(StateLabels.of(state), 1, Integer::sum));

@@ -2,6 +2,7 @@ package io.drover.cli.vm;
 
 import com.google.protobuf.Message;
 import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.Lookup;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.RecoveryView;
@@ -60,10 +61,7 @@ abstract class ReplicaAction<T extends Message> extends WriteCommand {
         if (isRefused && status.getQuorum().getSpare() < 0) {
             throw withoutQuorum(status.getQuorum().getText());
         }
-        RecoveryView view = new RecoveryView(
-                Quantities.instant(status.getAt()),
-                program().surroundings().zone(),
-                program().colours());
+        RecoveryView view = view(status);
         if (isRefused || isDryRun()) {
             print(preview, lines(view, replicas));
             program()
@@ -82,6 +80,9 @@ abstract class ReplicaAction<T extends Message> extends WriteCommand {
         try {
             GetStatusResponse status = client.status();
             if (status.getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR) {
+                if (isDryRun() && status.hasKnownAt()) {
+                    previewWithoutQuorum(status);
+                }
                 program().note("waiting for a coordinator");
                 // Until there is one, the agent may know no names.
                 client.write(stub -> stub.getQuorum(GetQuorumRequest.getDefaultInstance()));
@@ -91,6 +92,28 @@ abstract class ReplicaAction<T extends Message> extends WriteCommand {
         } catch (CommandException e) {
             throw e.code() == ExitCode.NO_COORDINATOR ? withoutQuorum(e.why()) : e;
         }
+    }
+
+    /** What a failover would lose decides whether to force quorum, so a dry run shows it before that. */
+    private void previewWithoutQuorum(GetStatusResponse status) {
+        List<String> names = new VmNames(given).in(status);
+        String node = host.isEmpty() ? "" : Lookup.node(status, host).getName();
+        List<ReplicaRecovery> replicas = RecoveryView.withoutQuorum(status).stream()
+                .filter(each -> host.isEmpty()
+                        ? names.contains(each.getVm())
+                        : each.getSource().equals(node))
+                .toList();
+        if (!replicas.isEmpty()) {
+            lines(view(status), replicas).forEach(program()::note);
+            throw withoutQuorum(status.getProblems(0));
+        }
+    }
+
+    private RecoveryView view(GetStatusResponse status) {
+        return new RecoveryView(
+                Quantities.instant(status.getAt()),
+                program().surroundings().zone(),
+                program().colours());
     }
 
     /** Names the VMs, so that none is included whose obstacle went away while the question was open. */

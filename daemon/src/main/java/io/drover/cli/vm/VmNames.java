@@ -63,7 +63,7 @@ record VmNames(List<String> given) {
     /** Returns the names of the clustered VMs that are meant. */
     List<String> in(GetStatusResponse status) {
         return given.stream()
-                .flatMap(each -> named(status, each).stream())
+                .flatMap(each -> named(Lookup.known(status), each).stream())
                 .distinct()
                 .toList();
     }

@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -39,12 +39,12 @@ public final class EnsembleForcing {
      * @param acceptsDamage whether this host's server goes on with the intact part of its damaged data
      */
     public record Shrinking(ServerList before, ServerList after, boolean acceptsDamage) {
-        /** Returns the servers that are left out, as {@code HOST:PORT}. */
-        public List<String> dropped() {
-            return before.servers().entrySet().stream()
-                    .filter(each -> !after.servers().containsKey(each.getKey()))
-                    .map(each -> ServerProperties.client(each.getValue()))
-                    .toList();
+        /** Returns the servers that are left out, as {@code HOST:PORT} by ID. */
+        public SortedMap<Integer, String> dropped() {
+            SortedMap<Integer, String> dropped = new TreeMap<>();
+            before.servers().forEach((id, address) -> dropped.put(id, ServerProperties.client(address)));
+            dropped.keySet().removeAll(after.servers().keySet());
+            return dropped;
         }
     }
 

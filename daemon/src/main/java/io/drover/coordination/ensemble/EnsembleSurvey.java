@@ -81,6 +81,11 @@ public final class EnsembleSurvey {
         }
     }
 
+    /** Returns the node that runs a server, if this host has learned that. */
+    public Optional<NodeId> nodeOf(int server) {
+        return Optional.ofNullable(names.get(server));
+    }
+
     /** Returns why there is no majority; empty if there could be one, or if the ensemble is external. */
     public Optional<Fault> explain() {
         Map<Integer, ServerAddress> members = members();
@@ -89,7 +94,7 @@ public final class EnsembleSurvey {
                 self,
                 members.entrySet().stream()
                         .map(each -> new MissingMajority.Server(
-                                Optional.ofNullable(names.get(each.getKey())),
+                                nodeOf(each.getKey()),
                                 ServerProperties.client(each.getValue()),
                                 conditions.getOrDefault(each.getKey(), ServerCondition.SILENT)))
                         .toList());

@@ -186,6 +186,9 @@ public enum EventKind implements Labelled {
     /** Anything else about voters or ZooKeeper's servers. */
     QUORUM(Topic.QUORUM),
 
+    /** A node has had no quorum for half a minute, because others do not answer. */
+    QUORUM_LOST(Topic.QUORUM),
+
     /** An operator has forced quorum with a minority of the nodes. */
     QUORUM_FORCED(Topic.QUORUM);
 

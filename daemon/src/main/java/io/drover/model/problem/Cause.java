@@ -22,6 +22,9 @@ public enum Cause implements Labelled {
     /** ZooKeeper does not answer. */
     NO_ZOOKEEPER,
 
+    /** A host shuts down in order or reboots for its update, and another takes over its part. */
+    HANDOVER,
+
     /** The host is fenced, so it runs no highly available VM. */
     HOST_DOWN,
 

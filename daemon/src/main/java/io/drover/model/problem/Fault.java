@@ -73,7 +73,7 @@ public record Fault(
         return switch (cause) {
             case HARDWARE_FAULT, ROLE_FAILED, VOLUME_WITHOUT_ACCESS, STORAGE_INACCESSIBLE, NEEDED_WITNESS_FAILED ->
                 Severity.ERROR;
-            case UPDATE_FAILED -> Severity.WARNING;
+            case UPDATE_FAILED, HANDOVER -> Severity.WARNING;
             default -> kind.usualSeverity();
         };
     }

@@ -80,6 +80,16 @@ public final class FaultCatalog {
         return Fault.of(FaultKind.NO_COORDINATOR, "", text).withRemedy(FaultRemedy.NONE);
     }
 
+    /** Takes the hosts that shut down in order, or that a rolling update reboots. */
+    public static Fault handover(List<NodeId> leaving) {
+        String text = "the coordinator and the quorum are being handed over for " + Summaries.names(leaving)
+                + ", which takes a few seconds; running VMs keep running";
+        return Fault.of(FaultKind.NO_COORDINATOR, "", text)
+                .because(Cause.HANDOVER)
+                .withRemedy(FaultRemedy.NONE)
+                .planned(true);
+    }
+
     /** The answering node cannot become the coordinator, because it joins only once its hypervisor answers. */
     public static Fault waitsForHypervisor(NodeId self, String why) {
         String text = "there is no coordinator, and " + self + " cannot join until its hypervisor answers: " + why;
@@ -121,12 +131,13 @@ public final class FaultCatalog {
     }
 
     /** Adds to a loss of quorum between two hosts that this one has the replicas of the other's VMs. */
-    public static Fault withReplicasHere(Fault lost, NodeId self, List<VmId> vms) {
-        String text = lost.text() + "; " + self + " has replicas of " + Summaries.names(vms)
+    public static Fault withReplicasHere(Fault lost, NodeId self, NodeId other, List<VmId> vms) {
+        String text = self + " has no contact with " + other
+                + ", and has no quorum alone: its own VMs keep running, and it has replicas of " + Summaries.names(vms)
                 + ", which Drover does not start by itself";
         return Fault.of(lost.kind(), lost.subject(), text)
                 .because(lost.cause())
-                .affecting(lost.nodes(), vms)
+                .affecting(List.of(other), vms)
                 .withRemedy(FaultRemedy.FORCE_QUORUM_FOR_REPLICAS);
     }
 
@@ -490,9 +501,10 @@ public final class FaultCatalog {
                 "repair its storage or its host, which loses no data, or fail it over to its replica: drover replica"
                         + " failover " + argument(subject);
             case FORCE_QUORUM_FOR_REPLICAS ->
-                "check the other host. If it has failed, its VMs do not restart by themselves: either start it, which"
+                "check " + Summaries.names(fault.nodes())
+                        + ". If it has failed, its VMs do not restart by themselves: either start it, which"
                         + " loses no data, or keep it off, run 'drover quorum force' here, and"
-                        + " " + failOverReplicas("NODE");
+                        + " " + failOverReplicas(Summaries.names(fault.nodes()));
             case KEEP_OLD_COPIES_OFF ->
                 "Hyper-V may start the old copies of VMs that have failed over, so " + KEEP_OLD_COPIES_OFF;
             case CHECK_HOST ->

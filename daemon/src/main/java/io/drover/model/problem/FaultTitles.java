@@ -85,7 +85,9 @@ public final class FaultTitles {
 
     private static String withoutCoordinator(Fault fault) {
         if (fault.remedy() == FaultRemedy.FORCE_QUORUM_FOR_REPLICAS) {
-            return "The other host does not answer, and quorum is lost: a decision is needed";
+            return Summaries.names(fault.nodes()) + " does not answer, and quorum is lost: a decision is needed";
+        } else if (fault.cause() == Cause.HANDOVER) {
+            return "The coordinator is being handed over";
         }
         return fault.cause() == Cause.HOST_OUT_OF_CONTACT
                 ? Summaries.names(fault.nodes()) + " is isolated, or the cluster has lost quorum"

@@ -57,6 +57,8 @@ import java.util.stream.Stream;
  * {@link Election.Listener}.
  */
 public final class CoordinatorSeat implements Election.Listener {
+    /** How often all records are reread, because notifications can be lost. */
+    private static final Duration FULL_READ = Duration.ofSeconds(30);
 
     /** How often deadlines are checked. */
     private static final Duration TICK = Duration.ofMillis(500);
@@ -121,7 +123,7 @@ public final class CoordinatorSeat implements Election.Listener {
         this.observer = observer;
         this.clockOff = clockOff;
         this.nextLookAt = loop.nanos();
-        this.mirror = new RecordMirror(loop, store, log, this::changed, this::letOthersLead);
+        this.mirror = new RecordMirror(loop, store, log, FULL_READ, this::changed, this::letOthersLead);
         fencing.onAnswer(this::changed);
     }
 

@@ -15,13 +15,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the coordinator's {@link KnownRecords} in sync with the store. It uses watch notifications, plus periodic full
+ * Keeps {@link KnownRecords} in sync with the store. It uses watch notifications, plus periodic full
  * reads because notifications can be lost. Runs on the node's loop.
  */
 final class RecordMirror {
-    /** How often everything is reread, regardless of notifications. */
-    private static final Duration FULL_READ = Duration.ofSeconds(30);
-
     private static final Duration READ_AGAIN = Duration.ofSeconds(1);
 
     private static final List<RecordKind<?>> KINDS =
@@ -32,6 +29,7 @@ final class RecordMirror {
     private final Loop loop;
     private final RecordStore store;
     private final Log log;
+    private final Duration fullRead;
     private final Runnable changed;
     private final Consumer<String> useless;
     private final Set<RecordKey<?>> reading = new HashSet<>();
@@ -51,13 +49,15 @@ final class RecordMirror {
     /**
      * Creates an idle mirror.
      *
+     * @param fullRead how often everything is reread, regardless of notifications
      * @param changed called after each change
      * @param useless receives the reason if this version cannot read a record that every decision needs
      */
-    RecordMirror(Loop loop, RecordStore store, Log log, Runnable changed, Consumer<String> useless) {
+    RecordMirror(Loop loop, RecordStore store, Log log, Duration fullRead, Runnable changed, Consumer<String> useless) {
         this.loop = loop;
         this.store = store;
         this.log = log;
+        this.fullRead = fullRead;
         this.changed = changed;
         this.useless = useless;
     }
@@ -67,7 +67,7 @@ final class RecordMirror {
         watch = store.watchAll(
                 key -> loop.execute(duringThisLeadership(() -> reread(key))),
                 () -> loop.execute(duringThisLeadership(this::readEverything)));
-        fullReads = loop.every(FULL_READ, this::readEverything);
+        fullReads = loop.every(fullRead, this::readEverything);
     }
 
     void stop() {

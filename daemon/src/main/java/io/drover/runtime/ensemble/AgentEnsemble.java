@@ -88,7 +88,7 @@ public final class AgentEnsemble implements AutoCloseable, LocalServer {
         own = config.zookeeper().embedded();
         store = coordination.ensemble();
         follower = new EnsembleFollower(config.zookeeper(), process.folder(), store);
-        rescue = new EnsembleRescue(config, process, tls, store, clock, reasons);
+        rescue = new EnsembleRescue(config, process, tls, store, survey, clock, reasons);
         offers = new ServerOffers(store, coordination.records(), config.node(), folderId);
         keeper = own.filter(EmbeddedServer::isManaged)
                 .map(server -> new EnsembleKeeper(server, process.folder(), tls, coordination, reasons::tell));

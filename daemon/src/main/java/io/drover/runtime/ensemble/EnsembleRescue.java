@@ -3,7 +3,9 @@ package io.drover.runtime.ensemble;
 import io.drover.config.AgentConfig;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.coordination.ensemble.EnsembleForcing;
+import io.drover.coordination.ensemble.EnsembleSurvey;
 import io.drover.coordination.zookeeper.EnsembleStore;
+import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
@@ -35,6 +37,7 @@ final class EnsembleRescue {
     private final OwnServer process;
     private final Optional<NodeTls> tls;
     private final EnsembleStore store;
+    private final EnsembleSurvey survey;
     private final InstantSource clock;
     private final Reasons reasons;
 
@@ -46,12 +49,14 @@ final class EnsembleRescue {
             OwnServer process,
             Optional<NodeTls> tls,
             EnsembleStore store,
+            EnsembleSurvey survey,
             InstantSource clock,
             Reasons reasons) {
         this.config = config;
         this.process = process;
         this.tls = tls;
         this.store = store;
+        this.survey = survey;
         this.clock = clock;
         this.reasons = reasons;
     }
@@ -85,13 +90,14 @@ final class EnsembleRescue {
             throw notHere();
         }
         ForceEnsembleResponse.Builder answer = ForceEnsembleResponse.newBuilder()
-                .addAllDropped(plan.get().dropped())
+                .addAllDropped(plan.get().dropped().values())
+                .addAllDroppedNodes(names(plan.get().dropped()))
                 .setAcceptsDamage(plan.get().acceptsDamage());
         if (plan.get().acceptsDamage()) {
             answer.setNode(config.node().value()).setLastTransaction(forcing.lastTransaction());
         }
         if (!context.getDryRun()) {
-            List<String> lost = new ArrayList<>(plan.get().dropped());
+            List<String> lost = new ArrayList<>(answer.getDroppedNodesList());
             if (plan.get().acceptsDamage()) {
                 lost.add("the damaged part of its data");
             }
@@ -109,6 +115,12 @@ final class EnsembleRescue {
             answer.addAllFormerServers(formerServers());
         }
         return answer.build();
+    }
+
+    private List<String> names(Map<Integer, String> addresses) {
+        return addresses.entrySet().stream()
+                .map(server -> survey.nodeOf(server.getKey()).map(NodeId::value).orElse(server.getValue()))
+                .toList();
     }
 
     private List<String> formerServers() {

@@ -91,7 +91,7 @@ public final class Replications {
     }
 
     /** Previews the loss of each host for its replicated VMs that are not highly available. */
-    Map<VmId, ReplicaRecovery> recoveries() {
+    public Map<VmId, ReplicaRecovery> recoveries() {
         if (byGuid.isEmpty() || view.settings().featureLevel() < FeatureLevel.REPLICA_FAILOVER) {
             return Map.of();
         }
