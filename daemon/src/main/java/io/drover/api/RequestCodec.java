@@ -170,7 +170,7 @@ public final class RequestCodec {
                 optionalNode(message.getTarget()),
                 message.hasDeadline() ? deadline("drain", message.getDeadline()) : Optional.empty(),
                 DrainPolicyCodec.fromRequest(message),
-                message.getForUpdate());
+                message.getForUpdate() ? Request.Drain.Asker.UPDATE : Request.Drain.Asker.ADMINISTRATOR);
     }
 
     private static Request stopCluster(StopClusterRequest message) {

@@ -5,6 +5,7 @@ import io.drover.model.operation.MoveProgress;
 import io.drover.model.text.Printable;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Vitals;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param identifier the hypervisor's; empty if there is none, if the agent is too old to say, and for a standby or
  *     test replica
  */
+@RecordBuilder
 public record GuestReport(
         VmId vm,
         GuestState state,

@@ -1,6 +1,7 @@
 package io.drover.model.report;
 
 import io.drover.model.VmId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  * @param networks names of the virtual switches
  * @param guestLoads the processors that each guest has kept busy for about a minute; idle guests are left out
  */
+@RecordBuilder
 public record ResourceReport(
         long memoryTotal,
         long memoryAvailable,

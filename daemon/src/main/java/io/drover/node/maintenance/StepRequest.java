@@ -21,12 +21,12 @@ public record StepRequest(Request request, Function<AcceptedRequest, StepResult>
         if (step instanceof MaintenanceStep.TryDrain drain) {
             return with(
                     new Request.Drain(
-                                    contexts.apply(true),
-                                    drain.node(),
-                                    Optional.empty(),
-                                    Optional.of(limit),
-                                    drain.policy())
-                            .forUpdate(),
+                            contexts.apply(true),
+                            drain.node(),
+                            Optional.empty(),
+                            Optional.of(limit),
+                            drain.policy(),
+                            Request.Drain.Asker.UPDATE_AHEAD),
                     StepRequest::tried);
         } else if (step instanceof MaintenanceStep.Drain drain) {
             return with(

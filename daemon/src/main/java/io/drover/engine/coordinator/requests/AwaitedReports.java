@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.requests;
 
+import io.drover.engine.coordinator.view.AssumedReports;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Whereabouts;
@@ -18,7 +19,8 @@ public final class AwaitedReports {
 
     /** Returns whether to defer a request briefly. */
     public static boolean isAwaited(ClusterView view, Request request) {
-        return whereabouts(view, request).filter(Whereabouts::isPassing).isPresent()
+        ClusterView prepared = request.context().dryRun() ? asIfListed(view, request) : view;
+        return whereabouts(prepared, request).filter(Whereabouts::isPassing).isPresent()
                 || (choosesHosts(request)
                         && view.nodes().values().stream().anyMatch(node -> NodeStates.isJoining(node, view)))
                 || (request instanceof Request.MigrateVm move
@@ -52,14 +54,26 @@ public final class AwaitedReports {
     public static SortedSet<VmId> listings(ClusterView view, Collection<Request> waiting, NodeId node) {
         TreeSet<VmId> vms = new TreeSet<>();
         for (Request request : waiting) {
-            whereabouts(view, request)
-                    .filter(found -> found instanceof Whereabouts.RunsUnheld runs
-                            && runs.isPassing()
-                            && runs.node().equals(node))
-                    .flatMap(found -> vm(request))
-                    .ifPresent(vms::add);
+            if (!request.context().dryRun() && listingHost(view, request).equals(Optional.of(node))) {
+                vms.add(vm(request).orElseThrow());
+            }
         }
         return vms;
+    }
+
+    /** Returns the view after a request's listing. A preview asks for none, because a guest under the lease can be paused. */
+    static ClusterView asIfListed(ClusterView view, Request request) {
+        AssumedReports reports = new AssumedReports(view);
+        listingHost(view, request)
+                .ifPresent(node -> reports.list(node, vm(request).orElseThrow()));
+        return reports.view();
+    }
+
+    private static Optional<NodeId> listingHost(ClusterView view, Request request) {
+        return whereabouts(view, request)
+                .flatMap(found -> found instanceof Whereabouts.RunsUnheld runs && runs.isPassing()
+                        ? Optional.of(runs.node())
+                        : Optional.empty());
     }
 
     /** Returns the whereabouts of the VM that a request adds or starts, or empty for other requests. */

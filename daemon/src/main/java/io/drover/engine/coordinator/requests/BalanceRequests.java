@@ -38,7 +38,7 @@ final class BalanceRequests {
         }
         Plan plan = BalancePlanner.plan(round);
         Request.Context context = request.context();
-        if (context.dryRun() || plan.moves().isEmpty()) {
+        if (plan.moves().isEmpty()) {
             return new Verdict.Planned(plan);
         }
         Operation operation = BalancePlanner.begin(

@@ -34,9 +34,6 @@ final class CancelRequests {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
         round.put(
                 operation.vm().isPresent() ? operation.cancelling() : cancelStep(operation, request),
                 Reason.of(Severity.INFO, EventKind.MIGRATION, request.vm(), "its move will be cancelled")
@@ -99,9 +96,6 @@ final class CancelRequests {
             return power("operation " + operation.id() + " is not cancelled", operation);
         }
         Round round = new Round(view);
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
         round.put(
                 operation.cancelling(),
                 Reason.of(Severity.INFO, EventKind.OPERATION, operation.id(), "will be cancelled")

@@ -44,9 +44,6 @@ final class ClusterStopRequests {
         }
         Request.Context context = request.context();
         Plan plan = Plan.EMPTY.withNotes(notes(view));
-        if (context.dryRun()) {
-            return new Verdict.Planned(plan);
-        }
         Round round = new Round(view);
         Optional<Operation> earlier = view.clusterStop();
         if (earlier.filter(Operation::cancelRequested).isPresent()) {

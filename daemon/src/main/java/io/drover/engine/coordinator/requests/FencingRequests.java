@@ -44,17 +44,17 @@ final class FencingRequests {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        if (isCoordinator(view, record.id()) && !request.context().dryRun()) {
-            return new Verdict.ForNextCoordinator("it is to be fenced, and cannot do that itself");
-        }
         String who = "requested by " + request.context().actor() + Verdicts.because(request.context());
-        return Verdicts.put(
+        Verdict fenced = Verdicts.put(
                 view,
                 request.context(),
                 NodeRecordBuilder.builder(mayStillBeOn ? record : record.withFencing(FencingState.FENCING, who))
                         .powerOffRequestedAt(view.now())
                         .build(),
                 Reason.of(Severity.WARNING, EventKind.FENCING, record.id(), "is being fenced: " + who));
+        return isCoordinator(view, record.id())
+                ? new Verdict.ForNextCoordinator("it is to be fenced, and cannot do that itself", fenced)
+                : fenced;
     }
 
     private static Optional<Verdict> settled(NodeRecord record, String what) {

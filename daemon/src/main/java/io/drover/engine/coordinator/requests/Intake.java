@@ -11,14 +11,13 @@ import java.util.Optional;
 public final class Intake {
     private Intake() {}
 
-    /** Answers one request. A dry run that is decided like the real request tells the same effects. */
+    /** Answers one request. A dry run is decided like any other, and {@link Previews} then discards its changes. */
     public static Verdict answer(ClusterView view, Request request) {
-        Verdict verdict = decide(view, request);
-        return request.context().dryRun()
-                        && verdict instanceof Verdict.Accepted accepted
-                        && !accepted.proposal().puts().isEmpty()
-                ? new Verdict.Planned(accepted.plan(), accepted.effects())
-                : verdict;
+        if (!request.context().dryRun()) {
+            return decide(view, request);
+        }
+        ClusterView prepared = AwaitedReports.asIfListed(view, request);
+        return Previews.of(prepared, request, decide(prepared, request));
     }
 
     private static Verdict decide(ClusterView view, Request request) {

@@ -6,8 +6,6 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.engine.coordinator.view.WindowsClusters;
-import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
@@ -27,7 +25,6 @@ import io.drover.model.settings.MaintenancePolicy;
 import io.drover.model.text.Summaries;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -252,41 +249,11 @@ public final class MaintenanceOrders {
                 next,
                 Reason.of(Severity.INFO, EventKind.MAINTENANCE, Reason.CLUSTER, text + Verdicts.because(context))
                         .by(context.actor()));
-        if (context.dryRun()) {
-            PendingPreview.of(view, run.pending()).forEach(pending -> round.put(next, pending));
-        }
         new MaintenanceState(view.withSettings(next))
                 .windowConflict()
                 .ifPresent(why -> round.put(
                         next,
                         Reason.of(Severity.WARNING, EventKind.MAINTENANCE, Reason.CLUSTER, "maintenance: " + why)));
-        if (context.dryRun()) {
-            run.pending().stream()
-                    .flatMap(host -> UpdateDowntime.of(view, context, host, order.policy()))
-                    .forEach(stop -> round.put(next, stop));
-        }
-
-        List<String> obstacles = context.dryRun() ? obstacles(view, context, run.pending(), order) : List.of();
-        return new Verdict.Accepted(
-                round.together(Optional.empty()), Optional.empty(), Plan.EMPTY.withNotes(obstacles));
-    }
-
-    private static List<String> obstacles(
-            ClusterView view, Request.Context dryRun, List<NodeId> hosts, MaintenanceOrder order) {
-        List<String> found = new ArrayList<>();
-        WindowsClusters windows = new WindowsClusters(view);
-        for (NodeId host : hosts) {
-            view.node(host)
-                    .flatMap(node -> new WindowsHost(view, windows, node).updateHoldup())
-                    .ifPresent(why -> found.add(host + ": its update would wait, because " + why));
-            Request.Drain drain = new Request.Drain(dryRun, host, Optional.empty(), Optional.empty(), order.policy());
-            if (NodeRequests.drain(view, drain) instanceof Verdict.Planned planned) {
-                planned.plan()
-                        .blocked()
-                        .forEach(each ->
-                                found.add(host + ": " + each.vm().orElseThrow() + " would stay: " + each.why()));
-            }
-        }
-        return found;
+        return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
     }
 }

@@ -58,9 +58,6 @@ final class MaintenanceRequests {
         if (objection.isPresent()) {
             return Verdicts.refused("the reboot is not ordered", objection.get(), "drover rolling-update status");
         }
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
         Round round = new Round(view);
         if (!isRepeated) {
             if (next.pending().isEmpty() && next.runner().isEmpty()) {
@@ -108,27 +105,23 @@ final class MaintenanceRequests {
 
     static Verdict hear(ClusterView view, Request.RunnerLives request) {
         MaintenanceLead lead = view.settings().maintenanceLead().withHeardAt(Optional.of(view.now()));
-        return ofRunner(view, request.context(), request.runner(), lead);
+        return ofRunner(view, request.runner(), lead);
     }
 
     static Verdict note(ClusterView view, Request.NoteMaintenance request) {
         String note = Summaries.cut(request.note(), TEXT_MAX);
         return ofRunner(
                 view,
-                request.context(),
                 Maintenance.CLUSTER,
                 view.settings().maintenanceLead().withNote(note),
                 Reason.of(Severity.INFO, EventKind.MAINTENANCE, Reason.CLUSTER, "maintenance: " + request.note()));
     }
 
-    private static Verdict ofRunner(
-            ClusterView view, Request.Context context, String runner, MaintenanceLead lead, Reason... reasons) {
+    private static Verdict ofRunner(ClusterView view, String runner, MaintenanceLead lead, Reason... reasons) {
         Maintenance run = view.settings().maintenanceRun().orElse(Maintenance.NONE);
         if (runner.isEmpty() || !run.runner().equals(runner)) {
             return Verdicts.refused(
                     "the progress is not recorded", "the rolling update has another orchestrator, or none");
-        } else if (context.dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
         }
         Round round = new Round(view);
         if (!lead.equals(view.settings().maintenanceLead())) {

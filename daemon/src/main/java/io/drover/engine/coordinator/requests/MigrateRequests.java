@@ -62,16 +62,14 @@ final class MigrateRequests {
         Operation operation = VmRequests.operation(round.view(), OperationKind.MIGRATE, vm, request.context(), target)
                 .withSteps(steps);
         Plan plan = MovePreview.of(round, operation);
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(plan);
-        }
         if (!plan.blocked().isEmpty()) {
             Obstacle first = plan.blocked().get(0);
             VmId held = first.vm().orElseThrow();
             String whose = held.equals(vm.id()) ? "" : "for " + held + ", which moves with it: ";
-            return steps.stream().anyMatch(OperationStep::isPlannedFailover)
+            Verdict blocked = steps.stream().anyMatch(OperationStep::isPlannedFailover)
                     ? Verdicts.refused(what(vm), whose + first.why(), first.remedy())
                     : Verdicts.refused(what(vm), whose + first.why(), "choose another target", first.remedy());
+            return Previews.showing(plan, blocked);
         }
         return begin(round, operation, plan);
     }

@@ -59,7 +59,7 @@ final class NodeRequests {
         Optional<Verdict> refusal = Verdicts.unlessRunning(view, what)
                 .or(() -> refusal(view, request, found.get(), what))
                 .or(() -> WindowsNotices.unlessSafe(view, request, found.get(), what))
-                .or(() -> request.isForUpdate() && !request.context().dryRun()
+                .or(() -> request.asker() == Request.Drain.Asker.UPDATE
                         ? HostTurns.unlessDue(view, found.get(), what)
                         : Optional.empty())
                 .or(() -> request.policy().immovable() == Immovable.FAIL
@@ -79,10 +79,7 @@ final class NodeRequests {
         round.put(found.get().record().pausedFor(operation));
         Plan plan = WindowsNotices.addedTo(
                 RolePlans.preview(round, operation, MovePreview.of(round, operation)), view, found.get());
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(plan);
-        }
-        if (request.isForUpdate()) {
+        if (request.asker() == Request.Drain.Asker.UPDATE) {
             HostTurns.recordDrain(round, operation);
         }
         int count = plan.moves().size() + plan.blocked().size() + plan.roles().size();
@@ -224,9 +221,6 @@ final class NodeRequests {
                 .build();
         Plan plan = RolePlans.preview(round, operation, MovePreview.of(round, operation))
                 .withNotes(notes);
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(plan);
-        }
         round.put(
                 operation,
                 reason(
@@ -328,9 +322,6 @@ final class NodeRequests {
                 .build();
         operation = RolePlans.withLeaving(view, new WindowsClusters(view), operation);
         Plan plan = RolePlans.preview(round, operation, MovePreview.of(round, operation));
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(plan);
-        }
         round.put(
                 operation,
                 reason(

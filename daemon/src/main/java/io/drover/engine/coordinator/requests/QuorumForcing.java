@@ -54,8 +54,6 @@ public final class QuorumForcing {
         Optional<Verdict> refusal = refusal(view, request);
         if (refusal.isPresent()) {
             return refusal.get();
-        } else if (context.dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
         }
         Round round = new Round(view);
         String reason = "forced by " + context.actor() + Verdicts.because(context);

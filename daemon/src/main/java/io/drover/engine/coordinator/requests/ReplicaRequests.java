@@ -67,11 +67,8 @@ final class ReplicaRequests {
                 ? vms.stream().map(vm -> ReplicaPreview.ofTest(round, vm)).toList()
                 : ReplicaPreview.ofFailover(round, vms, request.node().isEmpty());
         Plan plan = Plan.EMPTY.withReplicas(preview);
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(plan);
-        }
         return unlessIdle(round, request, vms, what)
-                .or(() -> unlessAnyIsPossible(preview, what))
+                .or(() -> unlessAnyIsPossible(preview, what).map(refusal -> Previews.showing(plan, refusal)))
                 .orElseGet(() -> accept(round, request, plan));
     }
 

@@ -37,19 +37,24 @@ public sealed interface Request {
      */
     record Context(String actor, String reason, boolean dryRun, String requestId) {}
 
-    /**
-     * Pause a node and move its VMs away.
-     *
-     * @param isForUpdate whether a rolling update asks, rather than an administrator
-     */
+    /** Pause a node and move its VMs away. */
     record Drain(
             Context context,
             NodeId node,
             Optional<NodeId> target,
             Optional<Duration> deadline,
             DrainPolicy policy,
-            boolean isForUpdate)
+            Asker asker)
             implements Request {
+        /** Who wants the node empty. */
+        public enum Asker {
+            ADMINISTRATOR,
+            /** A rolling update, in the host's turn. */
+            UPDATE,
+            /** A rolling update that wants to know whether the host's turn is worth beginning. */
+            UPDATE_AHEAD
+        }
+
         /** An administrator's drain. */
         public Drain(
                 Context context,
@@ -57,11 +62,15 @@ public sealed interface Request {
                 Optional<NodeId> target,
                 Optional<Duration> deadline,
                 DrainPolicy policy) {
-            this(context, node, target, deadline, policy, false);
+            this(context, node, target, deadline, policy, Asker.ADMINISTRATOR);
         }
 
         public Drain forUpdate() {
-            return new Drain(context, node, target, deadline, policy, true);
+            return new Drain(context, node, target, deadline, policy, Asker.UPDATE);
+        }
+
+        public boolean isForUpdate() {
+            return asker != Asker.ADMINISTRATOR;
         }
     }
 

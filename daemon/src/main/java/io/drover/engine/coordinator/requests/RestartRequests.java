@@ -45,9 +45,7 @@ final class RestartRequests {
                                 "drover op watch " + other.id())))
                 .or(() -> unlessStoppable(view, what, vm))
                 .or(() -> unlessStartable(round, what, vm))
-                .orElseGet(() -> request.context().dryRun()
-                        ? new Verdict.Planned(Plan.EMPTY)
-                        : begin(round, vm, request.context()));
+                .orElseGet(() -> begin(round, vm, request.context()));
     }
 
     private static Optional<Verdict> unlessStoppable(ClusterView view, String what, VmRecord vm) {

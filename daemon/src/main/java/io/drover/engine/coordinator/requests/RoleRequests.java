@@ -97,9 +97,6 @@ final class RoleRequests {
         MovePlanner.Target target = (MovePlanner.Target) decision;
         Plan plan = Plan.EMPTY.withRoles(List.of(new Plan.RoleMove(
                 step, Optional.of(target.node()), targets.memory(step), "a Windows role; " + target.why())));
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(plan);
-        }
         Operation operation = Operation.begun(
                         OperationHistory.nextOperation(view), OperationKind.MIGRATE, Purpose.REQUEST, view.now())
                 .vm(role.vm())

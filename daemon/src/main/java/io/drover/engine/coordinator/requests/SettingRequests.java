@@ -1,8 +1,6 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Proposal;
-import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.automatic.RuleRepair;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -96,33 +94,13 @@ final class SettingRequests {
                         Reason.CLUSTER,
                         "settings: " + request.what() + replaced(view, next) + Verdicts.because(request.context()))
                 .by(request.context().actor());
-        Stream<Reason> moves = request.context().dryRun() && !named.isEmpty() ? moves(view, next) : Stream.empty();
-        List<Reason> reasons = Stream.of(
-                        Stream.of(reason), misspelled(view, named), moves, WindowPreview.of(view, next))
+        List<Reason> reasons = Stream.of(Stream.of(reason), misspelled(view, named), WindowPreview.of(view, next))
                 .flatMap(Function.identity())
                 .toList();
         return new Verdict.Accepted(
                 new Proposal(Optional.empty(), List.of(new Proposal.Put.Settings(next)), reasons),
                 Optional.empty(),
                 Plan.EMPTY);
-    }
-
-    /** Tells the first moves that new rules would begin. */
-    private static Stream<Reason> moves(ClusterView view, ClusterSettings next) {
-        Round round = new Round(view.withSettings(next));
-        RuleRepair.advance(round);
-        return round.together(Optional.empty()).puts().stream()
-                .flatMap(put -> put instanceof Proposal.Put.Op begun ? Stream.of(begun.next()) : Stream.empty())
-                .flatMap(move -> move.steps().stream()
-                        .map(step -> Reason.of(
-                                Severity.INFO,
-                                EventKind.MIGRATION,
-                                step.vm(),
-                                "would then move live"
-                                        + step.target()
-                                                .or(move::target)
-                                                .map(node -> " to " + node)
-                                                .orElse(""))));
     }
 
     private static String replaced(ClusterView view, ClusterSettings next) {

@@ -48,9 +48,7 @@ public final class Upgrades {
             }
             raise(round, view.settings(), request.context().actor());
         }
-        return request.context().dryRun()
-                ? new Verdict.Planned(Plan.EMPTY)
-                : new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
+        return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
     }
 
     /** A node that is down counts too, because it could return with any version. */

@@ -163,7 +163,6 @@ final class VmAdditions {
         VmSpec vm = ProtectionLevels.added(view, request.spec());
         // A guest under the lease can be paused, so a request that will not add it must not put it there.
         boolean addsRunningGuest = request.desired() == DesiredState.RUNNING
-                && !request.context().dryRun()
                 && mistake(view, request).isEmpty();
         Whereabouts found = Whereabouts.of(view, addsRunningGuest ? vm : vm.withUnleased(true), Optional.empty());
         Optional<NodeView> resting = home(view, vm)
@@ -302,9 +301,6 @@ final class VmAdditions {
 
     private static Verdict accepted(
             Round round, VmRecord vm, Set<NodeId> standsOn, Request.AddVm request, String text) {
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
         round.put(
                 vm,
                 standsOn,

@@ -230,18 +230,12 @@ final class VmRequests {
         }
         Operation operation = operation(view, OperationKind.START, vm, request.context(), Optional.empty())
                 .withSteps(List.of(OperationStep.waiting(vm.id(), MoveKind.RESTART, Optional.empty(), "starting")));
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
         round.put(wanted, standsOn, reason(operation, "is started as requested" + where));
         round.put(operation);
         return Verdicts.accepted(round, operation, Plan.EMPTY);
     }
 
     private static Verdict resume(ClusterView view, VmRecord vm, Request.Context context) {
-        if (context.dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
         Round round = new Round(view);
         cancelOthers(round, vm);
         Operation operation = operation(view, OperationKind.START, vm, context, Optional.empty())
@@ -337,9 +331,6 @@ final class VmRequests {
             // An operator started it there manually, or a start took effect long after it was requested.
             vm = Starts.ownedBy(vm, runs);
             standsOn = Set.of(runs.node());
-        }
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
         }
         Round round = new Round(view);
         cancelOthers(round, vm);

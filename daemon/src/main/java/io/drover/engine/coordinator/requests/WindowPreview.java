@@ -27,8 +27,6 @@ final class WindowPreview {
     /** Each drain is planned on the event loop. */
     private static final int DRAINS_MAX = 64;
 
-    private static final Request.Context DRY_RUN = new Request.Context("the maintenance window", "", true, "");
-
     private WindowPreview() {}
 
     /** Returns nothing unless the maintenance settings change. */
@@ -83,13 +81,8 @@ final class WindowPreview {
         if (holdup.isPresent()) {
             return holdup.map(why -> "could not be updated now, because " + why);
         }
-        Request.Drain drain = new Request.Drain(
-                DRY_RUN,
-                host,
-                Optional.empty(),
-                Optional.empty(),
-                view.settings().maintenance().drainPolicy());
-        Plan plan = NodeRequests.drain(view, drain) instanceof Verdict.Planned planned ? planned.plan() : Plan.EMPTY;
+        Plan plan = Previews.ofDrain(view, host, view.settings().maintenance().drainPolicy())
+                .orElse(Plan.EMPTY);
         List<String> staying = plan.blocked().stream()
                 .map(each -> each.vm().orElseThrow() + " would stay (" + each.why() + ")")
                 .toList();

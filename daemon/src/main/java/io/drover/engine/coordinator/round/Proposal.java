@@ -1,5 +1,8 @@
 package io.drover.engine.coordinator.round;
 
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.ClusterViewBuilder;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
@@ -11,6 +14,8 @@ import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.VmRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Changes that the coordinator wants to make atomically. They apply only if every record still matches the view. The
@@ -23,6 +28,34 @@ public record Proposal(Optional<OperationId> operation, List<Put> puts, List<Rea
     public Proposal {
         puts = List.copyOf(puts);
         reasons = List.copyOf(reasons);
+    }
+
+    /** Returns a view as it is once the changes are stored. */
+    public ClusterView appliedTo(ClusterView view) {
+        ClusterViewBuilder next = ClusterViewBuilder.builder(view);
+        SortedMap<NodeId, NodeView> nodes = new TreeMap<>(view.nodes());
+        SortedMap<OperationId, Operation> operations = new TreeMap<>(view.operations());
+        for (Put put : puts) {
+            if (put instanceof Put.Vm vm) {
+                next.vms(next.vms().with(vm.next()));
+            } else if (put instanceof Put.ForgetVm vm) {
+                next.vms(next.vms().without(vm.vm()));
+            } else if (put instanceof Put.Voters voters) {
+                next.voters(voters.next());
+            } else if (put instanceof Put.Settings settings) {
+                next.settings(settings.next());
+            } else if (put instanceof Put.Node node) {
+                nodes.computeIfPresent(
+                        node.next().id(), (id, old) -> new NodeView(node.next(), old.live(), old.heard()));
+            } else if (put instanceof Put.ForgetNode node) {
+                nodes.remove(node.node());
+            } else if (put instanceof Put.Op op) {
+                operations.put(op.next().id(), op.next());
+            } else if (put instanceof Put.ForgetOp op) {
+                operations.remove(op.operation());
+            }
+        }
+        return next.operations(operations).build().reportedBy(nodes);
     }
 
     /** A record to store or remove. */

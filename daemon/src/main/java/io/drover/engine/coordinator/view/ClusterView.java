@@ -126,6 +126,14 @@ public record ClusterView(
                         .allMatch(operation -> operation.state().isFinal());
     }
 
+    /** Returns the view with other nodes, and its VMs indexed with their reports. */
+    public ClusterView reportedBy(SortedMap<NodeId, NodeView> others) {
+        return ClusterViewBuilder.builder(this)
+                .nodes(others)
+                .vms(vms.reportedBy(others))
+                .build();
+    }
+
     public Optional<NodeView> node(NodeId node) {
         return Optional.ofNullable(nodes.get(node));
     }

@@ -16,6 +16,7 @@ import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.vm.GuestState;
 import io.drover.platform.messages.RemedyText;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Cancelling what is under way. */
@@ -178,10 +179,10 @@ class CancelTest {
         Operation before = cluster.operation(drain);
 
         assertThat(cluster.ask(new Request.CancelOperation(Requests.DRY_RUN, drain)))
-                .isEqualTo(new Verdict.Planned(Plan.EMPTY));
+                .isEqualTo(new Verdict.Planned(Plan.EMPTY, List.of(drain + " will be cancelled")));
         assertThat(cluster.ask(new Request.CancelVm(
                         Requests.DRY_RUN, before.steps().get(0).vm())))
-                .isEqualTo(new Verdict.Planned(Plan.EMPTY));
+                .isInstanceOf(Verdict.Planned.class);
         assertThat(cluster.operation(drain)).isEqualTo(before);
     }
 }

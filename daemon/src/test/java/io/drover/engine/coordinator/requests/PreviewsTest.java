@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
+import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FeatureLevel;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +32,17 @@ class PreviewsTest {
         assertThat(effects(new Request.SetVm(
                         Requests.DRY_RUN, new VmId("web"), new TreeMap<>(Map.of("startAfter", "\"ERP, Test\"")))))
                 .containsExactly("web has new settings: startAfter=\"ERP, Test\" (in place of db): maintenance");
+    }
+
+    @Test
+    void aStopIsRefusedInItsPreviewTooWhileTheClusterIsStartingAgain() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        OperationId stop = cluster.begin(new Request.StopCluster(Requests.ADMIN, Optional.empty()));
+        cluster.ask(new Request.CancelOperation(Requests.ADMIN, stop));
+
+        assertThat(cluster.refused(new Request.StopCluster(Requests.DRY_RUN, Optional.empty()))
+                        .why())
+                .isEqualTo("it is just starting again");
     }
 
     @Test

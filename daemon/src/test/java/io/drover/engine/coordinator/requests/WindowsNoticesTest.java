@@ -13,7 +13,7 @@ class WindowsNoticesTest {
     private final WindowsModel windows = new WindowsModel(2);
 
     private Verdict drain(boolean force) {
-        return NodeRequests.drain(
+        return Intake.answer(
                 windows.cluster.view(),
                 new Request.Drain(
                         new Request.Context("ada", "", true, ""),

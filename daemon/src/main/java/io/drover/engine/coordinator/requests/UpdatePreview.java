@@ -6,6 +6,8 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
@@ -13,28 +15,47 @@ import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.maintenance.DrainPolicy;
 import io.drover.model.maintenance.Immovable;
+import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.MoveKind;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the guests that a rolling update would stop, for its preview. Pure. */
-final class UpdateDowntime {
-    private UpdateDowntime() {}
+/** Tells what a rolling update would install, which guests it would stop, and what would hold it up. Pure. */
+final class UpdatePreview {
+    private UpdatePreview() {}
+
+    /** Previews the run that a request has stored in the settings. The obstacles become the plan's notes. */
+    static Verdict.Planned of(ClusterView view, ClusterSettings ordered) {
+        List<NodeId> hosts = ordered.maintenanceRun().orElseThrow().pending();
+        DrainPolicy policy = ordered.openOrder().orElseThrow().policy();
+        WindowsClusters windows = new WindowsClusters(view);
+        List<Reason> effects = new ArrayList<>(PendingPreview.of(view, hosts).toList());
+        List<String> obstacles = new ArrayList<>();
+        for (NodeId host : hosts) {
+            view.node(host)
+                    .flatMap(node -> new WindowsHost(view, windows, node).updateHoldup())
+                    .ifPresent(why -> obstacles.add(host + ": its update would wait, because " + why));
+            Previews.ofDrain(view, host, policy).ifPresent(drain -> {
+                effects.addAll(downtime(view, host, policy, drain).toList());
+                drain.blocked()
+                        .forEach(each ->
+                                obstacles.add(host + ": " + each.vm().orElseThrow() + " would stay: " + each.why()));
+            });
+        }
+        return new Verdict.Planned(Plan.EMPTY.withNotes(obstacles), Verdict.sentences(effects));
+    }
 
     /** Returns what happens to each guest that stops in a host's turn. None does if the host cannot be drained. */
-    static Stream<Reason> of(ClusterView view, Request.Context dryRun, NodeId host, DrainPolicy policy) {
-        Request.Drain drain = new Request.Drain(dryRun, host, Optional.empty(), Optional.empty(), policy);
-        if (!(NodeRequests.drain(view, drain) instanceof Verdict.Planned planned)
-                || !planned.plan().blocked().isEmpty()) {
+    private static Stream<Reason> downtime(ClusterView view, NodeId host, DrainPolicy policy, Plan drain) {
+        if (!drain.blocked().isEmpty()) {
             return Stream.empty();
         }
-
         Round round = new Round(view);
-        List<Plan.Move> moves = planned.plan().moves();
+        List<Plan.Move> moves = drain.moves();
         Set<VmId> moving = moves.stream().map(Plan.Move::vm).collect(Collectors.toSet());
         Stream<Reason> restarted = moves.stream()
                 .filter(move -> move.kind() != MoveKind.LIVE)
