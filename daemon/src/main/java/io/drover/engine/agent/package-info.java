@@ -31,6 +31,8 @@
  *       {@code engine.coordinator.scheduling.automatic.Strays} on the coordinator.
  *   <li>What if it is unresponsive or Paused-Critical? {@link UnhealthyGuests}.
  *   <li>Which host has the memory that Drover saved, and how long do others wait for it? {@link MemoryKeepers}.
+ *   <li>What if it crashes while the records cannot be reached? {@link UnrecordedRestarts}.
+ *   <li>When does Hyper-V get its automatic actions back? {@link LettingGo}.
  *   <li>When is an unusable saved state discarded? {@link SavedStates}.
  *   <li>How long may a guest take to shut down? {@link ShutdownWait}.
  *       {@code engine.coordinator.scheduling.operations.SlowShutdowns} says which operations can wait.
