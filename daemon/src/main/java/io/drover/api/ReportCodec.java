@@ -167,6 +167,7 @@ public final class ReportCodec {
                 .setLeaving(report.health().isLeaving())
                 .setHighestEpoch(report.lease().highestEpoch())
                 .setRemembersOtherRecords(report.lease().remembersOtherRecords())
+                .setLaterEra(report.lease().laterEra())
                 .setQueuesStarts(report.abilities().queuesStarts())
                 .setReadsStepPages(report.abilities().featureLevel() >= FeatureLevel.STEP_PAGES)
                 .setFeatureLevel(report.abilities().featureLevel())
@@ -298,7 +299,8 @@ public final class ReportCodec {
                                 .map(ReportCodec::fromProto)
                                 .toList(),
                         message.getHighestEpoch(),
-                        message.getRemembersOtherRecords()),
+                        message.getRemembersOtherRecords(),
+                        message.getLaterEra()),
                 new HealthReport(
                         message.getProbesList().stream()
                                 .map(probe -> fromProto(probe, message))

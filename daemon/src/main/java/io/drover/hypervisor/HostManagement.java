@@ -1,6 +1,7 @@
 package io.drover.hypervisor;
 
 import io.drover.model.VmId;
+import io.drover.model.node.QuorumEra;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.HandleAccess;
@@ -71,6 +72,14 @@ public interface HostManagement {
      * @throws HypervisorException also for a stale registration, which has to stay off
      */
     void undo(VmId vm, BootChange change);
+
+    /**
+     * Notes an era beside a VM on a share, unless a later one is there.
+     *
+     * @return the number of the era that is noted now; the given one for a VM that is not on a share
+     * @throws HypervisorException if the note cannot be read
+     */
+    long noteEra(VmSpec vm, QuorumEra own);
 
     /**
      * Removes this host's registration of a definition that the VM's own has replaced. Does nothing if there is none.

@@ -427,7 +427,8 @@ final class Reporting {
                         lease.localVoter().votersOnDisk(),
                         lease.localVoter().renewals(),
                         lease.localVoter().highestEpoch(),
-                        lease.localVoter().remembersOtherRecords()),
+                        lease.localVoter().remembersOtherRecords(),
+                        keeper.laterEra()),
                 new HealthReport(
                         probes.get(),
                         whyClosed(),

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /** What the agent of a host without guests says that holds its lease, for tests to change. */
 public final class UsualReport {
     public static final LeaseReport LEASE =
-            new LeaseReport(LeaseState.HELD, Optional.empty(), VoterSet.NONE, 0, List.of(), 1, List.of(), 0, false);
+            new LeaseReport(LeaseState.HELD, Optional.empty(), VoterSet.NONE, 0, List.of(), 1, List.of(), 0, false, 0);
     public static final HealthReport HEALTH =
             new HealthReport(List.of(), List.of(), false, Duration.ZERO, Map.of(), PollReport.CURRENT);
 

@@ -7,6 +7,7 @@ import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
+import io.drover.model.node.QuorumEra;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.StorageFacts;
@@ -59,6 +60,11 @@ class WindowsNodeTest {
                     .toList();
             seen = CompletableFuture.completedFuture(Optional.of(new WindowsCluster(
                     "HV1", "WIN", List.of(new WindowsCluster.Node("hv1", state)), own, List.of(), List.of(), "")));
+        }
+
+        @Override
+        public CompletionStage<Long> noteEra(VmSpec vm, QuorumEra own) {
+            throw new AssertionError();
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.VmId;
+import io.drover.model.node.QuorumEra;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.VmSpec;
@@ -24,6 +25,8 @@ import io.drover.sim.world.World;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -81,6 +84,19 @@ final class AgentFailovers {
 
     void locate(VmSpec vm, Consumer<DefinitionImport.Result> result, Done done) {
         run(vm, task -> task.files().locate(task.vm()), done, result.andThen(succeed(done)));
+    }
+
+    CompletionStage<Long> noteEra(VmSpec vm, QuorumEra own) {
+        if (!registrations.isOnShare(vm)) {
+            return CompletableFuture.completedStage(own.number());
+        }
+        CompletableFuture<Long> found = new CompletableFuture<>();
+        run(
+                vm,
+                task -> task.files().noteEra(task.vm(), own),
+                failed -> failed.ifPresent(found::completeExceptionally),
+                found::complete);
+        return found;
     }
 
     /** Does the work on the share before and after a start, which is given the definition to use. */

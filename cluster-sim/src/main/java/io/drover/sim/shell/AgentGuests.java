@@ -10,6 +10,7 @@ import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.StorageListener;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.node.QuorumEra;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.DiskAccess;
@@ -364,6 +365,11 @@ final class AgentGuests implements Guests, GuestMoves {
         public CompletionStage<Void> retire(VmSpec vm, RemovalUrgency urgency, Announcer acts) {
             hypervisor.replicas().noteCall(vm.id(), "removes");
             return call(done -> failovers.retire(vm, urgency, acts, done));
+        }
+
+        @Override
+        public CompletionStage<Long> noteEra(VmSpec vm, QuorumEra own) {
+            return failovers.noteEra(vm, own);
         }
 
         @Override

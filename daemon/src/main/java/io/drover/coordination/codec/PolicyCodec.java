@@ -52,7 +52,8 @@ public final class PolicyCodec {
         io.drover.proto.v1.FailoverPolicy.Builder message = io.drover.proto.v1.FailoverPolicy.newBuilder()
                 .setDisarmed(!policy.armed())
                 .setDisarmReason(policy.disarmReason())
-                .setAcceptedEpoch(policy.acceptedEpoch());
+                .setAcceptedEpoch(policy.acceptedEpoch())
+                .setSkippedEras(policy.skippedEras());
         if (!policy.armed()) {
             message.getDisarmingBuilder()
                     .setSafeMode(policy.mode() == FailoverPolicy.Mode.SAFE_MODE)
@@ -76,6 +77,7 @@ public final class PolicyCodec {
                                 : Optional.empty())
                 .disarmReason(message.getDisarmReason())
                 .acceptedEpoch(message.getAcceptedEpoch())
+                .skippedEras(message.getSkippedEras())
                 .raisedLease(Optional.of(message.getRaisedLease())
                         .filter(unused -> message.hasRaisedLease())
                         .map(lease ->

@@ -237,7 +237,7 @@ public record GuestCall(
     }
 
     /** Returns whether this call is a step in starting the guest from its disks or its saved memory. */
-    boolean isStart() {
+    public boolean isStart() {
         return kind == Kind.START || kind == Kind.RESTORE || kind == Kind.COPY_DEFINITION;
     }
 

@@ -6,6 +6,7 @@ import io.drover.hyperv.files.CopyMonitor;
 import io.drover.hyperv.files.DefinitionChain;
 import io.drover.hyperv.files.DefinitionCopies;
 import io.drover.hyperv.files.DiskNames;
+import io.drover.hyperv.files.EraNote;
 import io.drover.hyperv.files.FirstStart;
 import io.drover.hyperv.files.Listings;
 import io.drover.hyperv.files.Origin;
@@ -15,12 +16,14 @@ import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.files.Superseded;
 import io.drover.hypervisor.Announcer;
 import io.drover.model.VmId;
+import io.drover.model.node.QuorumEra;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.Shares;
 import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,6 +167,37 @@ public final class FailoverFiles {
     private static void retryUnlessDenied(VmId vm, IOException failure) {
         if (ShareFailures.kind(failure) != ShareException.Kind.DENIED) {
             throw ShareFailures.retryLater(vm, failure);
+        }
+    }
+
+    /** See {@link io.drover.hypervisor.HostManagement#noteEra}. */
+    public long noteEra(VmSpec vm, QuorumEra own) {
+        Optional<DefinitionPath> definition =
+                DefinitionPath.of(vm.definition()).filter(found -> Shares.isShared(found.file()));
+        if (definition.isEmpty()) {
+            return own.number();
+        }
+        long found;
+        try {
+            found = EraNote.read(files, definition.get())
+                    .filter(own::isComparableTo)
+                    .map(QuorumEra::number)
+                    .orElse(0L);
+        } catch (IOException e) {
+            retryUnlessDenied(vm.id(), e);
+            return 0;
+        }
+        if (found >= own.number() || own.records().equals(Instant.EPOCH)) {
+            return found;
+        }
+        try {
+            EraNote.write(files, definition.get(), own);
+            return own.number();
+        } catch (IOException e) {
+            // That is no reason to keep the VM down. It is tried again once the VM runs.
+            warnings.accept(
+                    "vm " + vm.id() + ": the forced quorum is not yet noted on its share: " + ShareFailures.text(e));
+            return found;
         }
     }
 

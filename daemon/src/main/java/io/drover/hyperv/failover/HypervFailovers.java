@@ -12,6 +12,7 @@ import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.VmId;
 import io.drover.model.event.Grounds;
+import io.drover.model.node.QuorumEra;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.VmSpec;
@@ -84,6 +85,10 @@ public final class HypervFailovers {
 
     public DefinitionImport.Result locate(VmSpec vm) {
         return files.locate(vm);
+    }
+
+    public long noteEra(VmSpec vm, QuorumEra own) {
+        return files.noteEra(vm, own);
     }
 
     /** Refuses a stale registration. */

@@ -17,6 +17,7 @@ import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.VmId;
+import io.drover.model.node.QuorumEra;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.DiskUse;
@@ -224,6 +225,11 @@ public final class HypervManagement implements HostManagement {
     @Override
     public void retire(VmSpec vm, RemovalUrgency urgency, Announcer acts) {
         retirement.run(vm, urgency, acts);
+    }
+
+    @Override
+    public long noteEra(VmSpec vm, QuorumEra own) {
+        return failovers.noteEra(vm, own);
     }
 
     @Override

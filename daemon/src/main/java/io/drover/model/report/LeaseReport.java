@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param renewals the last renewal it has seen from each node as a voter
  * @param highestEpoch the highest epoch it has ever seen in the records; 0 if not reported
  * @param remembersOtherRecords whether the records it first used were lost and the current ones are different
+ * @param laterEra the latest {@link io.drover.model.node.QuorumEra} on a share that has outdated its own; 0 if none has
  */
 @RecordBuilder
 public record LeaseReport(
@@ -31,7 +32,8 @@ public record LeaseReport(
         long votersVersion,
         List<RenewalSeen> renewals,
         long highestEpoch,
-        boolean remembersOtherRecords)
+        boolean remembersOtherRecords,
+        long laterEra)
         implements LeaseReportBuilder.With {
 
     public LeaseReport {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param failback applies to VMs that are set to {@link FailbackMode#POLICY}. {@code IMMEDIATE} returns them at once,
  *     the others only when a node is resumed
  * @param acceptedEpoch records older than this epoch have been explicitly accepted; 0 if never needed
+ * @param skippedEras the eras of forced quorums that this cluster has missed, and that were explicitly accepted
  * @param raisedLease present until the lease is as short as before the planned work again
  */
 @RecordBuilder
@@ -82,6 +83,7 @@ public record FailoverPolicy(
         boolean strictFencing,
 
         long acceptedEpoch,
+        long skippedEras,
         Optional<RaisedLease> raisedLease) {
 
     /** Whether the cluster acts by itself. Unless it is armed, it fences, starts and moves only when asked. */
@@ -103,7 +105,7 @@ public record FailoverPolicy(
 
     /** The defaults. Three departures in an hour and two hours of quarantine are those of Windows Server. */
     public static final FailoverPolicy DEFAULTS =
-            SETTINGS.defaults(Mode.ARMED, Optional.empty(), "", 0L, Optional.empty());
+            SETTINGS.defaults(Mode.ARMED, Optional.empty(), "", 0L, 0L, Optional.empty());
 
     /** The policy where none is stored. A cluster from before {@link #closeHandles} existed has to opt in. */
     public static final FailoverPolicy UNSTORED = SETTINGS.with(DEFAULTS, Map.of("failover.closeHandles", false));
@@ -136,6 +138,12 @@ public record FailoverPolicy(
     /** Returns a copy that accepts the records even though nodes have seen this epoch. */
     public FailoverPolicy accepting(long epoch) {
         return FailoverPolicyBuilder.builder(this).acceptedEpoch(epoch).build();
+    }
+
+    public FailoverPolicy skipping(long eras) {
+        return FailoverPolicyBuilder.builder(this)
+                .skippedEras(skippedEras + eras)
+                .build();
     }
 
     public FailoverPolicy withRaisedLease(Optional<RaisedLease> raised) {

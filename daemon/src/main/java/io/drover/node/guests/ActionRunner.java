@@ -57,6 +57,7 @@ final class ActionRunner {
     private final Guests guests;
     private final GuestMoves moves;
     private final LeasePermits permits;
+    private final ShareEras eras;
     private final NodeObserver observer;
     private final Log log;
     private final Irreversible irreversible;
@@ -73,7 +74,12 @@ final class ActionRunner {
      * @param isOnShare see {@link GuestKeeper.Neighbourhood#isOnShare}
      * @param back receives outcomes
      */
-    ActionRunner(KeeperPorts ports, LeasePermits permits, Predicate<VmId> isOnShare, Consumer<NodeEvent> back) {
+    ActionRunner(
+            KeeperPorts ports,
+            LeasePermits permits,
+            ShareEras eras,
+            Predicate<VmId> isOnShare,
+            Consumer<NodeEvent> back) {
         this.isOnShare = isOnShare;
         this.self = ports.self();
         this.loop = ports.loop();
@@ -84,6 +90,7 @@ final class ActionRunner {
         this.log = ports.log();
         this.irreversible = new Irreversible(log);
         this.permits = permits;
+        this.eras = eras;
         this.back = back;
     }
 
@@ -191,6 +198,7 @@ final class ActionRunner {
                 back.accept(new NodeEvent.LookFailed(id, String.valueOf(failure.getMessage())));
             } else {
                 back.accept(new NodeEvent.Looked(id, List.copyOf(found)));
+                eras.advance();
             }
         });
     }
@@ -247,9 +255,20 @@ final class ActionRunner {
     }
 
     private CompletionStage<?> invoke(NodeDecision.Call decision) {
-        VmId vm = decision.vm();
         GuestCall call = decision.call();
         Permit permit = call.precondition().needsLease() ? permits.issue() : Permit.NOT_NEEDED;
+        if (call.closesHandles()) {
+            Permit wanted = cancellable(decision);
+            return eras.unlessOutdated(decision.spec(), () -> invoke(decision, () -> permit.holds() && wanted.holds()));
+        }
+        return call.isStart() && decision.record().isPresent()
+                ? eras.unlessOutdated(decision.spec(), () -> invoke(decision, permit))
+                : invoke(decision, permit);
+    }
+
+    private CompletionStage<?> invoke(NodeDecision.Call decision, Permit permit) {
+        VmId vm = decision.vm();
+        GuestCall call = decision.call();
         return switch (call.kind()) {
             case START ->
                 guests.start(
@@ -286,15 +305,10 @@ final class ActionRunner {
             case SEPARATE -> management().separate(decision.spec(), decision.generation());
             case TIDY -> irreversible.tidy(management(), decision.spec(), decision.generation(), permit);
             case CLOSE_HANDLES, CLOSE_HANDLES_BY_WINRM -> {
-                Permit wanted = cancellable(decision);
                 boolean overSmb = call.kind() == GuestCall.Kind.CLOSE_HANDLES;
                 yield guests.management()
                         .map(host -> irreversible.closeHandles(
-                                host,
-                                decision.spec(),
-                                call.closing().orElseThrow(),
-                                overSmb,
-                                () -> permit.holds() && wanted.holds()))
+                                host, decision.spec(), call.closing().orElseThrow(), overSmb, permit))
                         .orElseGet(() -> CompletableFuture.completedStage(ClosedHandles.NONE));
             }
         };

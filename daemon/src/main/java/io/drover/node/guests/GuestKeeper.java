@@ -9,6 +9,7 @@ import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
 import io.drover.engine.agent.SeenVm;
 import io.drover.engine.agent.WatchedRecord;
+import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.node.LeaseState;
@@ -66,6 +67,7 @@ public final class GuestKeeper {
     private final NodeCore core;
     private final LatestPoll poll;
     private final LeasePermits permits;
+    private final ShareEras eras;
     private final ActionRunner runner;
     private final AgentTurnOffs turnOffs;
     private final Alarm wake;
@@ -130,7 +132,8 @@ public final class GuestKeeper {
                 localFolder);
         this.poll = new LatestPoll(ports.self(), core);
         this.permits = new LeasePermits(lease::state);
-        this.runner = new ActionRunner(ports, permits, this::isOnShare, this::feed);
+        this.eras = new ShareEras(ports, () -> lease.era(core.settings()), () -> protectedHere(ports.self()));
+        this.runner = new ActionRunner(ports, permits, eras, this::isOnShare, this::feed);
         this.turnOffs = new AgentTurnOffs(ports, lease);
         this.wake = new Alarm(loop, this::wakeUp);
         this.assignments = RecordKey.assignmentsOf(ports.self());
@@ -157,6 +160,21 @@ public final class GuestKeeper {
     private void watch(RecordKey<?> key, WatchedRecord subject) {
         RecordStore.Watch watch = store.watch(key, () -> loop.execute(() -> feed(new NodeEvent.Hinted(subject))));
         endings.add(watch::close);
+    }
+
+    private List<VmSpec> protectedHere(NodeId self) {
+        return inventory().stream()
+                .filter(guest -> guest.state().isInMemory())
+                .flatMap(guest -> core.record(guest.vm()).stream())
+                .map(SeenVm::record)
+                .filter(vm -> vm.spec().isProtected() && vm.phase().nodes().contains(self))
+                .map(VmRecord::spec)
+                .toList();
+    }
+
+    /** See {@link ShareEras#laterEra}. */
+    public long laterEra() {
+        return eras.laterEra();
     }
 
     private boolean isOnShare(VmId vm) {

@@ -17,6 +17,7 @@ import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;
 import io.drover.node.port.VoterCalls;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -343,6 +344,10 @@ public final class LeaseKeeper {
     /** Returns the voters whose promises count. */
     public VoterSet voters() {
         return kept.voters();
+    }
+
+    Instant recordsSince() {
+        return localVoter.recordsSince();
     }
 
     /** Returns the version of the voter set that the lease relies on; 0 until this incarnation has had a lease. */

@@ -206,6 +206,11 @@ public final class LocalVoter {
         var unused = keepWhatIsNew();
     }
 
+    /** Returns when the current records were created; {@link Instant#EPOCH} if that is unknown. */
+    synchronized Instant recordsSince() {
+        return recordsSince;
+    }
+
     /** Returns whether the records this node first used were lost and recreated. */
     public synchronized boolean remembersOtherRecords() {
         return recordsSince.isAfter(Instant.EPOCH)

@@ -3,6 +3,8 @@ package io.drover.node.lease;
 import io.drover.engine.agent.InheritedLease;
 import io.drover.model.VmId;
 import io.drover.model.node.LeaseState;
+import io.drover.model.node.QuorumEra;
+import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.ProtectedGuests;
 import io.drover.node.port.Disk;
@@ -22,6 +24,11 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
      */
     public LeaseState state() {
         return keeper.state(incarnation);
+    }
+
+    /** Returns the era in which this node asks for its lease. */
+    public QuorumEra era(ClusterSettings settings) {
+        return new QuorumEra(keeper.recordsSince(), QuorumEra.numberOf(keeper.voters(), settings));
     }
 
     /** Returns whether a voter has reported this incarnation as revoked. */

@@ -3,6 +3,7 @@ package io.drover.node.port;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.VmId;
+import io.drover.model.node.QuorumEra;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.StorageFacts;
@@ -33,6 +34,8 @@ public interface Management {
     CompletionStage<DefinitionImport.Result> locate(VmSpec vm);
 
     CompletionStage<Void> undo(VmId vm, BootChange change);
+
+    CompletionStage<Long> noteEra(VmSpec vm, QuorumEra own);
 
     CompletionStage<Void> retire(VmSpec vm, RemovalUrgency urgency, Announcer acts);
 

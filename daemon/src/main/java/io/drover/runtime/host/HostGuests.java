@@ -14,6 +14,7 @@ import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.StorageListener;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.node.QuorumEra;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.DiskAccess;
@@ -310,6 +311,11 @@ public final class HostGuests implements Guests, GuestMoves {
         @Override
         public CompletionStage<Void> retire(VmSpec vm, RemovalUrgency urgency, Announcer acts) {
             return call(() -> host.retire(vm, urgency, acts));
+        }
+
+        @Override
+        public CompletionStage<Long> noteEra(VmSpec vm, QuorumEra own) {
+            return checks.call(() -> host.noteEra(vm, own));
         }
 
         @Override

@@ -365,6 +365,7 @@ final class Samples {
                                 true,
                                 true,
                                 0,
+                                2,
                                 Optional.of(new RaisedLease(Duration.ofSeconds(10), Duration.ofMinutes(5))))
                         .accepting(9))
                 .rules(List.of(new AffinityRule(

@@ -53,6 +53,7 @@ public final class FakeHost {
     private boolean inContact = true;
     private long highestEpoch;
     private boolean remembersOtherRecords;
+    private long laterEra;
     private boolean queuesStarts;
     private boolean keepsSavedGuests;
     private boolean runsQemu;
@@ -369,6 +370,10 @@ public final class FakeHost {
         remembersOtherRecords = true;
     }
 
+    public void findsEra(long number) {
+        laterEra = number;
+    }
+
     /** It starts only so many VMs at a time, whatever it is given. */
     public FakeHost queuesStarts() {
         queuesStarts = true;
@@ -433,7 +438,8 @@ public final class FakeHost {
                         lease.votersVersion(),
                         lease.renewals(),
                         highestEpoch,
-                        remembersOtherRecords),
+                        remembersOtherRecords,
+                        laterEra),
                 new HealthReport(probes, closedFor, leaving, Duration.ZERO, deviceFaults, PollReport.CURRENT),
                 new AbilityReport(
                         abilities,

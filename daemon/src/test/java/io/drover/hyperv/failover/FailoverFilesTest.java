@@ -13,6 +13,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.Mounts;
 import io.drover.model.VmId;
+import io.drover.model.node.QuorumEra;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.DiskSpec;
@@ -24,6 +25,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,6 +46,7 @@ class FailoverFilesTest {
     private static final DefinitionPath ORIGINAL = new DefinitionPath("\\\\fs\\vms\\db", GUID, "");
     private static final String DISK = ORIGINAL.root() + "\\db.vhdx";
     private static final long MEMORY = DefinitionCopies.LARGE_FILE + 1;
+    private static final Instant CREATED = Instant.parse("2026-03-02T10:00:00Z");
     private static final CopyMonitor ALLOW = (copied, total) -> {};
 
     private final Set<Path> openForReading = new HashSet<>();
@@ -85,6 +88,39 @@ class FailoverFilesTest {
         write(DISK, "disk");
         writeOriginal("checkpoint AAAA");
         writeDefinition(ORIGINAL.checkpoints() + "\\AAAA", "");
+    }
+
+    @Test
+    void theLatestEraStaysNotedAcrossAFailover() {
+        assertThat(files.noteEra(vm, new QuorumEra(CREATED, 2))).isEqualTo(2);
+        copyDefinition(true, CopyMonitor.FORBID);
+
+        assertThat(files.noteEra(vm, new QuorumEra(CREATED, 1))).isEqualTo(2);
+        assertThat(files.noteEra(vm, new QuorumEra(CREATED, 3))).isEqualTo(3);
+        assertThat(files.noteEra(vm, new QuorumEra(CREATED, 0))).isEqualTo(3);
+    }
+
+    @Test
+    void theEraOfAFormerClusterDoesNotCount() {
+        files.noteEra(vm, new QuorumEra(CREATED, 2));
+
+        assertThat(files.noteEra(vm, new QuorumEra(CREATED.plusSeconds(60), 0))).isZero();
+    }
+
+    @Test
+    void aDamagedEraIsReplaced() throws IOException {
+        write(ORIGINAL.copies() + ".era", "records: yesterday\r\nera: 7\r\n");
+
+        assertThat(files.noteEra(vm, new QuorumEra(CREATED, 1))).isOne();
+        assertThat(files.noteEra(vm, new QuorumEra(CREATED, 0))).isOne();
+    }
+
+    @Test
+    void anEraThatCannotBeReadIsNotTakenForNone() {
+        files.noteEra(vm, new QuorumEra(CREATED, 1));
+        failures.put("read", new IOException("the network name is no longer available"));
+
+        assertThatThrownBy(() -> files.noteEra(vm, new QuorumEra(CREATED, 0))).isInstanceOf(HypervisorException.class);
     }
 
     @Test

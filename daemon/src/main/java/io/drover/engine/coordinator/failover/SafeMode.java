@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.node.QuorumEra;
 import io.drover.model.report.AbilityReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.ClusterSettings;
@@ -22,7 +23,8 @@ import java.util.Optional;
 
 /**
  * Detects records older than the nodes remember, meaning that the coordination service lost its data or was restored
- * from an old backup. The cluster is then disarmed until an operator arms it.
+ * from an old backup, and a cluster that a forced quorum has left behind, as a share shows. The cluster is then
+ * disarmed until an operator arms it.
  */
 public final class SafeMode {
     private SafeMode() {}
@@ -36,6 +38,15 @@ public final class SafeMode {
         ClusterView view = round.view();
         ClusterSettings settings = view.settings();
         FailoverPolicy policy = settings.failover();
+        if (policy.armed() && missedEras(view) > 0) {
+            enter(
+                    round,
+                    settings,
+                    "safe mode: a share shows that quorum was forced on other hosts, which may be running"
+                            + " the VMs. Restore the network to them. Only if they are off for good, resume automatic failover"
+                            + " with 'drover failover resume'");
+            return true;
+        }
         // Nodes remember their first records for good. Once that loss is accepted, only a higher epoch is news.
         Optional<NodeReport> newer = witness(view)
                 .filter(report -> policy.acceptedEpoch() == 0
@@ -48,6 +59,11 @@ public final class SafeMode {
                 + " lacks its last changes. VMs that are missing from it keep running. Add them again (drover"
                 + " restore, or drover vm add), then resume automatic failover with 'drover failover resume'";
         ClusterSettings next = view.vms().isEmpty() && view.unreadable().isEmpty() ? afresh(view, initial) : settings;
+        enter(round, next, why);
+        return true;
+    }
+
+    private static void enter(Round round, ClusterSettings next, String why) {
         round.put(
                 next.withFailover(next.failover().inSafeMode(why)),
                 Reason.of(
@@ -55,7 +71,20 @@ public final class SafeMode {
                         EventKind.SAFE_MODE,
                         Reason.CLUSTER,
                         "has suspended automatic failover: " + why));
-        return true;
+    }
+
+    private static long missedEras(ClusterView view) {
+        long latest = view.nodes().values().stream()
+                .flatMap(node -> node.report().stream())
+                .mapToLong(report -> report.lease().laterEra())
+                .max()
+                .orElse(0);
+        return Math.max(0, latest - QuorumEra.numberOf(view.voters(), view.settings()));
+    }
+
+    /** Returns the eras that an operator accepts by arming the cluster now. Only safe mode has told anybody of them. */
+    public static long acceptedEras(ClusterView view) {
+        return view.settings().failover().mode() == FailoverPolicy.Mode.SAFE_MODE ? missedEras(view) : 0;
     }
 
     /**

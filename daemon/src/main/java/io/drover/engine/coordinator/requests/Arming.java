@@ -140,7 +140,11 @@ public final class Arming {
                     "automatic failover is already enabled",
                     "drover status");
         }
-        FailoverPolicy next = view.settings().failover().rearmed().accepting(SafeMode.accepted(view));
+        FailoverPolicy next = view.settings()
+                .failover()
+                .rearmed()
+                .accepting(SafeMode.accepted(view))
+                .skipping(SafeMode.acceptedEras(view));
         return changed(view.settings(), request.context(), next, Severity.INFO, "has resumed automatic failover");
     }
 

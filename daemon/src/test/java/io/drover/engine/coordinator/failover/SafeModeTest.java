@@ -42,6 +42,23 @@ class SafeModeTest {
     }
 
     @Test
+    void aLaterEraOnAShareDisarmsTheClusterUntilItIsAccepted() {
+        ClusterModel cluster = ClusterModel.of(2).ticks(1);
+        cluster.host("hv2").findsEra(1);
+        cluster.ticks(2);
+        assertThat(policy(cluster).mode()).isEqualTo(FailoverPolicy.Mode.SAFE_MODE);
+
+        cluster.ask(new Request.Arm(Requests.ADMIN));
+        cluster.ticks(2);
+        assertThat(policy(cluster).armed()).isTrue();
+        assertThat(policy(cluster).skippedEras()).isOne();
+
+        cluster.host("hv2").findsEra(2);
+        cluster.ticks(2);
+        assertThat(policy(cluster).mode()).isEqualTo(FailoverPolicy.Mode.SAFE_MODE);
+    }
+
+    @Test
     void lostSettingsBeginFromTheDefaultsThatABackupLeavesOut() {
         ClusterModel cluster = ClusterModel.of(2).ticks(1).settings(ClusterSettings.UNSTORED);
 
