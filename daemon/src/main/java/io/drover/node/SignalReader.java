@@ -29,7 +29,6 @@ final class SignalReader {
     private static final Duration SLOW_EVERY = Duration.ofMinutes(1);
     private static final Duration DURING_UPDATE = Duration.ofSeconds(15);
 
-    /** Long enough for the poll to show a node that has left, which would explain what was read. */
     private static final Duration TO_CONFIRM = Duration.ofSeconds(10);
 
     /** A round that takes longer leaves no reading from the last five minutes. */

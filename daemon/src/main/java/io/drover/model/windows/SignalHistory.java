@@ -18,6 +18,9 @@ public final class SignalHistory {
     /** How long a node's disks and interfaces may take to follow it back into service. */
     public static final Duration RETURNING = Duration.ofMinutes(5);
 
+    /** Windows counts a dead node as up for 20 s by default, and then the poll has to show it. Its parts fail at once. */
+    private static final Duration MISSED_AFTER = Duration.ofSeconds(30);
+
     public static final Duration UNREADABLE_AFTER = Duration.ofMinutes(10);
     public static final Duration STALLED_AFTER = Duration.ofHours(1);
 
@@ -58,10 +61,11 @@ public final class SignalHistory {
         return new SignalReport(reading, occasion, lasting, course(begunAt));
     }
 
-    /** Returns whether the next reading would make a problem of something that the last one saw first. */
+    /** Returns whether the last reading saw something new, of which the next ones would make a problem. */
     public boolean awaitsConfirmation(Instant lastBegunAt) {
         return seenSince.entrySet().stream()
-                .anyMatch(seen -> seen.getValue().equals(lastBegunAt) && !lasting.contains(seen.getKey()));
+                .anyMatch(seen -> !lasting.contains(seen.getKey())
+                        && !lastBegunAt.isAfter(seen.getValue().plus(MISSED_AFTER)));
     }
 
     private void followStates(SignalReading reading, Instant now, boolean isNodeAway) {
@@ -78,10 +82,17 @@ public final class SignalHistory {
                 continue;
             }
             Instant since = seenSince.computeIfAbsent(state, unused -> now);
-            if (now.isAfter(state == PartState.POOL_DISK_IN_MAINTENANCE ? since.plus(RETURNING) : since)) {
+            if (now.isAfter(since.plus(patience(state)))) {
                 lasting.add(state);
             }
         }
+    }
+
+    private static Duration patience(PartState state) {
+        if (state == PartState.POOL_DISK_IN_MAINTENANCE) {
+            return RETURNING;
+        }
+        return state.comesWithAbsentNode() ? MISSED_AFTER : Duration.ZERO;
     }
 
     private void followStorage(SignalReading reading, Instant now, String occasion, boolean isNodePaused) {

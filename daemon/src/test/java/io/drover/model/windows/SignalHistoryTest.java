@@ -63,7 +63,17 @@ class SignalHistoryTest {
 
         assertThat(read(299, POOL_DISK_LOST).lasting()).isEmpty();
         read(300, POOL_DISK_LOST);
-        assertThat(read(310, POOL_DISK_LOST).lasting()).containsExactly(POOL_DISK_LOST);
+        assertThat(read(331, POOL_DISK_LOST).lasting()).containsExactly(POOL_DISK_LOST);
+    }
+
+    @Test
+    void aDiskIsNotBlamedBeforeWindowsCanHaveMissedItsNode() {
+        read(0, POOL_DISK_LOST);
+
+        assertThat(read(30, POOL_DISK_LOST).lasting()).isEmpty();
+        assertThat(history.awaitsConfirmation(Instant.ofEpochSecond(30))).isTrue();
+        assertThat(read(40, POOL_DISK_LOST).lasting()).containsExactly(POOL_DISK_LOST);
+        assertThat(history.awaitsConfirmation(Instant.ofEpochSecond(40))).isFalse();
     }
 
     @Test
