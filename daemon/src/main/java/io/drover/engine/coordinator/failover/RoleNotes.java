@@ -10,6 +10,7 @@ import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.node.NodeMode;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.windows.WindowsCluster;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 /**
  * Records which roles of a Windows failover cluster run on each host, and which went down with it. A role that leaves a
  * node while that takes part in its cluster has been moved. One that is still there when the node is out fails over,
- * unless the node is quarantined: Windows live migrates the roles of such a node.
+ * unless the node is quarantined or shuts down: Windows live migrates the roles of such a node.
  */
 public final class RoleNotes {
     /** A new agent reports no Windows cluster until it has asked. */
@@ -115,10 +116,14 @@ public final class RoleNotes {
                 before.isEmptied());
     }
 
-    /** The host is heard and has not seen the guest stop, and Windows has not given the role up. */
+    /**
+     * The host has not seen the guest stop, and Windows has not given the role up. A host that shuts down may be gone before
+     * it can report that its last role has left.
+     */
     private boolean isLeavingLive(NotedRole role, WindowsNodeState state) {
-        return state == WindowsNodeState.QUARANTINED
-                && NodeStates.isHeard(host, view.now())
+        boolean isEmptiedByWindows = host.record().mode() == NodeMode.LEAVING
+                || (state == WindowsNodeState.QUARANTINED && NodeStates.isHeard(host, view.now()));
+        return isEmptiedByWindows
                 && host.guest(role.vm()).map(GuestReport::isInMemory).orElse(true)
                 && windows.role(role, host)
                         .filter(found -> found.state().isAtRest())
