@@ -60,6 +60,12 @@ public record WindowsNotes(
         away = List.copyOf(away);
     }
 
+    /** Returns the roles that a failed host still has, and those that went down with it and run nowhere yet. */
+    public Stream<NotedRole> awaitingFailover() {
+        return Stream.concat(
+                roles.stream(), loss.filter(RoleLoss::isNodeOut).stream().flatMap(lost -> lost.down().stream()));
+    }
+
     /** Returns the roles that the host has, and those that last went down with it. */
     public Stream<NotedRole> all() {
         return Stream.concat(roles.stream(), loss.stream().flatMap(RoleLoss::all));

@@ -49,7 +49,7 @@ final class NodeProblems {
                 .map(VmRecord::id);
         Stream<VmId> roles = view.node(node).stream()
                 .filter(unused -> kind == FaultKind.NODE_DOWN)
-                .flatMap(host -> host.record().windows().roles().stream())
+                .flatMap(host -> host.record().windows().awaitingFailover())
                 .map(WindowsNotes.NotedRole::vm);
         return Stream.concat(own, roles).toList();
     }
