@@ -26,7 +26,7 @@ upgrade_parts() { releases | awk '{ print "upgrade-" $2 }'; }
 rotating_parts() {
     { full_parts && release_parts; } | grep -vxE 'linters|(long-)?clusters|mistakes|crashes'
     printf 'FailoverCrashesTest#%s\n' '*WithCheckpoints*' '*WithoutCheckpoints*'
-    echo 'PlantedMistakesFitTest,PlantedMistakesTest#*LocalVms*'
+    echo 'PlantedMistakesFitTest,PlantedWindowsMistakesTest,PlantedMistakesTest#*LocalVms*'
     printf 'PlantedMistakesTest#%s\n' '*Fencing*+*NoLongerFits*+without*' '*Ownership*' '*Guests*' '*RollingUpdates*' \
         '*PlannedFailovers*'
     local clusters alone='@Tag\("release"\)|@Isolated' samba='@Tag\("samba"\)'
@@ -242,7 +242,7 @@ run_part() { # PART
                 -Dcontract.seeds=40 -Dtest.tags='release | !(extended | search)'
             ;;
         defects) run_classes DefectsTest ;;
-        mistakes) run_classes PlantedMistakesFitTest,PlantedMistakesTest ;;
+        mistakes) run_classes PlantedMistakesFitTest,PlantedMistakesTest,PlantedWindowsMistakesTest ;;
         crashes) run_classes FailoverCrashesTest -Dtest.tags=release ;;
         rehearsals) run_classes SingleHostRehearsalTest -Dtest.tags=release ;;
         damage) run_classes SeededDamageTest ;;

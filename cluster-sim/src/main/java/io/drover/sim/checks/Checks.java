@@ -89,6 +89,7 @@ public final class Checks implements Truth, Ensemble.Observer {
             WindowsIsLeftAlone leftAlone = new WindowsIsLeftAlone(cluster, judgements);
             invariants.add(leftAlone);
             invariants.add(new UpdatesAwaitWindows(cluster, leftAlone, judgements));
+            invariants.add(new RebootsAreCleared(cluster, judgements));
             invariants.add(new RefusalsAreOutlasted(cluster, judgements));
             invariants.add(new RolesAreEvacuated(cluster, judgements));
             invariants.add(new RoleRestartsAreTrue(cluster, judgements));
@@ -125,6 +126,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new HealthyIsTrue(cluster, status, judgements));
         if (cluster.plan().windows().isPresent()) {
             invariants.add(new WindowsFaultsAreShown(cluster, status, judgements));
+            invariants.add(new WindowsAlarmsAreTrue(cluster, status, judgements));
         }
     }
 

@@ -32,10 +32,6 @@ public enum Excuse {
     ONLY_VOTER("a person boots a host that the quorum has come to depend on while others were away"),
     STRICT_FENCING("with strict fencing, a VM waits for the handles of a dead host that has no fencing device"),
     SWITCHED_OFF("a person switches on a host that the cluster cannot or must not power on again"),
-    PATCH_NOT_EXERCISED(
-            "an update goes on after a host whose turn had no start or migration that its bad patch breaks"),
-    NO_WINDOWS_WITNESS(
-            "a role that was called safe stays off: its Windows cluster has two nodes, no witness and no quorum"),
     PAUSED_BY_BOTH("a person pauses a node in Windows while Drover is about to, so that the pause passes for Drover's"),
     DRAINED_BY_A_PERSON(
             "a host counts as updated and stays paused in Windows, because a person has drained it in Drover"),

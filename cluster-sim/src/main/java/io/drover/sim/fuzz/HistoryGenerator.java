@@ -106,7 +106,8 @@ final class HistoryGenerator {
     private Scenario history(OptionalInt count, double newClusters) {
         Set<Trouble> on = switchedOn();
         ClusterPlan varied = plan(count.orElseGet(() -> (int) dice.between(FEWEST_NODES, mostNodes())));
-        ClusterPlan plan = dice.of("new cluster").chance(newClusters) ? varied.asNewHypervCluster() : varied;
+        boolean isNew = dice.of("new cluster").chance(newClusters);
+        ClusterPlan plan = isNew ? varied.asNewHypervCluster() : varied;
         long end = dice.between(40, 240) * SECOND * lengthFactor();
         List<Scenario.Moment> moments = new ArrayList<>();
         List<Trouble> momentary =
@@ -185,9 +186,19 @@ final class HistoryGenerator {
         }
         Dice crowding = dice.of("crowding");
         // An outsider who enlarges VMs would leave a crowded cluster without room for all.
-        ClusterPlan sized = profile != Profile.OUTSIDER && crowding.chance(0.2) ? Crowding.of(plan, crowding) : plan;
+        boolean isCrowded = profile != Profile.OUTSIDER && crowding.chance(0.2);
+        ClusterPlan sized = isCrowded ? Crowding.of(plan, crowding) : plan;
         if (profile == Profile.PLANS) {
             sized = new Wishlist(new Chance(dice.of("wishes"), nodes, vms)).addTo(plan);
+        }
+        Dice windows = dice.of("Windows");
+        if (profile == Profile.SWARM && isNew && !isCrowded && nodes.size() > 1 && windows.chance(0.2)) {
+            sized = WindowsPlans.addedTo(plan, windows);
+            WindowsTroubles troubles =
+                    new WindowsTroubles(windows, sized.windows().orElseThrow());
+            for (long left = windows.between(1, 4); left > 0; left--) {
+                moments.addAll(troubles.one(windows.between(5 * SECOND, end)));
+            }
         }
         Duration replaceAfter = Duration.ofSeconds(dice.of("servers").between(1, 30));
         return history(

@@ -7,6 +7,7 @@ import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.shell.ClusterPlanBuilder;
 import io.drover.sim.world.WindowsStorage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +54,14 @@ final class WindowsPlans {
                 Optional.of(windows(dice, members)));
     }
 
+    /** Returns a cluster of Hyper-V hosts that also form a Windows cluster. */
+    static ClusterPlan addedTo(ClusterPlan plan, Dice dice) {
+        List<NodeId> hosts = plan.nodes().stream().map(ClusterPlan.Node::id).toList();
+        return ClusterPlanBuilder.builder(plan)
+                .windows(Optional.of(windows(dice, hosts)))
+                .build();
+    }
+
     private static ClusterPlan.Windows windows(Dice dice, List<NodeId> nodes) {
         List<ClusterPlan.Role> roles = new ArrayList<>();
         double monitored = dice.share();
@@ -62,8 +71,10 @@ final class WindowsPlans {
             roles.add(new ClusterPlan.Role(
                     new VmId("role" + (roles.size() + 1)), owner, GIB, dice.chance(monitored), List.of()));
         }
-        Duration repair = Duration.ofSeconds(dice.chance(0.4) ? dice.between(20, 150) : 0);
-        return new ClusterPlan.Windows(
-                nodes, dice.chance(0.85), Optional.of(WindowsStorage.Kind.S2D_2019), repair, roles);
+        List<WindowsStorage.Kind> kinds = List.of(WindowsStorage.Kind.values());
+        WindowsStorage.Kind storage = kinds.get(dice.below(kinds.size()));
+        Duration repair =
+                Duration.ofSeconds(storage != WindowsStorage.Kind.SAN && dice.chance(0.6) ? dice.between(20, 150) : 0);
+        return new ClusterPlan.Windows(nodes, dice.chance(0.85), Optional.of(storage), repair, roles);
     }
 }

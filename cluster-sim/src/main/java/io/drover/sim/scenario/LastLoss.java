@@ -75,9 +75,6 @@ final class LastLoss {
             WindowsRoles roles = cluster.world().windows().roles();
             // A role does not depend on the agent.
             waiting.removeIf(vm -> roles.contains(vm) && cluster.isWorking(vm));
-            if (hasLostTieInWindows(cluster) && waiting.removeIf(roles::contains)) {
-                checks.tally().excused(Excuse.NO_WINDOWS_WITNESS);
-            }
             // A host that the cluster has powered on again may get a VM that is still waiting for its start order.
             boolean hasLostGuests = cluster.machine(host).powerCycles() > powerCycles;
             waiting.removeIf(vm -> cluster.ledger().account(vm).hosts().stream()
@@ -87,17 +84,6 @@ final class LastLoss {
                 ? checks.violations()
                 : List.of(new Violation(
                         NAME, kernel.now(), waiting + " were called safe, and have not run since " + host + " died"));
-    }
-
-    private static boolean hasLostTieInWindows(SimCluster cluster) {
-        return cluster.plan()
-                .windows()
-                .filter(windows -> windows.nodes().size() == 2
-                        && !windows.hasWitness()
-                        && windows.nodes().stream()
-                                .allMatch(node ->
-                                        cluster.world().windows().state(node).isOut()))
-                .isPresent();
     }
 
     private static boolean hasStartOrder(ClusterView view, VmId vm) {

@@ -218,6 +218,10 @@ final class Operator {
                 cluster.world().ensemble().truth(RecordKind.VMS).stream().flatMap(this::remedyForRegistration);
             case CONFLICTING_COPY -> vmOf(problem, view).stream().flatMap(vm -> keepOriginal(vm, view));
             case REPLICATION_FAILING -> vmOf(problem, view).stream().map(vm -> new Act.ReverseReplication(vm.id()));
+            case WINDOWS_CLUSTER_DEGRADED ->
+                Stream.<Act>of(new WindowsActs.AddWitness())
+                        .filter(add -> problem.remedy() == FaultRemedy.ADD_WINDOWS_WITNESS
+                                && !cluster.world().windows().hasWitness());
             case UPDATE_MISSED -> Stream.of(new Act.DismissMissedUpdate(new NodeId(problem.subject())));
             case NODE_QUARANTINED -> Stream.of(new Act.ClearQuarantine(new NodeId(problem.subject())));
             case VM_DOWN, VM_PAUSED -> vmOf(problem, view).stream().flatMap(this::start);

@@ -61,6 +61,14 @@ public final class WindowsActs {
         }
     }
 
+    /** A person configures a witness for the Windows cluster. */
+    public record AddWitness() implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.addWitness();
+        }
+    }
+
     /** A person starts a node with a forced quorum, or that state ends. */
     public record ForcedQuorum(NodeId node, boolean isOn) implements Act.InWindows {
         @Override

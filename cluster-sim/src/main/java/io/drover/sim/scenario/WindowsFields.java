@@ -65,6 +65,7 @@ final class WindowsFields {
         add(table, "windowsQuarantine", WindowsActs.Quarantine.class, member, on);
         add(table, "windowsPause", WindowsActs.WindowsPause.class, member, Field.required("paused", ValueKind.TRUTH));
         add(table, "windowsWitness", WindowsActs.WindowsWitness.class, up);
+        add(table, "addWindowsWitness", WindowsActs.AddWitness.class);
         add(table, "windowsForcedQuorum", WindowsActs.ForcedQuorum.class, member, on);
         add(
                 table,

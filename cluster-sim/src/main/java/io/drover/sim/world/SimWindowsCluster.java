@@ -321,6 +321,14 @@ public final class SimWindowsCluster {
         quorum.witness(isUp);
     }
 
+    /** Configures a witness, which takes a cluster that is running. */
+    public void addWitness() {
+        if (nodes().stream().anyMatch(this::answersOn)) {
+            quorum.addWitness();
+            note("a witness is added");
+        }
+    }
+
     /** Starts a node with a forced quorum, or ends that state. */
     public void forceQuorum(NodeId node, boolean isOn) {
         quorum.force(node, isOn);
@@ -330,8 +338,7 @@ public final class SimWindowsCluster {
     public void mend() {
         nodes().forEach(node -> quorum.service(node, true));
         quarantined.clear();
-        roles.all().forEach(vm -> roles.fail(vm, false));
-        roles.all().forEach(vm -> roles.migrations(vm, WindowsRoles.Outcome.WORKS));
+        roles.mend();
         witness(true);
         nodes().forEach(node -> quorum.force(node, false));
         storage.mend();

@@ -55,6 +55,11 @@ final class WindowsQuorum {
         isWitnessUp = isUp;
     }
 
+    void addWitness() {
+        hasWitness = true;
+        isWitnessUp = true;
+    }
+
     boolean isWitnessOnline() {
         return hasWitness && isWitnessUp;
     }

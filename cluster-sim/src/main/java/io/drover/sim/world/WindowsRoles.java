@@ -49,6 +49,7 @@ public final class WindowsRoles {
 
     private static final class Role {
         private final VmId vm;
+        private final List<NodeId> firstPossibleOwners;
         private List<NodeId> possibleOwners;
 
         /** The nodes on which its current start or move has failed. */
@@ -76,6 +77,7 @@ public final class WindowsRoles {
 
         Role(VmId vm, List<NodeId> possibleOwners) {
             this.vm = vm;
+            this.firstPossibleOwners = possibleOwners;
             this.possibleOwners = possibleOwners;
         }
     }
@@ -216,6 +218,15 @@ public final class WindowsRoles {
         } else {
             role.isFailed = false;
             role.tried.clear();
+        }
+    }
+
+    /** Ends every role's faults, and gives it back its possible owners. */
+    void mend() {
+        for (Role role : roles.values()) {
+            fail(role.vm, false);
+            role.migrations = Outcome.WORKS;
+            possibleOwners(role.vm, role.firstPossibleOwners);
         }
     }
 

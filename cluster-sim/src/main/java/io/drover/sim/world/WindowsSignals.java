@@ -7,6 +7,7 @@ import io.drover.model.windows.PartState;
 import io.drover.model.windows.SignalReading;
 import io.drover.sim.kernel.Program;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ public final class WindowsSignals {
 
     private final SimWindowsCluster cluster;
     private final Map<Query, Response> responses = new HashMap<>();
+    private final Map<Signal, Long> longestDelays = new EnumMap<>(Signal.class);
 
     /** How a signal's queries end. */
     public enum Answer {
@@ -41,14 +43,16 @@ public final class WindowsSignals {
     /** Decides how a node's queries of a signal end from now on, and how much longer they take. */
     public void respond(NodeId node, Signal signal, Answer answer, long delay) {
         responses.put(new Query(node, signal), new Response(answer, delay));
+        longestDelays.merge(signal, delay, Math::max);
+    }
+
+    /** Returns by how much slow queries may ever have lengthened a reading of all signals. */
+    public long longestRound() {
+        return longestDelays.values().stream().mapToLong(Long::longValue).sum();
     }
 
     public Answer answer(NodeId node, Signal signal) {
         return response(node, signal).answer();
-    }
-
-    public long delay(NodeId node, Signal signal) {
-        return response(node, signal).delay();
     }
 
     /** No storage query is sent without Storage Spaces Direct. */
@@ -65,7 +69,7 @@ public final class WindowsSignals {
     /** Answers with what was true when the reading began, which is the oldest that a real one can be. */
     public void read(NodeId node, Program caller, Signal signal, Consumer<SignalReading> done) {
         SignalReading reading = reading(node, signal);
-        caller.softly(QUERIES + delay(node, signal), () -> done.accept(reading));
+        caller.softly(QUERIES + response(node, signal).delay(), () -> done.accept(reading));
     }
 
     private SignalReading reading(NodeId node, Signal signal) {

@@ -117,9 +117,14 @@ public final class WindowsStorage {
         return !away.isEmpty() || repairEndsAt > now() || virtualDisk == VirtualDisk.DEGRADED;
     }
 
-    /** Returns whether some data cannot be reached or written. */
-    public boolean isInaccessible() {
-        return virtualDisk == VirtualDisk.INACCESSIBLE || pool == Pool.READ_ONLY || hasLostMostDisks();
+    /** Returns whether a repair runs for another reason than the return of a node's disks. */
+    public boolean hasOtherRepair() {
+        return unfinished().stream()
+                .anyMatch(job -> job.work() != Work.ROUTINE && !staleUntil.containsValue(job.endsAt()));
+    }
+
+    public boolean hasInaccessibleDisk() {
+        return virtualDisk == VirtualDisk.INACCESSIBLE || hasLostMostDisks();
     }
 
     /** Returns whether a node that is in has a disk in this state. */
@@ -148,7 +153,7 @@ public final class WindowsStorage {
     /** Begins a job that lasts this long. */
     public void begin(Work work, long length) {
         if (length > 0) {
-            long late = Math.min(LATE, length / 4);
+            long late = work == Work.UNANNOUNCED ? 0 : Math.min(LATE, length / 4);
             long end = now() + length;
             jobs.add(new Job(work, now() + late, work == Work.HUNG ? end : now() + 2 * late, end));
             repairEndsAt = work == Work.ROUTINE ? repairEndsAt : Math.max(repairEndsAt, end);

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("release")
 class PlantedMistakesFitTest {
     static Stream<PlantedMistake> mistakes() {
-        return PlantedMistakesTest.mistakes()
+        return Stream.concat(PlantedMistakesTest.mistakes(), PlantedWindowsMistakesTest.mistakes())
                 .map(arguments -> (PlantedMistake) arguments.get()[0]);
     }
 

@@ -23,7 +23,6 @@ class PlantedMistakesTest {
     private static final String HOLDER = "engine.lease.LeaseHolder";
     private static final String RULE = "engine.coordinator.failover.FencingRule";
     private static final String AFTER_UPDATE = "engine.coordinator.status.HostAfterUpdate";
-    private static final String WINDOWS_HOST = "engine.coordinator.view.WindowsHost";
     private static final String OLD_COPIES = "engine.coordinator.view.OldCopies";
     private static final String COUNT = "ends[known - needed]";
     private static final String STAGES = "engine.coordinator.scheduling.operations.PlannedFailoverStages";
@@ -80,20 +79,6 @@ class PlantedMistakesTest {
                         AFTER_UPDATE,
                         "return absence;",
                         "return Optional.empty();",
-                        Profile.WINDOWS,
-                        100),
-                mistake(
-                        "a turn begins while another Windows node is out",
-                        WINDOWS_HOST,
-                        "if (node.state().isOut())",
-                        "if (false)",
-                        Profile.WINDOWS,
-                        100),
-                mistake(
-                        "a turn begins while a person has paused another Windows node",
-                        WINDOWS_HOST,
-                        "node.state().isPaused() &&",
-                        "false &&",
                         Profile.WINDOWS,
                         100),
                 mistake(
