@@ -1,4 +1,5 @@
-# The slots of node1 are free after a minute. Those of node2 stay taken for longer than a shutdown can wait.
+# The slots of node1 are free after a minute. Those of node2 stay taken for longer than a shutdown can wait, so its
+# VM is saved and restored elsewhere.
 name: a host's shutdown waits for a migration slot as long as it can
 nodes: {count: 3}
 registrations: true
@@ -16,4 +17,4 @@ until: 970s
 expect:
   vms:
     lucky: {node: node1, state: running, restarts: 0, migrations: 2}
-    late: {node: [node1, node3], state: running, restarts: 1, migrations: 0}
+    late: {node: [node1, node3], state: running, restarts: 0, migrations: 1}

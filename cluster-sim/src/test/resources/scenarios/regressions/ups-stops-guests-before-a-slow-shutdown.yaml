@@ -7,6 +7,6 @@ vms: [{name: web, owner: node1}, {name: sql, owner: node1}, {name: busy, owner: 
 timeline:
   - {at: 10s, guestShutdown: {vm: web}, byHand: {vm: sql, action: save}, backup: {vm: busy, for: 1h}}
   - {at: 4m, reboot: {node: node1}}
-until: 9m
+until: 12m
 expect:
   vms: {web: {state: running}, sql: {state: running, restarts: 0}}

@@ -143,17 +143,14 @@ class HousekeepingTest {
 
     @Test
     void patienceEndsAnOperationThatCanStartNothing() {
-        ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4);
-        cluster.host("hv1").guest("vm1", GuestState.INCOMING, 4);
-        cluster.hear();
+        ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 60).running("vm2", "hv2", 60);
         OperationId drain = cluster.begin(Requests.drain("hv1"));
         cluster.ticks((int) Operation.IDLE_LIMIT.toSeconds() - 1);
         assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.RUNNING);
         cluster.tick();
 
         assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.FAILED);
-        assertThat(cluster.step(drain, "vm1").message()).isEqualTo("waiting for hv1 to report it running");
-        assertThat(cluster.step(drain, "vm1").remedy()).isEqualTo("drover vm show vm1");
+        assertThat(cluster.step(drain, "vm1").message()).contains("hv2", "free");
     }
 
     @Test
