@@ -62,6 +62,9 @@ final class GuestMatch {
     /** Whether the VM has been found missing here, and has not been started or identified since. */
     private boolean wasAbsent;
 
+    /** This host's computer name; empty until a survey has told it. */
+    private String computer = "";
+
     GuestMatch(KnownRecord known, Presence presence) {
         this.known = known;
         this.presence = presence;
@@ -118,6 +121,11 @@ final class GuestMatch {
     /** Notes the identifier that the VM's record has or will have; empty if that is unknown. */
     void expect(String identifier) {
         expected = identifier;
+    }
+
+    /** Notes this host's computer name; empty if that is unknown. */
+    void hostIs(String name) {
+        computer = name;
     }
 
     /** Notes what a new record says about this host. */
@@ -196,6 +204,8 @@ final class GuestMatch {
         if (DefinitionPath.areRelated(found.definition(), record.spec().definition())) {
             // It has the VM's disks, so it must not be overlooked while it could write to them.
             return isInMemory || (isOwn && hasRecordStayed);
+        } else if (isYetToArrive(record)) {
+            return false;
         }
         // A guest with other files that appears while the VM is to be started here is a restored copy. A new
         // agent knows that only if the record lists it.
@@ -211,6 +221,21 @@ final class GuestMatch {
         return (state == State.IDENTIFIED && isInMemory)
                 || (isOwn && (isHome || isNamed || hasRecordStayed))
                 || (isInMemory && isExpected && lookalikes.state() != Lookalikes.State.RESTING_COPY);
+    }
+
+    /**
+     * Returns whether the VM has failed over to this host, and no agent has seen it here. Nobody can have moved its
+     * files then, so a guest with other files is a copy.
+     */
+    private boolean isYetToArrive(VmRecord record) {
+        String lastHost = record.spec().traits().host();
+        return record.isFailedOver()
+                && isNamed
+                && !isMigrationTarget
+                && matched.isEmpty()
+                && !computer.isEmpty()
+                && !lastHost.isEmpty()
+                && !lastHost.equalsIgnoreCase(computer);
     }
 
     /** Returns whether a guest cannot be using the files that the VM has on another host. */

@@ -93,6 +93,7 @@ final class GuestPolls {
             boolean wasBlind = vm.pollFreshness.state() != PollFreshness.State.CURRENT;
             GuestStatus before = vm.guest();
             List<GuestStatus> named = found.getOrDefault(vm.id, List.of());
+            vm.identity.hostIs(surveys.abilities().computer());
             if (vm.identity.see(named)) {
                 core.tell(
                         isReplicaOnly(vm, named) ? Severity.INFO : Severity.WARNING,

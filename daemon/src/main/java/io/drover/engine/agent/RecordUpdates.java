@@ -50,6 +50,10 @@ final class RecordUpdates implements VmRule {
             return Answer.NONE;
         }
         Answer survey = surveys.isCurrent(vm) ? Answer.NONE : Answer.notYet(Wait.Reason.SURVEY, Instant.MAX);
+        if (record.isFailedOver() && surveys.abilities().computer().isEmpty()) {
+            // Only this host's name tells a VM whose files have moved from a copy that stands in its way.
+            return survey;
+        }
         return survey.or(() -> Answer.of(Descriptions.duty(
                 record,
                 guest,

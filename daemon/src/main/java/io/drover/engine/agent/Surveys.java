@@ -91,6 +91,7 @@ final class Surveys {
         lastAt = core.now;
         dueAt = core.in(EVERY);
         survey.ifPresent(found -> {
+            boolean isFirst = answered == 0;
             answered = id;
             inVain = 0;
             abilities = found.abilities();
@@ -98,6 +99,10 @@ final class Surveys {
             Map<String, HostedVm> byIdentifier = new HashMap<>();
             found.vms().forEach(vm -> byIdentifier.put(vm.hypervisorId(), vm));
             for (TrackedVm vm : core.vms.values()) {
+                vm.identity.hostIs(abilities.computer());
+                if (isFirst && vm.record() != null && vm.identity.compareWithRecord()) {
+                    core.touch(vm); // The next poll tells the two apart.
+                }
                 vm.definition =
                         vm.guest() == null ? null : byIdentifier.get(vm.guest().hypervisorId());
                 core.changed(vm);

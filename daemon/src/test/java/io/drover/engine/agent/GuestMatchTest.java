@@ -1,5 +1,12 @@
 package io.drover.engine.agent;
 
+import io.drover.model.vm.AssignmentRole;
+
+import io.drover.model.vm.Assignment;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecordBuilder;
+import io.drover.model.vm.VmFailure;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
@@ -56,6 +63,26 @@ class GuestMatchTest {
 
         assertThat(match.hasCopy()).isTrue();
         assertThat(match.copyReport()).contains(new CopyReport(GuestState.RUNNING, "b.vmcx", role));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HV2, false", "HV1, true"})
+    void afterAFailoverAGuestWithOtherFilesIsTheVmOnlyIfThatWasSeenHere(String lastSeenOn, boolean isTheVm) {
+        VmSpec spec = RECORD.spec();
+        VmRecord record = VmRecordBuilder.builder(RECORD.withSpec(spec.withTraits(spec.traits().withHost(lastSeenOn))))
+                .phase(new Phase.Placed(SELF, 1))
+                .generation(2)
+                .failures(List.of(VmFailure.failover(Instant.EPOCH, new NodeId("hv2"), 1)))
+                .build();
+        known.assign(new Assignment(VM, record.generation(), record.revision(), AssignmentRole.OWNER));
+        known.found(new ReadRecord(record), 1, SELF);
+        match.follow(record, SELF);
+        match.hostIs("hv1");
+
+        match.see(List.of(COPY));
+
+        assertThat(match.state() == GuestMatch.State.IDENTIFIED).isEqualTo(isTheVm);
+        assertThat(match.hasCopy()).isNotEqualTo(isTheVm);
     }
 
     @Test
