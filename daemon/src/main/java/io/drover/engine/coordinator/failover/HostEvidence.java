@@ -64,10 +64,14 @@ public final class HostEvidence {
         return isSilenceEvidence() ? Liveness.UNREACHABLE : Liveness.HIDDEN;
     }
 
-    /** A QEMU host is never probed. It needs no probes, because nobody breaks its locks. */
+    /**
+     * A QEMU host is never probed. It needs no probes, because nobody breaks its locks. A Hyper-V host that has never
+     * reported has no endpoints either, but its peers do.
+     */
     private boolean isSilenceEvidence() {
         boolean isQemu =
-                node.host().computer().isEmpty() && node.host().endpoints().isEmpty();
+                node.host().computer().isEmpty()
+                && view.nodes().values().stream().allMatch(other -> other.host().endpoints().isEmpty());
         return isQemu
                 || view.nodes().values().stream()
                         .anyMatch(prober -> NodeStates.isHeard(prober, view.now())
