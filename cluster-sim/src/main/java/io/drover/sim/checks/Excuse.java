@@ -36,10 +36,8 @@ public enum Excuse {
     DRAINED_BY_A_PERSON(
             "a host counts as updated and stays paused in Windows, because a person has drained it in Drover"),
     PROBLEM_OF_THE_SETUP("a problem lasts that the hosts' room, a rule, a VM's ties or the feature level really cause"),
-    HOST_SHUTS_DOWN(
-            "a guest is stopped, or its migration or on QEMU its shutdown is cut short, to end before its host does"),
-    HOST_IN_TROUBLE(
-            "a shutdown or migration is cut short on a host that has just lost its lease, agent, network or storage"),
+    HOST_SHUTS_DOWN("a guest is stopped, or its migration is cancelled, to end before its host does"),
+    HOST_IN_TROUBLE("a migration is cancelled on a host that has just lost its lease, agent, network or storage"),
     DISARMED("a VM needs a start or a failover, and the cluster is disarmed"),
     MAJORITY_OFF("a person boots a host, because all hosts are off, or half of the voters or ZooKeeper servers"),
     NEWS_DELAYED("the cluster acts on outdated reports while messages, reads or calls fail at random"),

@@ -46,7 +46,6 @@ final class WorkMayFinish extends Invariant {
 
     private final Executions executions;
     private final RecentFacts<NodeId> troubled;
-    private final RecentFacts<NodeId> unleased;
     private final Map<NodeId, Long> incarnations = new HashMap<>();
     private final RecentFacts<VmId> toBeTurnedOff;
 
@@ -54,7 +53,6 @@ final class WorkMayFinish extends Invariant {
         super("work may finish", cluster, judgements);
         this.executions = executions;
         this.troubled = new RecentFacts<>(cluster.world().kernel(), NEAR);
-        this.unleased = new RecentFacts<>(cluster.world().kernel(), NEAR);
         this.toBeTurnedOff = new RecentFacts<>(cluster.world().kernel(), NEAR);
     }
 
@@ -67,9 +65,6 @@ final class WorkMayFinish extends Invariant {
             boolean isLeased =
                     agent.filter(found -> found.leaseState() == LeaseState.HELD).isPresent();
             boolean isSame = Objects.equals(incarnations.put(host, incarnation), incarnation);
-            if (!isLeased) {
-                unleased.note(host);
-            }
             if (!isLeased
                     || !isSame
                     || !machine.agent().isResponsive()
@@ -114,12 +109,7 @@ final class WorkMayFinish extends Invariant {
                         .isPresent();
         boolean isOver = hasPassed(work.begunAt(), isStrict ? timeout : LONGEST_SHUTDOWN)
                 || hasPassed(work.activeAt(), IDLE_SHUTDOWN);
-        if (!isOrdered
-                && !isOver
-                && !excuses(
-                        Excuse.HOST_SHUTS_DOWN, isForHostShutdown(owned.get()) && hasPassed(work.begunAt(), timeout))
-                && !excuses(Excuse.RESET_WHEN_HUNG, executions.mayBeReset(work.vm(), work.host()))
-                && !excuses(Excuse.HOST_IN_TROUBLE, unleased.wasTrue(work.host()))) {
+        if (!isOrdered && !isOver && !excuses(Excuse.RESET_WHEN_HUNG, executions.mayBeReset(work.vm(), work.host()))) {
             broken(work.vm() + " on " + work.host() + " is turned off " + describe(work) + " of its shutdown");
         }
     }
@@ -168,22 +158,6 @@ final class WorkMayFinish extends Invariant {
                                 .instant()
                                 .plusNanos(TOLERANCE)
                                 .isAfter(drain.createdAt().plus(forMoves))));
-    }
-
-    /**
-     * On Hyper-V, such a guest is saved instead. A cancelled shutdown of the host ends the hurry only when the agent has heard
-     * of that.
-     */
-    private boolean isForHostShutdown(VmRecord vm) {
-        return !cluster.world().hasRegistrations()
-                && (vm.phase().nodes().stream().anyMatch(this::isShuttingDown) || isStoppedForShutdown(vm));
-    }
-
-    private boolean isStoppedForShutdown(VmRecord vm) {
-        return vm.stopRequest()
-                .flatMap(request -> operation(request.operation()))
-                .filter(Operation::isForShutdown)
-                .isPresent();
     }
 
     private boolean isShuttingDown(NodeId host) {

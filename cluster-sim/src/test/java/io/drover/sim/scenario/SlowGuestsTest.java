@@ -72,7 +72,7 @@ class SlowGuestsTest {
             drain: {node: node2, immovable: shut-down}      | ''                      | false | OFF
             stopCluster: {}                                 | ''                      | false | OFF
             stop: {vm: db}                                  | hang: {vm: db}          | true  | OFF
-            stop: {vm: db}                                  | shutdown: {node: node2} | true  | OFF
+            stop: {vm: db}                                  | shutdown: {node: node2} | false | OFF
             config: {shutdownTimeout: 1m}                   | restartVm: {vm: db}     | true  | RUNNING
             drain: {node: node2, force: true, deadline: 3m} | ''                      | true  | RUNNING
             stopCluster: {deadline: 10m}                    | ''                      | true  | OFF

@@ -142,8 +142,9 @@ final class ShutdownWait {
             return isBusy ? askAgain(Instant.MAX, Instant.MAX, now) : Answer.of(GuestCall.of(GuestCall.Kind.SAVE));
         }
         boolean canWait = host.settings().extendsShutdowns()
-                && !host.isLeaving()
-                && record.stopRequest().map(StopRequest::isExtensible).orElse(true);
+                && (host.isLeaving()
+                        ? !host.hasRegistrations()
+                        : record.stopRequest().map(StopRequest::isExtensible).orElse(true));
         // A guest that cannot be saved gains nothing by a turn-off before its host's.
         boolean isExtended = isAccepted && (canWait || (hasSaveFailed && host.isLeaving()));
         Instant limit = isExtended ? askedAt.plus(ClusterSettings.LONGEST_SHUTDOWN) : orderedAt.plus(timeout);

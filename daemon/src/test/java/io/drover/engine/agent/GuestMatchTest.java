@@ -1,25 +1,23 @@
 package io.drover.engine.agent;
 
-import io.drover.model.vm.AssignmentRole;
-
-import io.drover.model.vm.Assignment;
-import io.drover.model.vm.Phase;
-import io.drover.model.vm.VmRecordBuilder;
-import io.drover.model.vm.VmFailure;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.report.CopyReport;
+import io.drover.model.vm.Assignment;
+import io.drover.model.vm.AssignmentRole;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Phase;
 import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmRecordBuilder;
 import io.drover.model.vm.VmSpec;
 import java.time.Instant;
 import java.util.List;
@@ -69,7 +67,8 @@ class GuestMatchTest {
     @CsvSource({"HV2, false", "HV1, true"})
     void afterAFailoverAGuestWithOtherFilesIsTheVmOnlyIfThatWasSeenHere(String lastSeenOn, boolean isTheVm) {
         VmSpec spec = RECORD.spec();
-        VmRecord record = VmRecordBuilder.builder(RECORD.withSpec(spec.withTraits(spec.traits().withHost(lastSeenOn))))
+        VmRecord record = VmRecordBuilder.builder(
+                        RECORD.withSpec(spec.withTraits(spec.traits().withHost(lastSeenOn))))
                 .phase(new Phase.Placed(SELF, 1))
                 .generation(2)
                 .failures(List.of(VmFailure.failover(Instant.EPOCH, new NodeId("hv2"), 1)))

@@ -69,9 +69,9 @@ public final class HostEvidence {
      * reported has no endpoints either, but its peers do.
      */
     private boolean isSilenceEvidence() {
-        boolean isQemu =
-                node.host().computer().isEmpty()
-                && view.nodes().values().stream().allMatch(other -> other.host().endpoints().isEmpty());
+        boolean isQemu = node.host().computer().isEmpty()
+                && view.nodes().values().stream()
+                        .allMatch(other -> other.host().endpoints().isEmpty());
         return isQemu
                 || view.nodes().values().stream()
                         .anyMatch(prober -> NodeStates.isHeard(prober, view.now())

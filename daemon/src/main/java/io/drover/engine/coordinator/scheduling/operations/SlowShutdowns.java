@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.VmId;
@@ -72,19 +73,21 @@ public final class SlowShutdowns {
     static void review(Round round, VmRecord vm, StopRequest request) {
         if (isUnderWay(round.view(), vm) && !request.turnOff()) {
             round.operation(request.operation())
-                    .map(operation -> canWait(operation, round.view().now()))
+                    .map(operation -> canWait(operation, vm, round.view()))
                     .filter(canWait -> canWait != request.isExtensible())
                     .ifPresent(canWait -> round.put(vm.withStopRequest(request.extensible(canWait))));
         }
     }
 
-    private static boolean canWait(Operation operation, Instant now) {
+    private static boolean canWait(Operation operation, VmRecord vm, ClusterView view) {
         return switch (operation.purpose()) {
-            case HOST_SHUTDOWN, PREEMPTION -> false;
+            case PREEMPTION -> false;
+            // A guest that cannot be saved gains nothing by a turn-off before its host's.
+            case HOST_SHUTDOWN -> !ShutdownRules.canSave(view, vm.phase().node().orElseThrow());
             // One slow guest would use up the time of all that stop after it.
             case CLUSTER_STOP -> operation.deadline().isEmpty();
             case REQUEST, ROLLING_UPDATE, FAILING_HOST, HOST_RETURN, PLACEMENT ->
-                !operation.isPastDeadline(now.plus(MARGIN));
+                !operation.isPastDeadline(view.now().plus(MARGIN));
         };
     }
 

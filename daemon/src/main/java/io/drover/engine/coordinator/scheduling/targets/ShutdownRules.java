@@ -57,14 +57,18 @@ public final class ShutdownRules {
 
     /** Returns how a VM leaves once it is out of time. It is saved if only time has kept it from migrating live. */
     public static MoveKind lastResort(ClusterView view, OperationStep step, NodeId owner) {
-        boolean canBeRestoredElsewhere = view.node(owner)
+        return step.kind() == MoveKind.LIVE && canSave(view, owner) && Reports.isRunningOn(view, step.vm(), owner)
+                ? MoveKind.QUICK
+                : MoveKind.RESTART;
+    }
+
+    /** Returns whether a host can save its guests so that another can restore them. QEMU cannot. */
+    public static boolean canSave(ClusterView view, NodeId host) {
+        return view.node(host)
                 .flatMap(NodeView::report)
                 .map(NodeReport::abilities)
                 .filter(AbilityReport::hasRegistrations)
                 .isPresent();
-        return step.kind() == MoveKind.LIVE && canBeRestoredElsewhere && Reports.isRunningOn(view, step.vm(), owner)
-                ? MoveKind.QUICK
-                : MoveKind.RESTART;
     }
 
     /** Returns the running drain for the shutdown of a node's host. */
