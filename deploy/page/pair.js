@@ -1,4 +1,4 @@
-// Two emulated Hyper-V hosts with local disks, and a witness. The VMs run on the first host, and replicate to the second.
+// Two emulated Hyper-V hosts with local disks, and usually a witness. The VMs run on the first host, and replicate to the second.
 import { button, confirm, drover, field, open, openTab, page, shows, startCluster } from "./driver.js";
 import { emulate } from "./estate.js";
 
@@ -22,8 +22,8 @@ const START_ALWAYS = 4;
 
 export const previewOf = (vm) => page.locator("dialog tbody tr").filter({ has: page.getByText(vm, { exact: true }) });
 
-export async function startPair() {
-  await startCluster("--nodes=2", "--witness", "--tls", "--hypervisor=hyperv-emulated", "--vms=0");
+export async function startPair({ hasWitness = true } = {}) {
+  await startCluster("--nodes=2", ...(hasWitness ? ["--witness"] : []), "--tls", "--hypervisor=hyperv-emulated", "--vms=0");
   for (const host of ["hv1", "hv2"]) await emulate("host", { host, "replica-server": "kerberos" });
   for (const vm of VMS) {
     await emulate("vm/create", { vm, host: "hv1", mib: 1024, folder: `D:\\VMs\\${vm}`, start: START_ALWAYS });

@@ -6,7 +6,7 @@ import { report, vmsOn } from "./estate.js";
 import { VMS, previewOf, startPair } from "./pair.js";
 import { isOnFirstScreen } from "./reading.js";
 
-before(startPair);
+before(() => startPair());
 after(cleanUp);
 
 test("the preview of a drain is in sight with its button, and advises what works", async () => {

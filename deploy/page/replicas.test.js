@@ -34,7 +34,7 @@ const offered = (name) => page.locator("#problems").getByRole("button", { name }
 
 let countersAtFailure;
 
-before(startPair);
+before(() => startPair());
 after(cleanUp);
 
 async function cutPower() {

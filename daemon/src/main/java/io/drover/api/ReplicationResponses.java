@@ -33,12 +33,16 @@ final class ReplicationResponses {
                         .setText(finding.text())
                         .setRemedy(finding.remedy())
                         .addAllSteps(finding.steps().stream()
-                                .map(step -> HostScript.newBuilder()
-                                        .setHost(step.host())
-                                        .addAllLines(step.lines())
-                                        .build())
+                                .map(ReplicationResponses::of)
                                 .toList()));
         return status.build();
+    }
+
+    static HostScript of(ReplicationAssessment.Script script) {
+        return HostScript.newBuilder()
+                .setHost(script.host())
+                .addAllLines(script.lines())
+                .build();
     }
 
     static io.drover.proto.v1.ReplicaRecovery of(ReplicaRecovery recovery) {

@@ -24,6 +24,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.RemainingVms;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.ReversalSteps;
 import io.drover.engine.coordinator.view.TurnQuestions;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.NodeId;
@@ -112,6 +113,7 @@ public final class StatusResponses {
                             status.addRemainingVmsBuilder().setName(vm.value()).setNote(note));
             since.apply("node/" + node.id()).ifPresent(at -> status.setSince(Times.toProto(at)));
             Optional.ofNullable(validation.drains().get(node.id())).ifPresent(drain -> status.setDrain(toProto(drain)));
+            ReversalSteps.of(node, view).forEach(script -> status.addReversal(ReplicationResponses.of(script)));
             answer.addNodes(status);
         });
         Arrivals arrivals = new Arrivals(view);

@@ -1,10 +1,12 @@
 package io.drover.api.notify;
 
+import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.FaultRemedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -13,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -36,6 +39,10 @@ final class FaultTracker {
     private static final Duration ELECTION_WAIT = Duration.ofSeconds(45);
 
     private static final Set<FaultKind> PREVENT_FAILOVERS = EnumSet.of(FaultKind.DISARMED, FaultKind.NO_QUORUM);
+
+    /** What a forced quorum brings, from its first half to the return of the lost host. */
+    private static final Set<FaultKind> OF_FORCING =
+            EnumSet.of(FaultKind.NO_QUORUM, FaultKind.QUORUM_FORCED, FaultKind.FENCING_ON_HOLD);
 
     private final Duration after;
     private final Predicate<Fault> isWanted;
@@ -85,8 +92,12 @@ final class FaultTracker {
 
         Instant time = now.minus(delay);
         boolean mayFailOver = seen.stream().noneMatch(fault -> PREVENT_FAILOVERS.contains(fault.kind()));
-        boolean awaitsFailover = false;
+        Optional<String> undecided = undecidedHost(seen, gone, time);
+        boolean awaitsFailover = undecided.isPresent();
         for (FaultGroup group : FaultGroup.of(seen)) {
+            if (undecided.filter(host -> followsFromLoss(group, host)).isPresent()) {
+                continue;
+            }
             List<Fault> untold =
                     group.all().filter(fault -> isNews(fault, told)).toList();
             FaultKind kind = group.lead().kind();
@@ -107,12 +118,51 @@ final class FaultTracker {
             }
         }
         // A failed host hides the earlier problems of its VMs, which is not worth a message of its own.
-        List<Fault> over = awaitsFailover ? List.of() : lasting(gone, Duration.ZERO, time);
+        List<Fault> over = awaitsFailover ? List.of() : ended(gone, time);
         return new News(
                 List.copyOf(waiting.values()),
                 Stream.concat(over.stream(), gone.stream().filter(this::endsWithFailover))
                         .distinct()
                         .toList());
+    }
+
+    /**
+     * Returns the lost one of two hosts, while the administrator forces quorum and orders the failover that the target has
+     * been asked about. Those steps are no news; their result is.
+     */
+    private Optional<String> undecidedHost(List<Fault> seen, List<Fault> gone, Instant now) {
+        List<Fault> results = seen.stream()
+                .filter(fault ->
+                        fault.kind() == FaultKind.FAILOVER && !fault.cause().isInProgress())
+                .toList();
+        return gone.stream()
+                .filter(question -> question.remedy() == FaultRemedy.FORCE_QUORUM_FOR_REPLICAS)
+                .filter(question ->
+                        lasting(List.of(question), DECISION_WAIT, now).isEmpty())
+                .flatMap(question -> question.nodes().stream())
+                .map(NodeId::value)
+                .filter(host -> seen.stream()
+                        .anyMatch(fault -> OF_FORCING.contains(fault.kind())
+                                || (fault.kind() == FaultKind.NODE_DOWN
+                                        && fault.subject().equals(host))))
+                .filter(host -> lasting(results, Duration.ZERO, now).stream()
+                        .noneMatch(result -> result.host().equals(host)))
+                .findFirst();
+    }
+
+    private static boolean followsFromLoss(FaultGroup group, String host) {
+        return OF_FORCING.contains(group.lead().kind()) || group.lead().host().equals(host);
+    }
+
+    /** The return of a lost host ends a forced quorum within seconds, which is one message. */
+    private List<Fault> ended(List<Fault> gone, Instant now) {
+        List<Fault> ofReturn = gone.stream()
+                .filter(fault -> fault.kind() == FaultKind.NODE_DOWN || fault.kind() == FaultKind.QUORUM_FORCED)
+                .toList();
+        boolean isForced = ofReturn.stream().anyMatch(fault -> fault.kind() == FaultKind.QUORUM_FORCED);
+        return isForced && lasting(ofReturn, Duration.ZERO, now).size() < ofReturn.size()
+                ? List.of()
+                : lasting(gone, Duration.ZERO, now);
     }
 
     private Duration hostWait(FaultGroup group, Map<String, Fault> told, boolean mayFailOver) {

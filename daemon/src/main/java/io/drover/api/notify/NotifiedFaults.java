@@ -6,6 +6,7 @@ import io.drover.model.Labelled;
 import io.drover.model.NodeId;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.LegacyMessages;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.platform.files.SmallFiles;
@@ -116,7 +117,8 @@ public final class NotifiedFaults {
                         fault.kind().label(),
                         fault.subject(),
                         fault.cause().label(),
-                        nodes);
+                        nodes,
+                        fault.remedy().label());
     }
 
     private static Fault fault(String line) {
@@ -131,7 +133,11 @@ public final class NotifiedFaults {
                     .map(NodeId::new)
                     .toList();
             return fault.because(Labelled.find(Cause.class, parts[3]).orElse(Cause.NONE))
-                    .affecting(nodes, List.of());
+                    .affecting(nodes, List.of())
+                    .withRemedy(
+                            parts.length < 6
+                                    ? fault.remedy()
+                                    : Labelled.find(FaultRemedy.class, parts[5]).orElse(fault.remedy()));
         } catch (IllegalArgumentException damaged) {
             return fault;
         }

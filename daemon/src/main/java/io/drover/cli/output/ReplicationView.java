@@ -54,6 +54,16 @@ public final class ReplicationView {
         return lines;
     }
 
+    /** Returns each script after a blank line and a comment that names its host. */
+    public static List<String> scripts(List<HostScript> scripts) {
+        List<String> lines = new ArrayList<>();
+        for (HostScript script : scripts) {
+            lines.addAll(List.of("", "# On " + script.getHost() + ":"));
+            lines.addAll(script.getLinesList());
+        }
+        return lines;
+    }
+
     /** Returns whether the replica is known to be kept current. */
     public static boolean isCurrent(ReplicationStatus status) {
         return health(status).compareTo(ReplicationHealth.WARNING) <= 0;
@@ -69,10 +79,7 @@ public final class ReplicationView {
         for (ReplicationFinding finding : status.getFindingsList()) {
             details.line("  finding", finding.getText());
             details.line("  to do", finding.getRemedy());
-            for (HostScript step : finding.getStepsList()) {
-                details.lines().addAll(List.of("", "  # On " + step.getHost() + ":"));
-                step.getLinesList().forEach(line -> details.lines().add("  " + line));
-            }
+            scripts(finding.getStepsList()).forEach(line -> details.lines().add(("  " + line).stripTrailing()));
             if (finding.getStepsCount() > 0) {
                 details.lines().add("");
             }

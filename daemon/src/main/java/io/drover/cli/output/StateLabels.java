@@ -188,4 +188,9 @@ public final class StateLabels {
                 .findFirst()
                 .orElse(care);
     }
+
+    /** Drover's own priority does not apply to a role. */
+    static String priority(VmStatus vm) {
+        return vm.getWindowsRole() ? "by Windows" : of(vm.getPriority());
+    }
 }

@@ -1,6 +1,7 @@
 package io.drover.cli.output;
 
 import com.google.protobuf.ProtocolMessageEnum;
+import com.google.protobuf.Timestamp;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
@@ -14,6 +15,7 @@ import io.drover.platform.messages.VmProtection;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.FailoverPolicy;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.MaintenanceRecord;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.OperationRecord;
@@ -29,6 +31,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -157,7 +160,7 @@ public final class StatusView {
                             : VmHosts.of(vm),
                     Quantities.bytes(vm.getMemory()),
                     vm.getCpus(),
-                    StateLabels.of(vm.getPriority()),
+                    StateLabels.priority(vm),
                     vm.hasSince() ? Quantities.duration(Quantities.between(vm.getSince(), at)) : "",
                     message(vm));
         }
@@ -220,6 +223,7 @@ public final class StatusView {
                                     : "one of " + status.getOpenNodesCount() + " nodes")
                             + " controls the cluster"));
         }
+        rollingUpdate().ifPresent(text -> lines.add(line("update", text + "   see: drover rolling-update status")));
         String label = "now";
         OperationRecord last = OperationRecord.getDefaultInstance();
         for (OperationRecord operation : status.getOperationsList()) {
@@ -242,6 +246,23 @@ public final class StatusView {
         }
         status.getAdviceList().forEach(advice -> lines.add(line("advice", advice)));
         return lines;
+    }
+
+    /** An update that has stopped by itself is a problem instead. */
+    private Optional<String> rollingUpdate() {
+        MaintenanceRecord run = status.getSettings().getMaintenance();
+        if (run.getPendingCount() == 0 || (run.getRunner().isEmpty() && !run.getPaused())) {
+            return Optional.empty();
+        }
+        Timestamp start = status.getSettings().getMaintenanceLead().getOrder().getAt();
+        if (Quantities.instant(start).isAfter(at)) {
+            return Optional.of("starts in " + Quantities.duration(Duration.between(at, Quantities.instant(start))));
+        }
+        int all = run.getDoneCount() + run.getFailedCount() + run.getPendingCount();
+        String host = run.getRunner().isEmpty()
+                ? "paused before " + run.getPending(0)
+                : run.getPending(0) + " is " + StateLabels.of(run.getStage());
+        return Optional.of(host + ", " + run.getDoneCount() + " of " + all + " done");
     }
 
     private String protection() {

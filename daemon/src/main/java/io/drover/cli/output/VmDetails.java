@@ -68,10 +68,13 @@ public final class VmDetails {
 
         details.line("memory", Quantities.bytes(vm.getMemory()));
         details.line("processors", Integer.toUnsignedString(vm.getCpus()));
-        details.line("priority", StateLabels.of(vm.getPriority()));
-        spec(details, vm.getSpec());
-        // The record does not count the failovers of a role.
-        details.line("restarts", vm.getWindowsRole() ? "" : Integer.toUnsignedString(vm.getRestarts()));
+        details.line("priority", StateLabels.priority(vm));
+        hardware(details, vm.getSpec());
+        // Windows has the settings of a role, and counts its failovers.
+        if (!vm.getWindowsRole()) {
+            settings(details, vm.getSpec());
+            details.line("restarts", Integer.toUnsignedString(vm.getRestarts()));
+        }
         if (vm.hasMove()) {
             details.line("moving", move(vm.getMove()));
         }
@@ -94,7 +97,7 @@ public final class VmDetails {
                 + move.getPasses();
     }
 
-    private static void spec(Details details, VmSpec spec) {
+    private static void hardware(Details details, VmSpec spec) {
         for (Disk disk : spec.getDisksList()) {
             String size = disk.hasSize() ? ", " + Quantities.bytes(disk.getSize()) : "";
             details.line("disk", disk.getPath() + " (" + disk.getFormat() + size + ")");
@@ -113,6 +116,9 @@ public final class VmDetails {
         details.line("boot image", spec.getBootImage());
         details.line("networks", String.join(", ", spec.getNetworksList()));
         details.line("MAC", String.join(", ", machine.getMacAddressesList()));
+    }
+
+    private static void settings(Details details, VmSpec spec) {
         Map<String, Object> values = new SettingFields(SETTINGS, VmSpec.getDescriptor()).read(spec);
         values.keySet().removeAll(List.of("memory", "cpus", "priority"));
         values.values().removeIf(List.of()::equals);

@@ -1,24 +1,35 @@
 package io.drover.cli.vm;
 
+import io.drover.api.json.ProtoJson;
 import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.Lookup;
 import io.drover.cli.output.RecoveryView;
+import io.drover.cli.output.ReplicationView;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.text.Summaries;
+import io.drover.model.vm.ReplicationFindingKind;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.FailOverReplicasRequest;
 import io.drover.proto.v1.FailOverReplicasResponse;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.HostScript;
 import io.drover.proto.v1.ReplicaRecovery;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.TestReplicasRequest;
 import io.drover.proto.v1.TestReplicasResponse;
+import io.drover.proto.v1.VmStatus;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /** {@code drover replica}. */
 @Command(
         name = "replica",
         description = "Fails VMs over to their Hyper-V replicas, and tests the replicas.",
-        subcommands = {ReplicaCommand.FailOver.class, ReplicaCommand.TestFailover.class})
+        subcommands = {ReplicaCommand.FailOver.class, ReplicaCommand.Reversal.class, ReplicaCommand.TestFailover.class})
 public final class ReplicaCommand {
     /** {@code drover replica failover}. */
     @Command(
@@ -72,6 +83,55 @@ public final class ReplicaCommand {
                     "1. switch every unresponsive host off, and keep it off",
                     "2. on a remaining host: drover quorum force --reason TEXT",
                     "3. run this command again");
+        }
+    }
+
+    /** {@code drover replica reversal}. */
+    @Command(
+            name = "reversal",
+            description = {
+                "Prints one PowerShell script for each host, which reverses the replication of all VMs that have failed"
+                        + " over to their replicas. The command changes nothing.",
+                "The scripts overwrite the old copies. Run them in their order."
+            })
+    static final class Reversal extends BaseCommand.Client {
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            GetStatusResponse status = Lookup.shown(client, program());
+            List<HostScript> scripts = status.getNodesList().stream()
+                    .flatMap(node -> node.getReversalList().stream())
+                    .toList();
+            if (scripts.isEmpty()) {
+                requireAllReversed(status);
+            }
+            program().printer().print(() -> ProtoJson.array(scripts), () -> lines(scripts));
+            return ExitCode.DONE;
+        }
+
+        private static List<String> lines(List<HostScript> scripts) {
+            String warning = "# These scripts overwrite the old copies. To keep one, delete its VM's line in each.";
+            return scripts.isEmpty()
+                    ? List.of("no VM waits for its replication to be reversed")
+                    : Stream.concat(Stream.of(warning), ReplicationView.scripts(scripts).stream())
+                            .toList();
+        }
+
+        /** A VM has no script while its copies conflict, its host is silent, or the coordinator is of release 0.7.0. */
+        private static void requireAllReversed(GetStatusResponse status) {
+            Set<String> doubtful =
+                    Set.of(ReplicationFindingKind.NOT_REVERSED.label(), ReplicationFindingKind.UNREPORTED.label());
+            List<String> vms = status.getVmsList().stream()
+                    .filter(vm -> vm.getReplication().getFindingsList().stream()
+                            .anyMatch(finding -> doubtful.contains(finding.getKind())))
+                    .map(VmStatus::getName)
+                    .toList();
+            if (!vms.isEmpty()) {
+                throw CommandException.of(
+                        ExitCode.REFUSED,
+                        "there is no script for " + Summaries.names(vms),
+                        "it is not known which copy is to be overwritten",
+                        "see why with: drover vm show VM");
+            }
         }
     }
 

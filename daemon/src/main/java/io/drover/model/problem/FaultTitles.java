@@ -19,7 +19,7 @@ public final class FaultTitles {
         return switch (lead.kind()) {
             case NO_COORDINATOR -> withoutCoordinator(lead);
             case NO_QUORUM -> "The cluster has lost quorum";
-            case QUORUM_AT_RISK -> "One more failure would stop the cluster";
+            case QUORUM_AT_RISK -> "One more failure would cost Drover its quorum";
             case QUORUM_FORCED -> "The quorum is forced";
             case DISARMED ->
                 lead.cause() == Cause.SAFE_MODE

@@ -4,6 +4,11 @@ package io.drover.model.text;
 public final class ShellWords {
     private ShellWords() {}
 
+    /** Returns a text as a PowerShell string in which nothing is expanded. */
+    public static String powerShell(String text) {
+        return "'" + text.replaceAll("['\u2018-\u201b]", "$0$0") + "'";
+    }
+
     /** Returns a name as one argument for sh and PowerShell, or the placeholder if no quoting suits both. */
     public static String argument(String name, String placeholder) {
         if (name.matches("[A-Za-z0-9._-]+")) {

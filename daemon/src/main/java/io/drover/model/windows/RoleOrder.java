@@ -1,6 +1,7 @@
 package io.drover.model.windows;
 
 import io.drover.model.OperationId;
+import io.drover.model.text.ShellWords;
 
 /**
  * Asks an agent to have its Windows failover cluster live migrate one of its host's roles. An agent passes an order on
@@ -13,7 +14,7 @@ public record RoleOrder(OperationId operation, String group, String node, int at
     /** Returns the cmdlet that does the same. */
     public String cmdlet() {
         // PowerShell ends a text at typographic quotes too.
-        return "Move-ClusterVirtualMachineRole -Name '" + group.replaceAll("['\u2018-\u201b]", "$0$0") + "' -Node "
-                + node + " -MigrationType Live";
+        return "Move-ClusterVirtualMachineRole -Name " + ShellWords.powerShell(group) + " -Node " + node
+                + " -MigrationType Live";
     }
 }

@@ -22,7 +22,7 @@ import { graphs } from "./graph.js";
 import { hostButtons, roleState, roles, rolesOn, stateBadge, states, withoutRoles } from "./hosts.js";
 import { vmTable } from "./vms.js";
 import { eventTable } from "./timeline.js";
-import { recovery } from "./replicas.js";
+import { recovery, reversal } from "./replicas.js";
 import { withReasons } from "./windows.js";
 import * as actions from "./actions.js";
 
@@ -130,6 +130,7 @@ const storage = ({ name, shares }) =>
 /** @type {(snapshot: Snapshot, place: Place) => unknown} */
 export function host(snapshot, place) {
   const [node] = snapshot.status.nodes;
+  if (!node && snapshot.status.health === "NoCoordinator") return html`<p class="card">No host named ${place.name} is known.</p>`;
   if (!node) return html`<p class="card">The cluster has no host named ${place.name}.</p>`;
   const events = load("ListEvents", { node: node.name, limit: 500 }, { reloadMillis: 5000 });
   return html`
@@ -139,7 +140,7 @@ export function host(snapshot, place) {
     </div>
     <div class="columns">
       <div class="side">
-        ${recovery({ node: node.name }, snapshot.status.vms, node)}
+        ${reversal(node)} ${recovery({ node: node.name }, snapshot.status, node)}
         ${staying(node)} ${node.witness ? nothing : graphs({ node: node.name }, node.cpus, node.memoryTotal, events.answer?.events)}
         ${ownVms(snapshot, place)} ${roleTable(snapshot, node)}
         ${checks(node)} ${storage(node)}

@@ -1,6 +1,6 @@
 // The cluster's verdict in one sentence, and each cause of trouble in one line with the button that helps.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, counted, plain, sentence, some, total, windowsRoles, withCommand } from "./format.js";
+import { address, badge, counted, plain, sentence, some, time, total, windowsRoles, withCommand } from "./format.js";
 import { openFailover, story } from "./failover.js";
 import { live } from "./live.js";
 import { progress } from "./maintenance.js";
@@ -28,6 +28,7 @@ const BY_REMEDY = {
   restore: actions.arm,
   choose_copy: (vm, { nodes }) => nodes.map((node) => actions.keepCopy(vm, node)),
   fail_over_replicas: (node) => [openHost(node), failOverButton({ node })],
+  force_quorum_for_replicas: (_, { nodes }) => nodes.map((name) => link("What a failover would lose", { view: "host", name })),
   repair_or_fail_over: (vm, { nodes: [node] }) => [openVm(vm), failOverButton(vm ? { vms: [vm] } : { node })],
   clear_quarantine: actions.clearQuarantine,
   resume_maintenance: () => [actions.resumeMaintenance(), actions.cancelMaintenance()],
@@ -70,6 +71,8 @@ const IN_SIGHT = {
   rejoin_host: "Start the host. It has missed the replacement of the CA, and must rejoin with a token.",
   fail_over_replicas:
     "Nothing restarts its replicated VMs automatically. Start the host, which loses no data, or fail its VMs over to their replicas.",
+  force_quorum_for_replicas:
+    "Start the host, which loses no data. Or keep it off, force quorum on the command line, and fail its VMs over.",
   repair_or_fail_over: "Repair the storage or the host, which loses no data, or fail over to the replica.",
   keep_old_copies_off: "Disconnect the host before you start it: Hyper-V may start the old copies of VMs that have failed over.",
   check_host: "Check the host's power, network and agent.",
@@ -242,6 +245,12 @@ function problemList(snapshot, headline) {
     </ul>`;
 }
 
+/** @param {api.GetStatusResponse} status */
+const lastKnown = ({ knownAt, answeredBy }) =>
+  knownAt
+    ? html`<p class="muted" id="known">${answeredBy} shows its own VMs as they are, and all else as it was at ${time(knownAt)}.</p>`
+    : html`<p class="muted" id="known">${answeredBy} has no copy of the cluster database, so the hosts and VMs are not known.</p>`;
+
 /** @param {Snapshot} snapshot */
 export function overview(snapshot) {
   const { status, problems, causes } = snapshot;
@@ -254,6 +263,7 @@ export function overview(snapshot) {
       <div class="totals">
         ${others} ${headline && text && !isBrief() ? html`<p class="muted">${text}</p>` : nothing}
         ${status.coordinator && !(isBrief() && (headline || update)) ? figures(snapshot) : nothing}
+        ${status.health === "NoCoordinator" ? lastKnown(status) : nothing}
       </div>
       ${update && !(isBrief() && headline) ? html`<p id="rolling-update">The <a href="#operations">rolling update</a> ${update}</p>` : nothing}
       ${problems && !headline && !isBrief() ? problemList(snapshot) : nothing}

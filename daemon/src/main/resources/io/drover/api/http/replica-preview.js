@@ -59,7 +59,7 @@ function findings(all, remedy = toDo) {
 
 /**
  * The findings come first, because a long table would push them out of sight.
- * @type {(all: Recovery[], remedy: (obstacle: Obstacle) => unknown) => unknown}
+ * @type {(all: Recovery[], remedy?: (obstacle: Obstacle) => unknown) => unknown}
  */
 export const failoverPreview = (all, remedy) => [
   findings(all, remedy),

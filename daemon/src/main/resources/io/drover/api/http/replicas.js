@@ -1,6 +1,6 @@
 // The buttons that fail VMs over to their Hyper-V replicas or test them, and their section of a host's or VM's page.
 import { html, nothing } from "./lit-html.js";
-import { section } from "./format.js";
+import { block, section } from "./format.js";
 import { button, plannedFailover } from "./actions.js";
 import { ask } from "./dialog.js";
 import { confirmPowerOff, isLost } from "./eviction.js";
@@ -8,7 +8,7 @@ import { failoverPreview, isPossible, readiness, testPreview, toDo } from "./rep
 
 /** @import {Action} from "./dialog.js" */
 /** @import {Host} from "./eviction-plan.js" */
-/** @import {Obstacle, ReplicaRecovery as Recovery} from "./api.js" */
+/** @import {GetStatusResponse, HostScript, NodeStatus, Obstacle, ReplicaRecovery as Recovery} from "./api.js" */
 /** @typedef {{node: string} | {vms: [string]}} Scope */
 /** @typedef {{replicas: Recovery[]}} Answer */
 
@@ -55,12 +55,33 @@ const testButton = (scope) =>
     present: ({ replicas }) => testPreview(replicas),
   });
 
-/** @type {(scope: Scope, vms: {replicaRecovery?: Recovery}[], host?: Host) => unknown} */
-export function recovery(scope, vms, host) {
+/** @type {(scope: Scope, status: GetStatusResponse, host?: Host) => unknown} */
+export function recovery(scope, { vms, health }, host) {
   const all = vms.flatMap((vm) => vm.replicaRecovery ?? []);
   if (all.length === 0) return nothing;
+  if (health === "NoCoordinator") {
+    return section("recovery", "Replica failover", nothing, [
+      html`<p>Nothing fails over without quorum. Once that is back or forced, a failover would do this:</p>`,
+      failoverPreview(all),
+    ]);
+  }
   const [{ vm, target }] = all;
   const whileUp = "vms" in scope && target ? plannedFailover(vm, target) : nothing;
   const buttons = [host && isLost(host) ? failOverButton(scope) : whileUp, testButton(scope)];
   return section("recovery", "Replica failover", buttons, readiness(all));
 }
+
+/** @param {HostScript} script */
+export const script = ({ host, lines }) => html`<p>In PowerShell on ${host}:</p>${block(lines.join("\n"))}`;
+
+/** @param {NodeStatus} node */
+export const reversal = (node) =>
+  node.reversal?.length
+    ? section("reversal", "Reverse replication", nothing, [
+        html`<p>
+          The VMs that have failed over to ${node.name} have no replicas. These scripts <b>overwrite their old copies</b>. To keep one,
+          delete its VM's line in each. Run them in this order.
+        </p>`,
+        node.reversal.map(script),
+      ])
+    : nothing;

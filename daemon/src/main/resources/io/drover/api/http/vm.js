@@ -24,7 +24,7 @@ import { graphs } from "./graph.js";
 import { ofVm } from "./availability.js";
 import { eventTable } from "./timeline.js";
 import { lastCopy, manualFailover, replicationHealth, vmSettings } from "./vms.js";
-import { recovery } from "./replicas.js";
+import { recovery, script } from "./replicas.js";
 import * as actions from "./actions.js";
 
 /** @import * as api from "./api.js" */
@@ -62,7 +62,7 @@ function about(vm, { failover, protection } = {}) {
     "Failover time": failover?.estimate && failoverTime(failover.estimate),
     Memory: size(vm.memory),
     Processors: vm.cpus,
-    Priority: words(vm.priority),
+    Priority: vm.windowsRole ? "by Windows" : words(vm.priority),
     Restarts: vm.restarts,
     "Preferred owners": vm.spec.preferredOwners.join(", "),
     "Possible owners": vm.spec.possibleOwners.join(", "),
@@ -112,9 +112,6 @@ const why = ({ vm, sentences, candidates }) =>
         ),
   ]);
 
-/** @param {api.HostScript} script */
-const script = ({ host, lines }) => html`<p>In PowerShell on ${host}:</p>${block(lines.join("\n"))}`;
-
 /**
  * A remedy with scripts ends with the command that prints them, which the page leaves out.
  * @param {api.ReplicationStatus | undefined} status
@@ -153,18 +150,27 @@ function vmConsole({ name, spec: { hypervisorId } }, host) {
   );
 }
 
-/** @type {(snapshot: Snapshot, place: Place) => unknown} */
-export const vm = (snapshot, { name = "" }) =>
-  whenLoaded(load("ExplainVm", { vm: name }), (explained) => {
-    const { vm } = explained;
+/**
+ * Only a coordinator can explain a placement, or take a request.
+ * @type {(snapshot: Snapshot, place: Place) => unknown}
+ */
+export function vm(snapshot, { name = "" }) {
+  const { health, vms } = snapshot.status;
+  return health === "NoCoordinator" && vms.length
+    ? page(snapshot, vms[0])
+    : whenLoaded(load("ExplainVm", { vm: name }), (explained) => page(snapshot, explained.vm, explained));
+}
+
+/** @type {(snapshot: Snapshot, vm: api.VmStatus, explained?: api.ExplainVmResponse) => unknown} */
+function page(snapshot, vm, explained) {
     const host = snapshot.status.nodes.find((node) => node.name === (vm.node || vm.registeredNode));
     const events = load("ListEvents", { vm: vm.name, limit: 500 });
     return html`
-      <div class="title"><h2>${vm.name}</h2> ${badge(stateOf(vm))} <div class="buttons">${buttons(explained)}</div></div>
+      <div class="title"><h2>${vm.name}</h2> ${badge(stateOf(vm))} <div class="buttons">${explained && buttons(explained)}</div></div>
       <div class="columns">
         <div class="side">
-          ${replication(vm.replication)} ${recovery({ vms: [vm.name] }, snapshot.status.vms, host)}
-          ${graphs({ vm: vm.name }, vm.cpus, vm.memory, events.answer?.events)} ${why(explained)} ${ofVm(vm.name)}
+          ${replication(vm.replication)} ${recovery({ vms: [vm.name] }, snapshot.status, host)}
+          ${explained && [graphs({ vm: vm.name }, vm.cpus, vm.memory, events.answer?.events), why(explained), ofVm(vm.name)]}
           ${section(
             "history",
             "Events",
@@ -176,4 +182,4 @@ export const vm = (snapshot, { name = "" }) =>
           ${about({ ...vm, since: snapshot.status.vms[0]?.since }, snapshot.status.vms[0])} ${vmConsole(vm, host)}
         </div>
       </div>`;
-  });
+}

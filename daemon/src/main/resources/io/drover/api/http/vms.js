@@ -35,7 +35,7 @@ const COLUMNS = {
   node: ["Host", (vm) => hostLink(vm.node || vm.registeredNode)],
   memory: ["Memory", (vm) => size(vm.memory)],
   cpus: ["Processors", (vm) => vm.cpus],
-  priority: ["Priority", (vm) => words(vm.priority)],
+  priority: ["Priority", (vm) => (vm.windowsRole ? "by Windows" : words(vm.priority))],
 };
 
 /** @type {(column: string, place: Place) => Head} */

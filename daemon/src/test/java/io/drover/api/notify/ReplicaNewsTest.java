@@ -6,24 +6,30 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.ReplicaPairModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.node.PowerCycle;
 import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Cause;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failed host with replicated VMs is one message that asks for a decision, and the recovery is one more. */
 class ReplicaNewsTest {
-    private final ReplicaPairModel pair = new ReplicaPairModel(3);
-    private final ClusterModel cluster = pair.cluster;
+    private static final NodeId HV1 = new NodeId("hv1");
+
+    private ReplicaPairModel pair = new ReplicaPairModel(3);
+    private ClusterModel cluster = pair.cluster;
     private final ToldMessages told = new ToldMessages();
 
     /** Returns the messages of this time. */
@@ -100,6 +106,45 @@ class ReplicaNewsTest {
                 .singleElement()
                 .asString()
                 .startsWith("CRITICAL: hv1 is down: 2 VMs recovered from replicas\n");
+    }
+
+    /** The survivor of two asks by itself, and has a coordinator again once ZooKeeper is forced. */
+    private void loseOneOfTwoAndForceQuorum() {
+        pair = new ReplicaPairModel(2);
+        cluster = pair.cluster;
+        cluster.host(HV1).powerOff();
+        NodeId self = new NodeId("hv2");
+        Fault question = FaultCatalog.withReplicasHere(FaultCatalog.cutOff(self), self, HV1, List.of(new VmId("db")));
+        told.see(List.of(question), cluster.now());
+        told.see(List.of(question), cluster.ticks(120).now());
+        assertThat(told.texts).singleElement().asString().contains("a decision is needed");
+
+        assertThat(pass(80)).isEmpty();
+        cluster.ask(new Request.ForceQuorum(Requests.ADMIN, new TreeSet<>(List.of(HV1, self))));
+        assertThat(pass(60)).isEmpty();
+        assertThat(cluster.settings().forcedQuorum()).isPresent();
+    }
+
+    @Test
+    void ofTwoHostsTheForcedQuorumIsToldWithTheRecoveryAndEndsWithTheReturn() {
+        loseOneOfTwoAndForceQuorum();
+
+        assertThat(recover("app", "db"))
+                .singleElement()
+                .asString()
+                .startsWith("CRITICAL: hv1 is down: 2 VMs recovered from replicas\n")
+                .contains("The quorum is forced");
+
+        List.of("app", "db").forEach(pair::leaveOldCopy);
+        cluster.host(HV1).powerOn();
+        assertThat(pass(200)).singleElement().asString().contains("OVER: hv1 is down", "OVER: The quorum is forced");
+    }
+
+    @Test
+    void aForcedQuorumWithoutAFailoverIsToldAfterTenMinutes() {
+        loseOneOfTwoAndForceQuorum();
+
+        assertThat(pass(1200)).singleElement().asString().contains("a decision is needed", "The quorum is forced");
     }
 
     @Test

@@ -19,7 +19,11 @@ final class ToldMessages {
     private final Map<String, Fault> told = new HashMap<>();
 
     void see(GetStatusResponse status, Instant now) {
-        FaultTracker.News news = tracker.poll(now, Duration.ZERO, FaultMessages.all(status), told);
+        see(FaultMessages.all(status), now);
+    }
+
+    void see(List<Fault> faults, Instant now) {
+        FaultTracker.News news = tracker.poll(now, Duration.ZERO, faults, told);
         if (!news.begun().isEmpty() || !news.ended().isEmpty()) {
             texts.add(new Notification("c", new NodeId("hv1"), now, news.begun(), news.ended()).text());
         }

@@ -31,7 +31,7 @@ class FaultGroupTest {
                 .map(FaultTitles::of)
                 .containsExactly("hv2 is unresponsive", "2 VMs would not be able to fail over");
         assertThat(FaultTitles.effects(groups.get(0)))
-                .containsExactly("One more failure would stop the cluster", "2 VMs are unmonitored");
+                .containsExactly("One more failure would cost Drover its quorum", "2 VMs are unmonitored");
         assertThat(groups).map(FaultGroup::vms).containsExactly(List.of("web1", "web2"), List.of("a", "b"));
     }
 

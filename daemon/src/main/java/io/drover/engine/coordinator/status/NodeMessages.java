@@ -33,7 +33,12 @@ public final class NodeMessages {
     public static String of(NodeView node, NodeState state, ClusterView view) {
         List<String> parts = new ArrayList<>();
         switch (state) {
-            case ISOLATED -> parts.add(NodeStates.isolated(node, view));
+            case ISOLATED -> {
+                parts.add(NodeStates.isolated(node, view));
+                if (!node.record().windows().roles().isEmpty()) {
+                    parts.add("Windows does not wait for Drover to fail its roles over");
+                }
+            }
             case JOINING ->
                 parts.add(NodeStates.isWithoutLease(node) ? "holds no lease" : "waiting for its first report");
             case DOWN ->

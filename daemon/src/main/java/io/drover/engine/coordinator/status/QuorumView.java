@@ -66,7 +66,7 @@ public record QuorumView(
                 set.majority(),
                 alive,
                 spare,
-                text(voters, set, spare) + fatalPlaces(view, spare),
+                text(voters, set, spare) + fatalPlaces(view, spare) + besideWindows(view, spare),
                 change);
     }
 
@@ -120,6 +120,12 @@ public record QuorumView(
         }
         return figures + ": " + spare
                 + (spare == 1 ? " more may fail" : " more may fail, one after the other or together");
+    }
+
+    private static String besideWindows(ClusterView view, int spare) {
+        return spare <= 0 && view.nodes().values().stream().anyMatch(WindowsClusters::isMember)
+                ? "; this is Drover's quorum, and Windows runs its roles without it"
+                : "";
     }
 
     /** Names the racks and sites whose loss would stop the cluster, unless the loss of any one voter would. */

@@ -72,7 +72,7 @@ public record ReplicationChecks(VmSpec vm, boolean isRunning) {
                         + side.node().id() + " and replication was not reversed",
                 "reverse replication, which overwrites the old copy; for the steps: drover vm show "
                         + vm.id().argument(),
-                ReversalSteps.of(vm, side.copy(), side.node().id().value()));
+                ReversalSteps.of(vm, side.copy(), side.node().id()));
     }
 
     private Optional<Finding> state(Side side) {
