@@ -3,7 +3,6 @@ import { html, nothing } from "./lit-html.js";
 import {
   PROTECTION_LEVELS,
   badge,
-  block,
   duration,
   facts,
   hostLink,
@@ -163,9 +162,9 @@ export function vm(snapshot, { name = "" }) {
 
 /** @type {(snapshot: Snapshot, vm: api.VmStatus, explained?: api.ExplainVmResponse) => unknown} */
 function page(snapshot, vm, explained) {
-    const host = snapshot.status.nodes.find((node) => node.name === (vm.node || vm.registeredNode));
-    const events = load("ListEvents", { vm: vm.name, limit: 500 });
-    return html`
+  const host = snapshot.status.nodes.find((node) => node.name === (vm.node || vm.registeredNode));
+  const events = load("ListEvents", { vm: vm.name, limit: 500 });
+  return html`
       <div class="title"><h2>${vm.name}</h2> ${badge(stateOf(vm))} <div class="buttons">${explained && buttons(explained)}</div></div>
       <div class="columns">
         <div class="side">
