@@ -130,6 +130,7 @@ tests:
       - {series: 'drover_problem{job="drover", instance="a", kind="clock_skew", subject="hv1"}', values: 1x5 stale}
       - {series: 'drover_problem{job="drover", instance="a", kind="path_broken", subject="hv1 to hv2 at 10.0.1.2"}', values: 1x5 stale}
       - {series: 'drover_problem{job="drover", instance="a", kind="probes_blocked", subject="hv1"}', values: 1x5 stale}
+      - {series: 'drover_problem{job="drover", instance="a", kind="alerts_undelivered", subject="oncall"}', values: 1x5 stale}
       - {series: 'drover_problem{job="drover", instance="a", kind="no_cold_start"}', values: 1x5 stale}
       - {series: 'drover_problem{job="drover", instance="a", kind="vm_unprotected", subject="vm1"}', values: 1x5 stale}
       - {series: 'drover_problem{job="drover", instance="a", kind="windows_cluster", subject="hv1"}', values: 1x5 stale}
@@ -156,6 +157,7 @@ tests:
           - {labels: '{alertname="DroverClockSkew"}', value: 1}
           - {labels: '{alertname="DroverPathBroken"}', value: 1}
           - {labels: '{alertname="DroverProbesBlocked"}', value: 1}
+          - {labels: '{alertname="DroverAlertsUndelivered"}', value: 1}
           - {labels: '{alertname="DroverNoColdStart"}', value: 1}
           - {labels: '{alertname="DroverVmUnprotected"}', value: 1}
           - {labels: '{alertname="DroverWindowsCluster"}', value: 1}

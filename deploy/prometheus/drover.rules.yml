@@ -305,6 +305,14 @@ groups:
           summary: 'No probe reaches {{ $labels.subject }}'
           description: 'If this host fails, its VMs wait until their disks are free. Let the voters through its firewall.'
 
+      - alert: DroverAlertsUndelivered
+        expr: max by (job, subject) (drover_problem{kind="alerts_undelivered"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Alerts do not reach {{ $labels.subject }}'
+          description: 'Run "drover status" to see the answer of its server.'
+
       - alert: DroverNoColdStart
         expr: max by (job, subject) (drover_problem{kind="no_cold_start"})
         for: 5m

@@ -3,6 +3,7 @@ package io.drover.api;
 import io.drover.api.notify.Notification;
 import io.drover.api.notify.NotifiedFaults;
 import io.drover.api.notify.Notifier;
+import io.drover.api.notify.NotifyingAgent;
 import io.drover.api.notify.ProblemEvents;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
@@ -153,7 +154,7 @@ public final class Onlooker implements Function<String, Map<String, List<String>
     }
 
     /** The only agent that notifies, with a notice board that always answers. */
-    private final class Sender implements Notifier.Surroundings, NoticeBoard {
+    private final class Sender implements NotifyingAgent, NoticeBoard {
         private String board = "";
 
         @Override

@@ -192,6 +192,7 @@ public final class ReportCodec {
         report.strays().forEach((vm, generation) -> message.putStrays(vm.value(), generation));
         report.resources().guestLoads().forEach((vm, load) -> message.putGuestLoads(vm.value(), load));
         report.health().deviceFaults().forEach((node, fault) -> message.putDeviceFaults(node.value(), fault));
+        message.putAllUndeliveredAlerts(report.health().undeliveredAlerts());
         message.setPollAge(Times.toProto(report.health().poll().age()));
         report.health().poll().at().map(Times::toProto).ifPresent(message::setPolledAt);
         report.health().poll().unconfirmed().forEach(vm -> message.addUnconfirmedGuests(vm.value()));
@@ -267,6 +268,9 @@ public final class ReportCodec {
         message.getStraysMap().forEach((vm, generation) -> strays.put(new VmId(vm), generation));
         Map<VmId, Double> loads = new HashMap<>();
         message.getGuestLoadsMap().forEach((vm, load) -> loads.put(new VmId(vm), load));
+        Map<String, String> undeliveredAlerts = new HashMap<>();
+        message.getUndeliveredAlertsMap()
+                .forEach((target, why) -> undeliveredAlerts.put(Printable.line(target), Printable.line(why)));
         Map<NodeId, String> deviceFaults = new HashMap<>();
         message.getDeviceFaultsMap()
                 .forEach((node, fault) -> deviceFaults.put(new NodeId(node), Printable.line(fault)));
@@ -309,6 +313,7 @@ public final class ReportCodec {
                         message.getLeaving(),
                         Times.fromProto(message.getClockAhead()),
                         deviceFaults,
+                        undeliveredAlerts,
                         poll(message)),
                 abilities(message),
                 message.getVersion(),

@@ -84,6 +84,10 @@ public record NotificationConfig(
         public Email {
             to = List.copyOf(to);
         }
+
+        public Email withTo(List<String> recipients) {
+            return new Email(server, encryption, user, passwordFile, oauth, from, recipients);
+        }
     }
 
     /** How a connection to a mail server is protected. */

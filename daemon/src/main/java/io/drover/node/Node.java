@@ -180,6 +180,15 @@ public final class Node {
         reporting.plannedFailoverIsRehearsed(hasPassed);
     }
 
+    /**
+     * Sets the source of {@link io.drover.model.report.HealthReport#undeliveredAlerts}. Call it before {@link #start}.
+     *
+     * @param troubles called on the node's loop for each report, must not block
+     */
+    public void undeliveredAlertsAre(Supplier<Map<String, String>> troubles) {
+        reporting.undeliveredAlertsAre(troubles);
+    }
+
     /** See {@link io.drover.model.report.NodeReport#ensembleSize}. Thread-safe. */
     public void ensembleSizeIs(int size) {
         reporting.ensembleSizeIs(size);

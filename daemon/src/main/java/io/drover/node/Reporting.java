@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -82,6 +83,7 @@ final class Reporting {
     private boolean updatesHost;
     private Optional<Supplier<UpdateFacts>> updates = Optional.empty();
     private BooleanSupplier hasRehearsedPlannedFailover = () -> false;
+    private Supplier<Map<String, String>> undeliveredAlerts = Map::of;
     private Runnable answered = () -> {};
     private Optional<Subject> subject = Optional.empty();
     private HostLoad load = new HostLoad(0, 0);
@@ -168,6 +170,11 @@ final class Reporting {
     /** See {@link Node#plannedFailoverIsRehearsed}. */
     void plannedFailoverIsRehearsed(BooleanSupplier hasPassed) {
         hasRehearsedPlannedFailover = hasPassed;
+    }
+
+    /** See {@link Node#undeliveredAlertsAre}. */
+    void undeliveredAlertsAre(Supplier<Map<String, String>> troubles) {
+        undeliveredAlerts = troubles;
     }
 
     void updatesAre(Supplier<UpdateFacts> facts) {
@@ -435,6 +442,7 @@ final class Reporting {
                         leave.isLeaving(),
                         lease.keeper().clockAhead(),
                         devices.faults(),
+                        undeliveredAlerts.get(),
                         keeper.lastPoll().map(poll -> pollReport(poll, all)).orElse(PollReport.CURRENT)),
                 new AbilityReport(
                         abilities(keeper),

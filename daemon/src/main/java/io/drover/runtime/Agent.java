@@ -7,6 +7,7 @@ import io.drover.node.ExitListener;
 import io.drover.runtime.process.Closing;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +58,9 @@ final class Agent implements AutoCloseable {
                 host.channels(),
                 agent.metrics(),
                 agent.reasons(),
-                agent.clock());
+                agent.clock(),
+                new ConcurrentHashMap<>());
+        host.node().node().undeliveredAlertsAre(notifications::troubles);
         closing.add("node", host.node());
         followIntegrations(agent, host, api, notifications);
         host.node().start();

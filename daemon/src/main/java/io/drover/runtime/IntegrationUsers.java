@@ -29,7 +29,7 @@ import java.util.function.BiFunction;
  *
  * @param home identifies this host
  * @param loop the node's loop
- * @param notifier starts to notify a target
+ * @param notifier starts to notify a target, and returns what stops that
  * @param logins empty on an unauthenticated node
  */
 record IntegrationUsers(
@@ -39,7 +39,7 @@ record IntegrationUsers(
         HostPower power,
         BmcHealth health,
         FencingMetrics metrics,
-        BiFunction<NotificationConfig.Target, NotificationSender, EventLoop> notifier,
+        BiFunction<NotificationConfig.Target, NotificationSender, Runnable> notifier,
         Optional<Logins> logins)
         implements IntegrationFollower.Users {
     @Override
@@ -50,7 +50,7 @@ record IntegrationUsers(
         }
         return switch (setting.type()) {
             case BMC -> setting.name().equals(config.node().value()) ? ownBmc(setting, open) : otherBmc(setting, open);
-            case EMAIL, WEBHOOK -> notifier.apply(open.reader().target(), open.sender())::close;
+            case EMAIL, WEBHOOK -> notifier.apply(open.reader().target(), open.sender());
             case DOMAIN -> {
                 logins.ifPresent(own -> own.directoryIs(Optional.of(open.directory())));
                 yield () -> logins.ifPresent(own -> own.directoryIs(Optional.empty()));

@@ -6,6 +6,7 @@ import io.drover.api.notify.Notification;
 import io.drover.api.notify.NotificationSender;
 import io.drover.api.notify.NotifiedFaults;
 import io.drover.api.notify.Notifier;
+import io.drover.api.notify.NotifyingAgent;
 import io.drover.api.notify.SystemLog;
 import io.drover.cli.command.Services;
 import io.drover.config.AgentConfig;
@@ -38,14 +39,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Connects notifiers to this agent.  */
+/**
+ * Connects notifiers to this agent.
+ *
+ * @param running the notifiers by their targets' names; a concurrent map, empty at first
+ */
 record Notifications(
         AgentConfig config,
         ClusterServiceServer service,
@@ -53,8 +60,9 @@ record Notifications(
         Channels channels,
         DroverMetrics metrics,
         Reasons reasons,
-        InstantSource clock)
-        implements Notifier.Surroundings {
+        InstantSource clock,
+        Map<String, Notifier> running)
+        implements NotifyingAgent {
     private static final Duration LOOK_EVERY_MAX = Duration.ofSeconds(5);
     private static final long PEER_SECONDS = 10;
 
@@ -66,25 +74,36 @@ record Notifications(
         return reason -> copiers.forEach(copier -> copier.accept(reason));
     }
 
+    /** Returns why targets are not reached, by name. Thread-safe. */
+    Map<String, String> troubles() {
+        Map<String, String> troubles = new HashMap<>();
+        running.forEach((target, notifier) -> notifier.trouble().ifPresent(why -> troubles.put(target, why)));
+        return troubles;
+    }
+
     /** Starts to notify the targets in agent.yaml. */
     void start(ZooKeeperCoordination coordination, Closing closing) {
         for (Target target :
                 config.notifications().orElse(NotificationConfig.NONE).targets()) {
             closing.add(
                     "notifier " + target.name(),
-                    start(coordination, target, NotificationSender.to(target, Notifications::secret)));
+                    start(coordination, target, NotificationSender.to(target, Notifications::secret))::run);
         }
     }
 
-    /** Notifies a target until the result is closed. Each has a thread, so that a slow one delays no other. */
-    EventLoop start(ZooKeeperCoordination coordination, Target target, NotificationSender sender) {
+    /** Notifies a target until the result is run. Each has a thread, so that a slow one delays no other. */
+    Runnable start(ZooKeeperCoordination coordination, Target target, NotificationSender sender) {
         Duration after = config.notifications().orElse(NotificationConfig.NONE).after();
         NotifiedFaults told = new NotifiedFaults(
                 coordination.noticeBoard(target.name()), config.dataDirectory().resolve("notified." + target.name()));
         Notifier notifier = new Notifier(target, after, sender, told, this);
         EventLoop loop = new EventLoop("drover-notify-" + target.name(), clock, Thread.NORM_PRIORITY);
         loop.every(TimeOrder.shorter(after.dividedBy(3), LOOK_EVERY_MAX), notifier::poll);
-        return loop;
+        running.put(target.name(), notifier);
+        return () -> {
+            running.remove(target.name(), notifier);
+            loop.close();
+        };
     }
 
     static Notification testMessage(AgentConfig config, Instant now) {

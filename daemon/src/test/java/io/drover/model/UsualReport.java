@@ -22,7 +22,7 @@ public final class UsualReport {
     public static final LeaseReport LEASE =
             new LeaseReport(LeaseState.HELD, Optional.empty(), VoterSet.NONE, 0, List.of(), 1, List.of(), 0, false, 0);
     public static final HealthReport HEALTH =
-            new HealthReport(List.of(), List.of(), false, Duration.ZERO, Map.of(), PollReport.CURRENT);
+            new HealthReport(List.of(), List.of(), false, Duration.ZERO, Map.of(), Map.of(), PollReport.CURRENT);
 
     private static final long MEMORY = 1L << 30;
 

@@ -7,6 +7,7 @@ import io.drover.config.NotificationConfig.Email;
 import io.drover.config.NotificationConfig.Encryption;
 import io.drover.config.NotificationConfig.OAuth;
 import io.drover.model.settings.Mailbox;
+import io.drover.model.text.Summaries;
 import io.drover.platform.remote.BoundedBody;
 import io.drover.platform.remote.RemoteText;
 import io.drover.tls.ServerTrust;
@@ -23,13 +24,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
+import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 
 /** Sends notifications as plain text by SMTP. */
 record MailSender(Email email, ServerTrust trust, WebClient client, Secrets secrets) implements NotificationSender {
-    private static final Logger LOG = LoggerFactory.getLogger(MailSender.class);
     private static final int TOKEN_BYTES_MAX = 1 << 16;
 
     @Override
@@ -55,15 +56,25 @@ record MailSender(Email email, ServerTrust trust, WebClient client, Secrets secr
                 Transport.send(message);
             }
         } catch (MessagingException e) {
-            // A retry would reach the other recipients again and again.
             if (e instanceof SendFailedException partly
                     && partly.getValidSentAddresses() != null
                     && partly.getValidSentAddresses().length > 0) {
-                LOG.warn("{} refuses some recipients: {}", email.server(), ServerTrust.explain(e));
-                return;
+                throw refusal(partly);
             }
             throw new IOException(email.server() + ": " + ServerTrust.explain(e), e);
         }
+    }
+
+    private RecipientsRefused refusal(SendFailedException partly) {
+        List<String> refused = Stream.of(partly.getInvalidAddresses(), partly.getValidUnsentAddresses())
+                .filter(Objects::nonNull)
+                .flatMap(Stream::of)
+                .map(Object::toString)
+                .toList();
+        return new RecipientsRefused(
+                email.server() + " refuses " + Summaries.names(refused) + ": " + ServerTrust.explain(partly),
+                new MailSender(email.withTo(refused), trust, client, secrets),
+                partly);
     }
 
     /** Asks for a new token each time, because notifications are rarer than tokens expire. */

@@ -16,7 +16,7 @@ public interface NotificationSender {
     /**
      * Makes one attempt, and blocks until the server has accepted the notification.
      *
-     * @throws IOException with a reason for people that holds no secret
+     * @throws IOException with a reason for people that holds no secret, also if only some recipients are refused
      */
     void deliver(Notification notification) throws IOException;
 

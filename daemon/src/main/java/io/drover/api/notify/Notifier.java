@@ -2,14 +2,9 @@ package io.drover.api.notify;
 
 import io.drover.api.notify.FaultTracker.News;
 import io.drover.config.NotificationConfig.Target;
-import io.drover.model.BackOff;
-import io.drover.model.NodeId;
-import io.drover.model.event.EventKind;
-import io.drover.model.event.Reason;
-import io.drover.model.event.Severity;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
-import java.io.IOException;
+import io.drover.model.problem.FaultKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,8 +16,6 @@ import java.util.Optional;
  * goes out twice rather than not at all. Blocks; for a thread of its own.
  */
 public final class Notifier {
-    private static final BackOff RETRY = new BackOff(Duration.ofSeconds(2), Duration.ofMinutes(5));
-
     /**
      * An agent that starts during an outage leaves it to the others for this long, because they have probably told it.
      * Not for ever, because all of them may have just started.
@@ -34,53 +27,36 @@ public final class Notifier {
 
     private static final Duration STAND_IN_AFTER = Duration.ofMinutes(2);
 
-    /** The agent around a notifier. */
-    public interface Surroundings {
-        String cluster();
-
-        NodeId self();
-
-        /** The host:port at which other agents reach this one. */
-        String address();
-
-        Instant now();
-
-        /** Returns the cluster's problems and news; empty if there is no answer. */
-        Optional<List<Fault>> problems();
-
-        /** Returns the problems and news that this node can see by itself, given why it has no coordinator. */
-        List<Fault> problemsAlone(Fault why);
-
-        /** Whether the agent at this host:port answers. */
-        boolean answers(String address);
-
-        void attempted(boolean isDelivered);
-
-        void tell(Reason reason);
-    }
-
-    private final Target target;
-    private final NotificationSender courier;
+    private final Deliveries deliveries;
     private final NotifiedFaults told;
-    private final Surroundings agent;
+    private final NotifyingAgent agent;
     private final FaultTracker tracker;
     private final String entry;
     private Instant newcomerUntil;
     private int rank = -1;
-    private int failures;
-    private Instant notBefore = Instant.MIN;
 
     /** Creates a notifier that ignores changes that last less than {@code after}. */
     public Notifier(
-            Target target, Duration after, NotificationSender courier, NotifiedFaults told, Surroundings agent) {
-        this.target = target;
-        this.courier = courier;
+            Target target, Duration after, NotificationSender courier, NotifiedFaults told, NotifyingAgent agent) {
+        this.deliveries = new Deliveries(target.name(), courier, agent);
         this.told = told;
         this.agent = agent;
-        this.tracker = new FaultTracker(after, fault -> fault.isCritical() || !target.isCriticalOnly());
+        this.tracker = new FaultTracker(after, fault -> isFor(target, fault));
         this.newcomerUntil = agent.now().plus(NEWCOMER);
         // The comma sorts before all characters of a name.
         this.entry = agent.self() + "," + agent.address();
+    }
+
+    /** A target would hear of its own trouble only after that has passed. */
+    private static boolean isFor(Target target, Fault fault) {
+        boolean isItsOwn =
+                fault.kind() == FaultKind.ALERTS_UNDELIVERED && fault.subject().equals(target.name());
+        return !isItsOwn && (fault.isCritical() || !target.isCriticalOnly());
+    }
+
+    /** Returns why this agent, as the target's first sender, does not reach it. Thread-safe. */
+    public Optional<String> trouble() {
+        return deliveries.trouble();
     }
 
     /** Looks at the cluster once, and sends what is due. */
@@ -95,10 +71,14 @@ public final class Notifier {
         if (rank != before) {
             // The wait that follows gives the former sender time to store what it has told.
             tracker.clear();
+            deliveries.forget();
         }
         if (rank >= 0 && rank <= STAND_INS) {
             List<Fault> problems = agent.problems().orElseGet(() -> List.of(FaultCatalog.coordinatorSilent()));
             send(news(problems, STAND_IN_AFTER.multipliedBy(rank)));
+        }
+        if (rank == 0) {
+            deliveries.follow();
         }
     }
 
@@ -126,38 +106,11 @@ public final class Notifier {
     }
 
     private void send(News news) {
-        if (news.isEmpty() || agent.now().isBefore(notBefore)) {
-            return;
+        boolean isWorthAMessage = !news.begun().isEmpty() || !news.ended().isEmpty();
+        if (!news.isEmpty() && (!isWorthAMessage || deliveries.send(news.begun(), news.ended()))) {
+            tracker.told(news);
+            told.add(news);
+            told.refresh(entry);
         }
-        List<Fault> over = news.ended();
-        if (news.begun().isEmpty() && over.isEmpty()) {
-            remember(news);
-            return;
-        }
-        Notification notification = new Notification(agent.cluster(), agent.self(), agent.now(), news.begun(), over);
-        try {
-            courier.deliver(notification);
-        } catch (IOException e) {
-            agent.attempted(false);
-            notBefore = agent.now().plus(RETRY.after(++failures));
-            if (failures == 1) {
-                tell(Severity.WARNING, "is not notified: " + e.getMessage() + "; Drover keeps trying");
-            }
-            return;
-        }
-        failures = 0;
-        remember(news);
-        agent.attempted(true);
-        tell(Severity.INFO, "is notified: " + notification.title());
-    }
-
-    private void remember(News news) {
-        tracker.told(news);
-        told.add(news);
-        told.refresh(entry);
-    }
-
-    private void tell(Severity severity, String text) {
-        agent.tell(Reason.of(severity, EventKind.NOTIFICATION, "notifications", target.name() + " " + text));
     }
 }

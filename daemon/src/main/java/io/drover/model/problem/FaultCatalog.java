@@ -429,6 +429,11 @@ public final class FaultCatalog {
                         + (at.isBefore(now) ? ") expired at " : ") expire at ") + at);
     }
 
+    public static Fault alertsUndelivered(String target, NodeId sender, String why) {
+        return Fault.of(
+                FaultKind.ALERTS_UNDELIVERED, target, sender + " cannot deliver alerts to " + target + ": " + why);
+    }
+
     public static Fault updateMissed(NodeId node, UpdateHistory.Miss miss) {
         return miss.isInstalled()
                 ? Fault.of(FaultKind.UPDATE_MISSED, node, node + " does not work after its update: " + miss.why())
@@ -555,6 +560,8 @@ public final class FaultCatalog {
             case RENEW_CREDENTIALS ->
                 "if they are still needed, install new ones from 'drover certs issue' or your PKI;"
                         + " then: drover certs revoke SERIAL";
+            case CHECK_TARGET ->
+                "repair its server, or correct the target's settings; Drover tries again every five minutes";
             case UPDATE_HOST ->
                 fault.cause() == Cause.UPDATE_FAILED
                         ? "fix the host or remove the patch; to allow rolling updates again: drover rolling-update"

@@ -109,6 +109,8 @@ public enum FaultKind implements Labelled {
     UPDATE_MISSED(Severity.WARNING, FaultRemedy.UPDATE_HOST),
     /** The credentials of a person or a program expire within 30 days, or have expired in the last seven. */
     CREDENTIALS_EXPIRING(Severity.WARNING, FaultRemedy.RENEW_CREDENTIALS),
+    /** A notification target, or one of its recipients, has not accepted messages for 30 seconds. */
+    ALERTS_UNDELIVERED(Severity.WARNING, FaultRemedy.CHECK_TARGET),
 
     /** News: what has become of the VMs of a failed host. The subject is the host and the time. */
     FAILOVER(Severity.ERROR, FaultRemedy.NONE),

@@ -125,6 +125,9 @@ public enum FaultRemedy implements Labelled {
     /** Issue new credentials if they are still needed, and revoke the old ones. */
     RENEW_CREDENTIALS,
 
+    /** Repair a notification target's server, or correct its settings. */
+    CHECK_TARGET,
+
     /** Free some capacity, or change the rule. */
     MEND_RULE,
 

@@ -74,6 +74,7 @@ public final class FaultTitles {
                         ? "The update of " + subject + " has failed"
                         : Summaries.names(group.all().map(Fault::subject).toList()) + (count == 1 ? " was" : " were")
                                 + " not updated";
+            case ALERTS_UNDELIVERED -> "Alerts do not reach " + subject;
             case CREDENTIALS_EXPIRING -> "The credentials of " + subject + " must be renewed";
             case WINDOWS_CLUSTER -> "The Windows cluster of " + subject + " needs attention";
             case WINDOWS_CLUSTER_DEGRADED -> WindowsFaults.title(lead, count);

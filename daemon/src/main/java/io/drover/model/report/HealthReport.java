@@ -17,6 +17,7 @@ import java.util.Map;
  * @param isLeaving whether its host is shutting down
  * @param clockAhead how far its clock is ahead of most voters'; negative if behind, zero if correct or unknown
  * @param deviceFaults what is wrong with the fencing devices of other nodes
+ * @param undeliveredAlerts why it does not reach notification targets, or some of their recipients, by target
  * @param poll how current the reported guest states are
  */
 @RecordBuilder
@@ -26,6 +27,7 @@ public record HealthReport(
         boolean isLeaving,
         Duration clockAhead,
         Map<NodeId, String> deviceFaults,
+        Map<String, String> undeliveredAlerts,
         PollReport poll)
         implements HealthReportBuilder.With {
 
@@ -33,6 +35,7 @@ public record HealthReport(
         probes = List.copyOf(probes);
         closedFor = List.copyOf(closedFor);
         deviceFaults = Map.copyOf(deviceFaults);
+        undeliveredAlerts = Map.copyOf(undeliveredAlerts);
     }
 
     /** Returns the worst probe result. */

@@ -149,9 +149,11 @@ class CouriersTest {
     }
 
     @Test
-    void oneBadRecipientDoesNotCostTheOthersTheirMail() throws IOException {
-        assertThat(mail(Encryption.NONE, Encryption.NONE, "nobody@example.org", "a@example.org"))
-                .startsWith("a@example.org anonymous");
+    void oneBadRecipientIsNamedAndDoesNotCostTheOthersTheirMail() throws IOException {
+        assertThatThrownBy(() -> mail(Encryption.NONE, Encryption.NONE, "nobody@example.org", "a@example.org"))
+                .isInstanceOf(RecipientsRefused.class)
+                .hasMessageContainingAll("refuses nobody@example.org: ", "550 no such user");
+        assertThat(Files.readAllLines(folder.resolve("inbox"))).startsWith("a@example.org anonymous");
         assertThatThrownBy(() -> mail(Encryption.NONE, Encryption.NONE, "nobody@example.org"))
                 .hasMessageContaining("550 no such user");
     }

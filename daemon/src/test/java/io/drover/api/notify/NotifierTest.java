@@ -59,6 +59,7 @@ class NotifierTest {
     private boolean isTargetUp = true;
     private String firewalled = "";
     private boolean isCriticalOnly;
+    private boolean isRecipientRefused;
 
     @TempDir
     private Path folder;
@@ -96,6 +97,58 @@ class NotifierTest {
         last(9);
         last(60, DOWN);
         assertThat(received).containsExactly("hv1 +node_down/hv9");
+    }
+
+    @Test
+    void targetThatKeepsRefusingIsATroubleUntilAMessageGetsThrough() {
+        isTargetUp = false;
+        last(35, DISARMED);
+        assertThat(troubles()).isEmpty();
+        last(300, DISARMED);
+        assertThat(troubles()).containsExactly("hv1 busy");
+
+        isTargetUp = true;
+        last(300, DISARMED);
+        assertThat(troubles()).isEmpty();
+        assertThat(received).filteredOn(message -> message.contains("disarmed")).hasSize(1);
+    }
+
+    @Test
+    void firstSenderFindsOutThatItsTroubleHasPassedAlthoughAnotherHasToldTheNews() {
+        firewalled = "hv1";
+        last(200, DISARMED);
+        last(
+                3600,
+                List.of(
+                        LegacyMessages.fault(DISARMED),
+                        FaultCatalog.alertsUndelivered("chat", new NodeId("hv1"), "busy")));
+        assertThat(troubles()).containsExactly("hv1 busy");
+        assertThat(received).containsExactly("hv2 +disarmed/");
+
+        firewalled = "";
+        last(300, DISARMED);
+        assertThat(troubles()).isEmpty();
+        assertThat(received).containsExactly("hv2 +disarmed/", "hv1 -alerts_undelivered/chat");
+    }
+
+    @Test
+    void refusedRecipientIsATroubleAndCostsTheOthersNeitherTimeNorRepeats() {
+        isRecipientRefused = true;
+        last(3600, DISARMED);
+        last(12);
+        assertThat(troubles()).containsExactly("hv1 refuses typo");
+        assertThat(received).containsExactly("hv1 +disarmed/", "hv1 -disarmed/");
+
+        isRecipientRefused = false;
+        last(300);
+        assertThat(troubles()).isEmpty();
+        assertThat(received).hasSize(3).endsWith("typo has it");
+    }
+
+    private List<String> troubles() {
+        return agents.entrySet().stream()
+                .flatMap(agent -> agent.getValue().trouble().map(why -> agent.getKey() + " " + why).stream())
+                .toList();
     }
 
     @Test
@@ -388,9 +441,19 @@ class NotifierTest {
                                 notification.begun().stream().map(fault -> " +" + fault.key()),
                                 notification.over().stream().map(fault -> " -" + fault.key()))
                         .collect(Collectors.joining()));
+        if (isRecipientRefused) {
+            throw new RecipientsRefused("refuses typo", this::deliverToTypo, new IOException());
+        }
     }
 
-    private final class FakeAgent implements Notifier.Surroundings, NoticeBoard {
+    private void deliverToTypo(Notification unused) throws IOException {
+        if (isRecipientRefused) {
+            throw new IOException("refuses typo");
+        }
+        received.add("typo has it");
+    }
+
+    private final class FakeAgent implements NotifyingAgent, NoticeBoard {
         private final String node;
 
         FakeAgent(String node) {

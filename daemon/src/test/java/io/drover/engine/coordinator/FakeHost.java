@@ -49,6 +49,7 @@ public final class FakeHost {
     private List<ProbeStatus> probes = List.of();
     private final Map<VmId, Vitals> vitals = new HashMap<>();
     private Map<NodeId, String> deviceFaults = Map.of();
+    private Map<String, String> undeliveredAlerts = Map.of();
     private List<String> closedFor = List.of();
     private boolean inContact = true;
     private long highestEpoch;
@@ -265,6 +266,10 @@ public final class FakeHost {
         deviceFaults = Map.of(new NodeId(node), fault);
     }
 
+    public void cannotNotify(Map<String, String> targets) {
+        undeliveredAlerts = targets;
+    }
+
     public Optional<GuestState> guest(String vm) {
         return Optional.ofNullable(guests.get(new VmId(vm)));
     }
@@ -440,7 +445,8 @@ public final class FakeHost {
                         highestEpoch,
                         remembersOtherRecords,
                         laterEra),
-                new HealthReport(probes, closedFor, leaving, Duration.ZERO, deviceFaults, PollReport.CURRENT),
+                new HealthReport(
+                        probes, closedFor, leaving, Duration.ZERO, deviceFaults, undeliveredAlerts, PollReport.CURRENT),
                 new AbilityReport(
                         abilities,
                         featureLevel,

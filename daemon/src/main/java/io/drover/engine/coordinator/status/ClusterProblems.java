@@ -176,6 +176,17 @@ final class ClusterProblems {
         return List.copyOf(problems.values());
     }
 
+    /** Returns one problem for each notification target that its sender does not reach. */
+    static List<Fault> ofAlerts(ClusterView view) {
+        Map<String, Fault> problems = new TreeMap<>();
+        recentReports(view)
+                .forEach(report -> report.health()
+                        .undeliveredAlerts()
+                        .forEach((target, why) -> problems.putIfAbsent(
+                                target, FaultCatalog.alertsUndelivered(target, report.node(), why))));
+        return List.copyOf(problems.values());
+    }
+
     private static Stream<NodeReport> recentReports(ClusterView view) {
         return view.nodes().values().stream()
                 .filter(node -> NodeStates.isHeard(node, view.now()))

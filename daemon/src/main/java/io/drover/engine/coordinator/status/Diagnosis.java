@@ -45,6 +45,7 @@ public record Diagnosis(
         view.nodes().values().forEach(node -> NodeProblems.of(node, view).ifPresent(problems::add));
         problems.addAll(ClusterProblems.ofStorage(view));
         problems.addAll(ClusterProblems.ofDevices(view));
+        problems.addAll(ClusterProblems.ofAlerts(view));
         problems.addAll(BlockedProbes.problems(view));
         problems.addAll(ClusterProblems.ofMaintenance(view));
 

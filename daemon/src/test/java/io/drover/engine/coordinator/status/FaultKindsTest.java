@@ -293,6 +293,19 @@ class FaultKindsTest extends AffinityRulesFixture {
     }
 
     @Test
+    void aTargetThatItsSenderDoesNotReachIsAProblem() {
+        cluster.host("hv1").cannotNotify(Map.of("oncall", "554 closed"));
+        cluster.ticks(1);
+        assertThat(ClusterProblems.ofAlerts(cluster.view()))
+                .extracting(Fault::key, Fault::text)
+                .containsExactly(tuple("alerts_undelivered/oncall", "hv1 cannot deliver alerts to oncall: 554 closed"));
+
+        cluster.host("hv1").cannotNotify(Map.of());
+        cluster.ticks(1);
+        assertThat(faults()).isEmpty();
+    }
+
+    @Test
     void aColdStartNeedsOneDomainControllerOutsideTheCluster() {
         cluster.running("DC01", "hv1", 2).running("corp-dc02", "hv2", 2).running("dc030", "hv2", 2);
         cluster.host("hv1").logsInAt("dc01.corp.example", "dc02.corp.example", "dc03.corp.example");
