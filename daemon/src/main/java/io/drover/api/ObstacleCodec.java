@@ -3,6 +3,8 @@ package io.drover.api;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Obstacle;
+import io.drover.platform.messages.RemedyMessages;
+import io.drover.platform.messages.RemedyText;
 
 /** Writes obstacles into responses. Pure. */
 final class ObstacleCodec {
@@ -15,7 +17,8 @@ final class ObstacleCodec {
                 .setNode(obstacle.host().map(NodeId::value).orElse(""))
                 .setCause(obstacle.cause())
                 .setWhy(obstacle.why())
-                .setRemedy(obstacle.remedy())
+                .setRemedy(RemedyText.of(obstacle.remedy()))
+                .addAllRemedySteps(RemedyMessages.toProto(obstacle.remedy()))
                 .addAllParts(
                         obstacle.parts().stream().map(ObstacleCodec::toProto).toList())
                 .build();

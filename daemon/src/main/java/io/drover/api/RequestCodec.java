@@ -17,6 +17,8 @@ import io.drover.model.operation.Operation;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.Rack;
@@ -30,6 +32,7 @@ import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MoveKind;
 import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.platform.messages.MaintenanceCodec;
+import io.drover.platform.messages.RemedyText;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
@@ -340,7 +343,7 @@ public final class RequestCodec {
                 context(message.getContext()),
                 settings -> settings.withRules(replaced(settings.rules(), rule)),
                 "rule " + rule.name() + ": " + rule.text(),
-                "drover rules list");
+                Remedy.of(ActionKind.LIST_RULES));
     }
 
     private static List<AffinityRule> replaced(List<AffinityRule> rules, AffinityRule rule) {
@@ -364,7 +367,7 @@ public final class RequestCodec {
                             .toList());
                 },
                 "rule " + name + " is removed",
-                "drover rules list");
+                Remedy.of(ActionKind.LIST_RULES));
     }
 
     private static Request setRack(SetRackRequest message) {
@@ -391,7 +394,7 @@ public final class RequestCodec {
                 settings -> settings.withPlacement(settings.placement()
                         .withRacks(change.apply(settings.placement().racks()))),
                 what,
-                "drover rack list");
+                Remedy.of(ActionKind.LIST_RACKS));
     }
 
     private static String existing(String kind, String name, List<String> known) {
@@ -506,7 +509,7 @@ public final class RequestCodec {
                         .setVm(blocked.vm().orElseThrow().value())
                         .setReason(blocked.why())
                         .setObstacle(ObstacleCodec.toProto(blocked))
-                        .setRemedy(blocked.remedy())));
+                        .setRemedy(RemedyText.of(blocked.remedy()))));
         return message.build();
     }
 }

@@ -14,6 +14,7 @@ import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.MoveKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,7 +82,7 @@ class HostLeaveTest {
         assertThat(leave.leave(true)).isCompletedWithValue(new HostLeave.Left(List.of(VM, LOCAL), true));
 
         OperationStep kept =
-                step.begun(SELF, Instant.EPOCH).ended(StepState.DONE, Instant.EPOCH, "", "", Optional.empty());
+                step.begun(SELF, Instant.EPOCH).ended(StepState.DONE, Instant.EPOCH, "", Remedy.NONE, Optional.empty());
         records.put(RecordKey.of(drain.id()), drain.withSteps(List.of(kept)));
         assertThat(leave.leave(true)).isCompletedWithValue(new HostLeave.Left(List.of(VM), true));
 

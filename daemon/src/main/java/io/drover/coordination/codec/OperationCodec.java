@@ -9,6 +9,8 @@ import io.drover.model.operation.Purpose;
 import io.drover.model.operation.RoleStep;
 import io.drover.model.operation.StepPage;
 import io.drover.platform.messages.DrainPolicyCodec;
+import io.drover.platform.messages.RemedyMessages;
+import io.drover.platform.messages.RemedyText;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.Provenance;
@@ -136,7 +138,8 @@ public final class OperationCodec {
                 .setAttempts(step.attempts())
                 .addAllRefusedBy(IdCodec.values(step.refusedBy()))
                 .setMessage(step.message())
-                .setRemedy(step.remedy())
+                .setRemedy(RemedyText.of(step.remedy()))
+                .addAllRemedySteps(RemedyMessages.toProto(step.remedy()))
                 .setCancelRequested(step.cancelRequested());
         if (step.isPlannedFailover()) {
             message.setPlannedFailover(true);
@@ -175,7 +178,7 @@ public final class OperationCodec {
                 message.hasStartedAt() ? Optional.of(Times.fromProto(message.getStartedAt())) : Optional.empty(),
                 message.hasFinishedAt() ? Optional.of(Times.fromProto(message.getFinishedAt())) : Optional.empty(),
                 message.getMessage(),
-                message.getRemedy(),
+                RemedyMessages.fromProto(message.getRemedyStepsList(), message.getRemedy()),
                 figuresOf(message),
                 message.getCancelRequested(),
                 StorageCodec.fromProto(message.getStorage()),

@@ -113,7 +113,7 @@ final class ClusteredGuests {
             public void observe(TrackedVm vm, SeenVm seen) {
                 if (isOneOfSeveral(vm, seen.record())) {
                     vm.ownership().trouble =
-                            "several VMs have this name; remove it from the cluster, and add it with --hypervisor-id";
+                            "several VMs have this name; remove it from the cluster, and add it by its identifier";
                 }
             }
 

@@ -249,7 +249,7 @@ final class HandleClosing {
                 .closable()
                 .filter(order -> order.running().isEmpty())
                 .isEmpty()) {
-            return "that host may still be using them; if it is off: drover node confirm-dead NODE --reason TEXT";
+            return "that host may still be using them; if it is off, confirm that";
         }
         return last == null
                 ? "the server has not answered the request to close them"

@@ -108,8 +108,7 @@ final class OutsideActs implements VmRule {
                         Severity.INFO,
                         EventKind.VM_APPEARED,
                         vm.id,
-                        "is new on " + core.self + ", and not highly available; to add it: drover vm add "
-                                + vm.id.argument());
+                        "is new on " + core.self + ", and not highly available until it is added to the cluster");
             }
         }
     }
@@ -126,7 +125,7 @@ final class OutsideActs implements VmRule {
                     Severity.WARNING,
                     EventKind.VM_VANISHED,
                     vm.id,
-                    "has gone from " + core.self + "; if it was deleted: drover vm remove " + vm.id.argument());
+                    "has gone from " + core.self + "; if it was deleted, remove it from the cluster");
         }
     }
 

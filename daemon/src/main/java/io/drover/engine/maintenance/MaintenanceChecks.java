@@ -120,16 +120,16 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
         for (StepResult.Staying staying : dryRun.staying()) {
             String text = "VM " + staying.vm() + " would stay, because " + staying.why();
             if (unmoved.contains(staying.vm())) {
-                return Optional.of(text + "; see --leave-others");
+                return Optional.of(text + "; allow such VMs to stay, or stop it");
             } else if (policy.immovable() == Immovable.FAIL
                     && !policy.force()
                     && cluster.vms().stream()
                             .anyMatch(vm -> vm.isPinned() && vm.name().equals(staying.vm()))) {
-                return Optional.of(text + "; see --immovable");
+                return Optional.of(text + "; choose what becomes of VMs that cannot be migrated");
             } else if (policy.immovable() == Immovable.SAVE
                     && cluster.vms().stream()
                             .anyMatch(vm -> !vm.isSavable() && vm.name().equals(staying.vm()))) {
-                return Optional.of(text + "; it cannot be saved, so use --immovable shut-down");
+                return Optional.of(text + "; it cannot be saved, so have such VMs shut down");
             }
         }
         return Optional.empty();

@@ -176,7 +176,7 @@ public final class NextStep {
         return cluster()
                 .patchGuard()
                 .ofTurn(run.record())
-                .<MaintenanceStep>map(suspect -> new End(Ending.SUSPECT_HOST, suspect.why() + "; " + suspect.remedy()))
+                .<MaintenanceStep>map(suspect -> new End(Ending.SUSPECT_HOST, suspect.why()))
                 .or(this::followCheck)
                 .or(() -> checks().holdup().map(this::await))
                 .or(this::awaitFailback)
@@ -350,7 +350,7 @@ public final class NextStep {
             remember(turn().withNeedsReboot(true));
             return run.record().incarnation() == 0 ? work() : store(run.record().withIncarnation(0));
         }
-        return fail(task.text() + " " + exit.text() + (exit.asksForReboot() ? ", which requires --reboot-command" : "")
+        return fail(task.text() + " " + exit.text() + (exit.asksForReboot() ? ", which requires a reboot command" : "")
                 + "; the rolling update does not resume the host");
     }
 

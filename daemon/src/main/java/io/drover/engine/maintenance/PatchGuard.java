@@ -2,6 +2,8 @@ package io.drover.engine.maintenance;
 
 import io.drover.model.NodeId;
 import io.drover.model.maintenance.Maintenance;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,8 +25,8 @@ public record PatchGuard(List<NodeId> suspects) {
             return host + " did not work after its last update, and the same patch could break the next host";
         }
 
-        public String remedy() {
-            return "fix the host, then: drover rolling-update dismiss " + host;
+        public Remedy remedy() {
+            return Remedy.of("fix the host, then", ActionKind.DISMISS_UPDATE, host);
         }
     }
 

@@ -182,7 +182,7 @@ public final class AdmissionControl {
         return refuse(
                 RefusalCause.STORAGE_UNREACHABLE,
                 "node " + target.node() + " cannot reach " + String.join(", ", paths),
-                "put the disks on storage that all nodes reach, move them along with --with-storage, or choose another target",
+                "put the disks on storage that all nodes reach, move them along with the VM, or choose another target",
                 false);
     }
 

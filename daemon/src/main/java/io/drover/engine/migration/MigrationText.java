@@ -32,7 +32,7 @@ final class MigrationText {
                         "check the network and the storage, move the VM while its guest is less busy, or raise migrationTimeout")
                 : AttemptFailure.hopeless(
                         "it reached the migrationTimeout of " + where,
-                        "raise migrationTimeout, or reset it so that progress extends it: drover config set migrationTimeout=");
+                        "raise migrationTimeout, or reset it so that progress extends it");
     }
 
     private static AttemptFailure didNotConverge(Duration limit, MoveProgress progress) {

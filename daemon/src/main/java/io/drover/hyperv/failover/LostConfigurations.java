@@ -124,7 +124,7 @@ public final class LostConfigurations {
                 return new HypervisorException(
                         HypervisorException.Kind.CONFIGURATION_LOST,
                         "cannot start VM '" + vm.id() + "': " + obstacle.why(),
-                        obstacle.remedy(),
+                        obstacle.remedy().withoutActions(),
                         failure);
             }
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package io.drover.model.operation;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.Immovable;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -48,7 +49,7 @@ public record OperationStep(
         Optional<Instant> startedAt,
         Optional<Instant> finishedAt,
         String message,
-        String remedy,
+        Remedy remedy,
         Optional<MigrationFigures> result,
         boolean cancelRequested,
         StoragePlan storage,
@@ -68,7 +69,7 @@ public record OperationStep(
                 .state(StepState.WAITING)
                 .refusedBy(List.of())
                 .message(message)
-                .remedy("")
+                .remedy(Remedy.NONE)
                 .storage(StoragePlan.NONE)
                 .build();
     }
@@ -103,7 +104,7 @@ public record OperationStep(
     }
 
     /** Returns a waiting copy with the given reason. */
-    public OperationStep waitingFor(String message, String remedy) {
+    public OperationStep waitingFor(String message, Remedy remedy) {
         return OperationStepBuilder.builder(this)
                 .state(StepState.WAITING)
                 .message(message)
@@ -112,7 +113,7 @@ public record OperationStep(
     }
 
     /** Returns a copy with a new message and remedy. */
-    public OperationStep saying(String message, String remedy) {
+    public OperationStep saying(String message, Remedy remedy) {
         return OperationStepBuilder.builder(this)
                 .message(message)
                 .remedy(remedy)
@@ -144,7 +145,7 @@ public record OperationStep(
                 .shuttingDownAt(Optional.empty())
                 .finishedAt(Optional.empty())
                 .message("")
-                .remedy("")
+                .remedy(Remedy.NONE)
                 .result(Optional.empty())
                 .cancelRequested(false)
                 .build();
@@ -164,7 +165,7 @@ public record OperationStep(
 
     /** Returns a copy that is done, and has no target, because the VM stopped running instead of moving. */
     public OperationStep doneWithoutMove(Instant at, String message) {
-        return OperationStepBuilder.builder(ended(StepState.DONE, at, message, "", Optional.empty()))
+        return OperationStepBuilder.builder(ended(StepState.DONE, at, message, Remedy.NONE, Optional.empty()))
                 .target(Optional.empty())
                 .build();
     }
@@ -186,7 +187,7 @@ public record OperationStep(
     }
 
     /** Returns a copy waiting to retry after a failed attempt. */
-    public OperationStep retry(Optional<NodeId> refusing, Instant notBefore, String message, String remedy) {
+    public OperationStep retry(Optional<NodeId> refusing, Instant notBefore, String message, Remedy remedy) {
         List<NodeId> refused = new ArrayList<>(refusedBy);
         refusing.filter(node -> !refused.contains(node)).ifPresent(refused::add);
         return OperationStepBuilder.builder(this)
@@ -204,7 +205,7 @@ public record OperationStep(
 
     /** Returns a copy in a final state. */
     public OperationStep ended(
-            StepState state, Instant at, String message, String remedy, Optional<MigrationFigures> result) {
+            StepState state, Instant at, String message, Remedy remedy, Optional<MigrationFigures> result) {
         return OperationStepBuilder.builder(this)
                 .state(state)
                 .notBefore(Optional.empty())

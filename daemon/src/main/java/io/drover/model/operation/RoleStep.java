@@ -2,6 +2,7 @@ package io.drover.model.operation;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.windows.WindowsNotes.NotedRole;
 import java.time.Instant;
@@ -51,7 +52,7 @@ public record RoleStep(String group, OperationStep step) {
                 .state(StepState.RUNNING)
                 .startedAt(at)
                 .message("Windows is moving it")
-                .remedy("")
+                .remedy(Remedy.NONE)
                 .build());
     }
 
@@ -65,7 +66,7 @@ public record RoleStep(String group, OperationStep step) {
     }
 
     /** Returns a copy in a final state. Only a role that has arrived keeps its target. */
-    public RoleStep ended(StepState state, Instant at, Optional<NodeId> target, String message, String remedy) {
+    public RoleStep ended(StepState state, Instant at, Optional<NodeId> target, String message, Remedy remedy) {
         return map(last -> OperationStepBuilder.builder(last.ended(state, at, message, remedy, Optional.empty()))
                 .target(target)
                 .build());

@@ -2,6 +2,7 @@ package io.drover.model.problem;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.remedy.Remedy;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,13 +32,13 @@ public record Obstacle(
      * @param general the same without the host's own figures, so that it can be said of many hosts at once
      * @param remedy may be empty
      */
-    public record Wording(String why, String general, String remedy) {}
+    public record Wording(String why, String general, Remedy remedy) {}
 
     public String why() {
         return wording.why();
     }
 
-    public String remedy() {
+    public Remedy remedy() {
         return wording.remedy();
     }
 

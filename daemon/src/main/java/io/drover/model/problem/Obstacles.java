@@ -2,6 +2,10 @@ package io.drover.model.problem;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.Rack;
 import io.drover.model.settings.RuleScope;
 import io.drover.model.text.ByteCount;
@@ -27,9 +31,14 @@ public final class Obstacles {
     /** In characters. All steps of the largest drain, each with such a text, must fit in one transaction. */
     private static final int LONGEST = 500;
 
-    private static final String MAKE_ROOM = "free memory on another node, or add a node";
+    private static final Remedy MAKE_ROOM = Remedy.of("free memory on another node, or add a node");
     private static final String WAIT = "wait for other moves to end, or cancel one";
-    private static final String MOVE_BY_HAND = "move or stop it in its hypervisor, or drain with --leave-others";
+    private static final Remedy MOVE_BY_HAND = Remedy.of("move or stop it in its hypervisor")
+            .and(Remedy.of("or let it stay, with", Action.repeat(ActionOption.LEAVE_OTHERS)));
+    private static final Remedy RESTART_ELSEWHERE =
+            Remedy.of("to restart it elsewhere, drain with", Action.repeat(ActionOption.FORCE));
+    private static final Remedy KEEP_HERE =
+            Remedy.of("to keep it here, drain with", Action.repeat(ActionOption.IMMOVABLE));
 
     private Obstacles() {}
 
@@ -47,14 +56,15 @@ public final class Obstacles {
     public static Obstacle notAnOwner(VmSpec vm, NodeId host) {
         // A long list would not fit into the records of a large drain.
         String owners = vm.possibleOwners().size() > Summaries.NAMES_LISTED
-                ? "..."
-                : vm.possibleOwners().stream().map(NodeId::value).collect(Collectors.joining(","));
+                ? ""
+                : Stream.concat(vm.possibleOwners().stream(), Stream.of(host))
+                        .map(NodeId::value)
+                        .collect(Collectors.joining(","));
         return of(
                 ObstacleKind.NOT_AN_OWNER,
                 "",
                 "is not among its possible owners",
-                "let it run on " + host + ": drover vm set " + vm.id().argument() + " possibleOwners=" + owners + ","
-                        + host);
+                Remedy.of("let it run on " + host, Action.setVm(vm.id(), "possibleOwners", owners)));
     }
 
     public static Obstacle noSwitch(String name, NodeId host) {
@@ -124,16 +134,27 @@ public final class Obstacles {
                 "free some space in that folder");
     }
 
-    public static Obstacle pinned(MobilityLimit pin, String computer) {
+    public static Obstacle pinned(VmId vm, MobilityLimit pin, String computer) {
         return of(
                 ObstacleKind.PINNED,
                 Words.of(pin),
                 "is not its host, and " + pin.text(),
-                pin == MobilityLimit.LOCAL_FILES ? MobilityLimit.WITH_FILES : "run it on " + computer);
+                pin == MobilityLimit.LOCAL_FILES ? withFiles(vm) : Remedy.of("run it on " + computer));
     }
 
-    public static Obstacle unmet(Need need) {
-        return of(ObstacleKind.UNMET_NEED, Words.of(need.kind()), need.lack(), need.remedy());
+    /** What to do about a VM whose files are on its host's own disks. */
+    public static Remedy withFiles(VmId vm) {
+        return Remedy.of("set hypervisor.localFolder on the hosts (Install-Drover.ps1 -LocalFolder)")
+                .and(Remedy.of(
+                        "or move it with its files",
+                        Action.of(ActionKind.MIGRATE_VM, vm).with(ActionOption.WITH_STORAGE)));
+    }
+
+    public static Obstacle unmet(VmId vm, Need need) {
+        Remedy remedy = need.kind() == Need.Kind.PROCESSOR
+                ? Remedy.of(need.remedy(), Action.of(ActionKind.MIGRATE_VM, vm).with(ActionOption.TYPE, "restart"))
+                : Remedy.of(need.remedy());
+        return of(ObstacleKind.UNMET_NEED, Words.of(need.kind()), need.lack(), remedy);
     }
 
     public static Obstacle noStorage(String share) {
@@ -158,10 +179,10 @@ public final class Obstacles {
                 "its requirements are not known: " + host
                         + " cannot read its TPM's guardians, its devices or its disks' parents";
         };
-        String remedy = switch (doubt.kind()) {
-            case SHARE -> FaultCatalog.CHECK_STORAGE;
-            case ACCESS -> FaultCatalog.GRANT_ACCESS;
-            case KEYS, NEEDS -> "see what fails, on " + host + ": drover host smoke-test";
+        Remedy remedy = switch (doubt.kind()) {
+            case SHARE -> Remedy.of(FaultCatalog.CHECK_STORAGE);
+            case ACCESS -> Remedy.of(FaultCatalog.GRANT_ACCESS);
+            case KEYS, NEEDS -> Remedy.of("see what fails, on " + host, ActionKind.SMOKE_TEST);
         };
         return of(ObstacleKind.NOT_KNOWN, doubt.subject(), why, remedy).at(host);
     }
@@ -185,7 +206,7 @@ public final class Obstacles {
     }
 
     private static Obstacle rule(String rule, String why) {
-        return of(ObstacleKind.RULE, rule, why, "remove the rule: drover rules remove " + rule);
+        return of(ObstacleKind.RULE, rule, why, Remedy.of("remove the rule", ActionKind.REMOVE_RULE, rule));
     }
 
     /** Has no remedy, because the obstacle at the group's own host is the one to remove. */
@@ -256,18 +277,18 @@ public final class Obstacles {
      *
      * @param toOpen how to make a closed host that may own the VM take VMs again
      */
-    public static Obstacle noHost(VmId vm, List<Obstacle> ofHosts, Optional<String> toOpen) {
+    public static Obstacle noHost(VmId vm, List<Obstacle> ofHosts, Optional<Remedy> toOpen) {
         // Room comes first: the other remedies give up something that was asked for.
-        Optional<String> toSuit = ofHosts.stream()
+        Optional<Remedy> toSuit = ofHosts.stream()
                 .filter(each -> !each.remedy().isEmpty())
                 .min(Comparator.comparing(each -> each.kind() != ObstacleKind.NO_MEMORY))
                 .map(Obstacle::remedy);
-        String remedy = Stream.concat(toOpen.stream(), toSuit.stream())
-                .reduce((one, other) -> one + "; or " + other)
+        Remedy remedy = Stream.concat(toOpen.stream(), toSuit.stream())
+                .reduce(Remedy::or)
                 .orElse(
                         ofHosts.isEmpty()
-                                ? "add a node"
-                                : "see the reason for each node: drover vm explain " + vm.argument());
+                                ? Remedy.of("add a node")
+                                : Remedy.of("see the reason for each node", ActionKind.EXPLAIN_VM, vm));
         return sum(ObstacleKind.NO_HOST, ofHosts, byHost(ofHosts), remedy).holding(vm);
     }
 
@@ -301,12 +322,12 @@ public final class Obstacles {
         }
         String why = "it cannot be live migrated"
                 + mobilityLimit.map(found -> ", because " + found.text()).orElse("");
-        String remedy = vm.traits()
+        Remedy remedy = vm.traits()
                 .pin()
                 .map(pin -> pin == MobilityLimit.LOCAL_FILES
-                        ? MobilityLimit.WITH_FILES
-                        : "drain with --immovable, or stop it")
-                .orElse("drain with --force to restart it elsewhere, or with --immovable to keep it here");
+                        ? withFiles(vm.id())
+                        : KEEP_HERE.or(Remedy.of("stop it", ActionKind.STOP_VM, vm.id())))
+                .orElse(RESTART_ELSEWHERE.and(KEEP_HERE));
         return of(ObstacleKind.NOT_LIVE, mobilityLimit.map(Words::of).orElse(""), why, remedy)
                 .holding(vm.id());
     }
@@ -321,7 +342,7 @@ public final class Obstacles {
                         ObstacleKind.NOT_SAVABLE,
                         "",
                         "it cannot be saved, because " + MobilityLimit.ASSIGNED_DEVICE.text(),
-                        "use --immovable shut-down")
+                        Remedy.of("to shut it down, drain with", Action.repeat(ActionOption.IMMOVABLE, "shut-down")))
                 .holding(vm);
     }
 
@@ -330,7 +351,8 @@ public final class Obstacles {
                         ObstacleKind.NOT_CLUSTERED,
                         "",
                         "it is not in the cluster",
-                        "add it with 'drover vm add', " + MOVE_BY_HAND)
+                        Remedy.of("add it to the cluster", ActionKind.ADD_VM, vm)
+                                .or(MOVE_BY_HAND))
                 .holding(vm);
     }
 
@@ -339,12 +361,16 @@ public final class Obstacles {
                         ObstacleKind.PARTNER_STAYS,
                         partner.value(),
                         "a rule keeps it with " + partner + ", which cannot be live migrated",
-                        "drain with --force, or stop that VM")
+                        RESTART_ELSEWHERE.or(Remedy.of("stop that VM", ActionKind.STOP_VM, partner)))
                 .holding(vm);
     }
 
     public static Obstacle roomComing(VmId vm, NodeId host) {
-        return of(ObstacleKind.ROOM_COMING, "", "other VMs are moving to free capacity on " + host, "drover op list")
+        return of(
+                        ObstacleKind.ROOM_COMING,
+                        "",
+                        "other VMs are moving to free capacity on " + host,
+                        Remedy.of(ActionKind.LIST_OPERATIONS))
                 .holding(vm)
                 .at(host);
     }
@@ -372,18 +398,14 @@ public final class Obstacles {
     }
 
     public static Obstacle unsoundPlan(VmId vm, NodeId host, String veto) {
-        return of(
-                        ObstacleKind.UNSOUND_PLAN,
-                        "",
-                        veto,
-                        "this is a bug in Drover: report it with the output of 'drover status -o json'")
+        return of(ObstacleKind.UNSOUND_PLAN, "", veto, "this is a bug in Drover: report it with a support bundle")
                 .holding(vm)
                 .at(host);
     }
 
     /** Takes what has to end first, such as "a backup". */
     public static Obstacle busy(VmId vm, String with) {
-        return of(ObstacleKind.BUSY, "", "waiting for " + with, "drover vm show " + vm.argument())
+        return of(ObstacleKind.BUSY, "", "waiting for " + with, Remedy.of(ActionKind.SHOW_VM, vm))
                 .holding(vm);
     }
 
@@ -396,12 +418,16 @@ public final class Obstacles {
                         ObstacleKind.BUSY,
                         "",
                         "waiting for its storage migration to end",
-                        "drover vm cancel " + vm.argument())
+                        Remedy.of(ActionKind.CANCEL_MOVE, vm))
                 .holding(vm);
     }
 
     public static Obstacle shuttingDown(VmId vm) {
-        return of(ObstacleKind.BUSY, "", "waiting for it to shut down", "drover vm stop " + vm.argument() + " --off")
+        return of(
+                        ObstacleKind.BUSY,
+                        "",
+                        "waiting for it to shut down",
+                        Remedy.of(Action.of(ActionKind.STOP_VM, vm).with(ActionOption.OFF)))
                 .holding(vm);
     }
 
@@ -410,7 +436,7 @@ public final class Obstacles {
                         ObstacleKind.NOT_RUNNING,
                         "",
                         "waiting for it to be started: it was saved outside Drover",
-                        "drover vm start " + vm.argument())
+                        Remedy.of(ActionKind.START_VM, vm))
                 .holding(vm);
     }
 
@@ -419,7 +445,7 @@ public final class Obstacles {
                         ObstacleKind.NOT_RUNNING,
                         "",
                         "waiting for it to be resumed: it is paused",
-                        "drover vm start " + vm.argument())
+                        Remedy.of(ActionKind.START_VM, vm))
                 .holding(vm);
     }
 
@@ -428,13 +454,17 @@ public final class Obstacles {
                         ObstacleKind.NOT_RUNNING,
                         "",
                         "waiting for " + host + " to report it running",
-                        "drover vm show " + vm.argument())
+                        Remedy.of(ActionKind.SHOW_VM, vm))
                 .holding(vm)
                 .at(host);
     }
 
     public static Obstacle ownerOutOfContact(VmId vm, NodeId host) {
-        return of(ObstacleKind.OUT_OF_CONTACT, "", "waiting for contact with " + host, "drover node show " + host)
+        return of(
+                        ObstacleKind.OUT_OF_CONTACT,
+                        "",
+                        "waiting for contact with " + host,
+                        Remedy.of(ActionKind.SHOW_NODE, host))
                 .holding(vm)
                 .at(host);
     }
@@ -458,7 +488,7 @@ public final class Obstacles {
     // Why a host cannot be drained.
 
     public static Obstacle outOfContact(NodeId host) {
-        return of(ObstacleKind.OUT_OF_CONTACT, "", "it is unresponsive", "drover node show " + host)
+        return of(ObstacleKind.OUT_OF_CONTACT, "", "it is unresponsive", Remedy.of(ActionKind.SHOW_NODE, host))
                 .at(host);
     }
 
@@ -467,7 +497,7 @@ public final class Obstacles {
                 .limit(Summaries.NAMES_LISTED)
                 .map(reason -> Summaries.names(reason.getValue()) + " would stay: " + reason.getKey())
                 .collect(Collectors.joining("; "));
-        return sum(ObstacleKind.VMS_STAY, ofVms, why, "drover node drain " + host + " --dry-run")
+        return sum(ObstacleKind.VMS_STAY, ofVms, why, Remedy.of(ActionKind.PREVIEW_DRAIN, host))
                 .at(host);
     }
 
@@ -491,17 +521,13 @@ public final class Obstacles {
                         ObstacleKind.NOT_PROTECTED,
                         care,
                         "it is not highly available, but " + vm.care().term(),
-                        "drover vm set " + vm.id().argument() + " protection=highly-available"))
+                        Remedy.of(Action.setVm(vm.id(), "protection", "highly-available"))))
                 .holding(vm.id());
     }
 
     /** For an unprotected VM whose other hosts lack something that it needs. */
     public static Obstacle notProtectable(VmSpec vm, String why) {
-        return of(
-                        ObstacleKind.NOT_PROTECTED,
-                        Words.of(vm.care()),
-                        why,
-                        "drover vm explain " + vm.id().argument())
+        return of(ObstacleKind.NOT_PROTECTED, Words.of(vm.care()), why, Remedy.of(ActionKind.EXPLAIN_VM, vm.id()))
                 .holding(vm.id());
     }
 
@@ -510,7 +536,7 @@ public final class Obstacles {
                         ObstacleKind.NO_AUTO_START,
                         "",
                         "its priority disables automatic starts",
-                        "drover vm set " + vm.argument() + " priority=medium")
+                        Remedy.of(Action.setVm(vm, "priority", "medium")))
                 .holding(vm);
     }
 
@@ -524,8 +550,18 @@ public final class Obstacles {
                         ObstacleKind.CONFLICTING_COPY,
                         "",
                         "it has a conflicting copy on " + Summaries.names(vm.conflictingHosts()),
-                        "choose one: drover vm keep " + vm.id().argument() + " --on NODE")
+                        chooseCopy(vm))
                 .holding(vm.id());
+    }
+
+    /** The cluster keeps a copy only while the others are off. */
+    static Remedy chooseCopy(VmRecord vm) {
+        return Stream.concat(vm.phase().node().stream(), vm.conflictingHosts().stream())
+                .distinct()
+                .map(host -> Remedy.later(
+                        "to keep the copy on " + host,
+                        Action.of(ActionKind.KEEP_VM, vm.id()).with(ActionOption.ON, host)))
+                .reduce(Remedy.of("turn off the copy that you do not want"), Remedy::and);
     }
 
     public static Obstacle restartsUsedUp(VmId vm) {
@@ -533,16 +569,20 @@ public final class Obstacles {
                         ObstacleKind.RESTARTS_USED_UP,
                         "",
                         "it has reached its restart limit",
-                        "drover vm show " + vm.argument())
+                        Remedy.of(ActionKind.SHOW_VM, vm))
                 .holding(vm);
     }
 
     public static Obstacle disarmed() {
-        return of(ObstacleKind.DISARMED, "", "automatic failover is suspended", "drover failover resume");
+        return of(ObstacleKind.DISARMED, "", "automatic failover is suspended", Remedy.of(ActionKind.RESUME_FAILOVER));
     }
 
     public static Obstacle noQuorum(NodeId host) {
-        return of(ObstacleKind.NO_QUORUM, "", "no quorum would be left without " + host, "drover quorum show")
+        return of(
+                        ObstacleKind.NO_QUORUM,
+                        "",
+                        "no quorum would be left without " + host,
+                        Remedy.of(ActionKind.SHOW_QUORUM))
                 .at(host);
     }
 
@@ -551,7 +591,7 @@ public final class Obstacles {
                         ObstacleKind.PARTNER_WAITS,
                         partner.value(),
                         "a rule keeps it with " + partner + ", which has no host",
-                        "drover vm explain " + partner.argument())
+                        Remedy.of(ActionKind.EXPLAIN_VM, partner))
                 .holding(vm);
     }
 
@@ -567,11 +607,11 @@ public final class Obstacles {
                         ObstacleKind.DEPENDENCY,
                         first.value(),
                         "it starts after " + first + ", which would not run",
-                        "drover vm explain " + first.argument())
+                        Remedy.of(ActionKind.EXPLAIN_VM, first))
                 .holding(vm);
     }
 
-    private static Obstacle sum(ObstacleKind kind, List<Obstacle> all, String why, String remedy) {
+    private static Obstacle sum(ObstacleKind kind, List<Obstacle> all, String why, Remedy remedy) {
         Map<ObstacleKind, Integer> counts = new EnumMap<>(ObstacleKind.class);
         List<Obstacle> parts = new ArrayList<>();
         for (Obstacle each : all) {
@@ -583,6 +623,10 @@ public final class Obstacles {
     }
 
     static Obstacle of(ObstacleKind kind, String cause, String why, String remedy) {
+        return of(kind, cause, why, Remedy.of(remedy));
+    }
+
+    static Obstacle of(ObstacleKind kind, String cause, String why, Remedy remedy) {
         return of(kind, cause, List.of(), new Obstacle.Wording(why, why, remedy));
     }
 

@@ -2,10 +2,17 @@ package io.drover.model.problem;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.ReplicationFindingKind;
 
 /** Words what keeps a VM from moving by a planned failover. Pure. */
 public final class PlannedFailoverObstacles {
+    private static final Remedy SAVE_IT =
+            Remedy.of("to save it, drain with", Action.repeat(ActionOption.IMMOVABLE, "save"));
+
     private PlannedFailoverObstacles() {}
 
     /** Takes the place of the usual advice for local disks, which would overwrite the replica. */
@@ -15,8 +22,9 @@ public final class PlannedFailoverObstacles {
                         "local files",
                         "it cannot be live migrated, because its files are on its host's own disks, and " + replicaHost
                                 + " has its replica",
-                        "drain with --immovable save; or allow a planned failover, which restarts it on " + replicaHost
-                                + ": drover vm set " + vm.argument() + " plannedFailover=true")
+                        SAVE_IT.or(Remedy.of(
+                                "allow a planned failover, which restarts it on " + replicaHost,
+                                Action.setVm(vm, "plannedFailover", true))))
                 .holding(vm);
     }
 
@@ -24,53 +32,56 @@ public final class PlannedFailoverObstacles {
         return of(
                 "level",
                 "the cluster functional level does not allow planned failovers",
-                "once all nodes run this version: drover upgrade commit");
+                Remedy.later("once all nodes run this version", Action.of(ActionKind.COMMIT_UPGRADE)));
     }
 
     public static Obstacle notRehearsed(NodeId source, NodeId target) {
         return of(
                 "not_rehearsed",
                 "a planned failover between " + source + " and " + target + " has not been tested",
-                "drover host test-failover " + source + " " + target + " --planned-failover");
+                Remedy.of(
+                        "test it",
+                        Action.of(ActionKind.TEST_PLANNED_FAILOVER, source).with(ActionOption.TO, target)));
     }
 
     public static Obstacle highlyAvailable(VmId vm) {
         return of(
                 "highly_available",
                 "it is highly available, and would no longer be so on its replica's host",
-                "migrate it to another host, or accept that: drover vm set " + vm.argument()
-                        + " protection=migration-only");
+                Remedy.of(
+                        "migrate it to another host, or accept that",
+                        Action.setVm(vm, "protection", "migration-only")));
     }
 
     public static Obstacle extended() {
-        return of("extended", "it uses extended replication, which cannot be reversed", "drain with --immovable save");
+        return of("extended", "it uses extended replication, which cannot be reversed", SAVE_IT);
     }
 
     public static Obstacle saved(VmId vm) {
         return of(
                 "saved",
                 "it is saved or paused, and a planned failover would lose its memory",
-                "drover vm start " + vm.argument());
+                Remedy.of(ActionKind.START_VM, vm));
     }
 
     public static Obstacle failedLately(VmId vm, String why) {
         return of(
                 "failed_lately",
                 "its last planned failover restarted it in vain: " + why,
-                "drover vm show " + vm.argument());
+                Remedy.of(ActionKind.SHOW_VM, vm));
     }
 
     public static Obstacle finding(ReplicationFindingKind kind, String text, String remedy) {
-        return of(kind.label(), text, remedy);
+        return of(kind.label(), text, Remedy.of(remedy));
     }
 
     /** Says why the replica's host does not take the VM. */
-    public static Obstacle ofTarget(NodeId host, Obstacle refusal, String remedy) {
+    public static Obstacle ofTarget(NodeId host, Obstacle refusal, Remedy remedy) {
         return Obstacles.of(refusal.kind(), refusal.cause(), "its replica's host " + host + " " + refusal.why(), remedy)
                 .at(host);
     }
 
-    private static Obstacle of(String cause, String why, String remedy) {
+    private static Obstacle of(String cause, String why, Remedy remedy) {
         return Obstacles.of(ObstacleKind.NO_PLANNED_FAILOVER, cause, why, remedy);
     }
 }

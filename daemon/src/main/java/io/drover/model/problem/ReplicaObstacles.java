@@ -2,6 +2,10 @@ package io.drover.model.problem;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Words;
 import io.drover.model.vm.ReplicationState;
 import io.drover.model.vm.VmSpec;
@@ -20,13 +24,14 @@ public final class ReplicaObstacles {
 
     /** Takes a state in which Drover does not fail over. */
     public static Obstacle notReady(VmSpec vm, ReplicationState state, NodeId host) {
-        String remedy = switch (state) {
+        Remedy remedy = switch (state) {
             case INITIAL_PENDING, INITIAL_IN_PROGRESS ->
-                "it has no complete disk yet: let the initial replication finish, or restore the VM from a backup";
+                Remedy.of(
+                        "it has no complete disk yet: let the initial replication finish, or restore the VM from a backup");
             case ERROR, RESYNC_REQUIRED, RESYNC_SUSPENDED ->
-                run(vm, host, "Resume-VMReplication") + "; if the VM's own disks are lost, " + detach(vm, host);
-            case IN_TRANSITION -> "try again in a minute; if the state stays, " + byHand(vm, host);
-            case UNKNOWN -> run(vm, host, "Get-VMReplication") + "; if that works, try again in a minute";
+                Remedy.of(run(vm, host, "Resume-VMReplication")).and(detach(vm, host));
+            case IN_TRANSITION -> byHand("try again in a minute; if the state stays, ", vm, host);
+            case UNKNOWN -> Remedy.of(run(vm, host, "Get-VMReplication") + "; if that works, try again in a minute");
             case REPLICATING, SUSPENDED, RESYNCHRONIZING, PREPARED_FOR_FAILOVER, FAILED_OVER -> byHand(vm, host);
         };
         return inState(state, host, remedy);
@@ -37,12 +42,13 @@ public final class ReplicaObstacles {
         return inState(
                 state,
                 host,
-                state == ReplicationState.SUSPENDED
-                        ? run(vm, host, "Resume-VMReplication")
-                        : "wait for the resynchronization to finish");
+                Remedy.of(
+                        state == ReplicationState.SUSPENDED
+                                ? run(vm, host, "Resume-VMReplication")
+                                : "wait for the resynchronization to finish"));
     }
 
-    private static Obstacle inState(ReplicationState state, NodeId host, String remedy) {
+    private static Obstacle inState(ReplicationState state, NodeId host, Remedy remedy) {
         return Obstacles.of(
                         ObstacleKind.REPLICA_NOT_READY,
                         state.label(),
@@ -65,7 +71,7 @@ public final class ReplicaObstacles {
                 ObstacleKind.REPLICA_NOT_READY,
                 ReplicationState.FAILED_OVER.label(),
                 "it has already failed over to its replica, and replication has not been reversed",
-                "drover vm show " + vm.argument());
+                Remedy.of(ActionKind.SHOW_VM, vm));
     }
 
     /** Is for a cluster whose agents may still refuse a replica that is extended. */
@@ -82,7 +88,7 @@ public final class ReplicaObstacles {
                 ObstacleKind.EXTENDED_REPLICATION,
                 "",
                 "only its extended replica on " + host + " is reported, which may have older data than the first",
-                "start the first replica's host and its agent; if that is lost too, " + byHand(vm, host));
+                byHand("start the first replica's host and its agent; if that is lost too, ", vm, host));
     }
 
     public static Obstacle severalReplicas(VmSpec vm, NodeId first, NodeId second) {
@@ -90,7 +96,7 @@ public final class ReplicaObstacles {
                 ObstacleKind.EXTENDED_REPLICATION,
                 "",
                 "both " + first + " and " + second + " have a replica of it",
-                "compare them with Get-VMReplication; to use the one on " + first + ", " + byHand(vm, first));
+                byHand("compare them with Get-VMReplication; to use the one on " + first + ", ", vm, first));
     }
 
     public static Obstacle clusterRole() {
@@ -106,7 +112,7 @@ public final class ReplicaObstacles {
                 ObstacleKind.HIGHLY_AVAILABLE,
                 "",
                 "it is highly available, so it fails over from its shared storage without losing data",
-                "if that storage is lost: drover vm set " + vm.argument() + " protection=migration-only");
+                Remedy.of("if that storage is lost", Action.setVm(vm, "protection", "migration-only")));
     }
 
     public static Obstacle watched(VmId vm) {
@@ -114,19 +120,27 @@ public final class ReplicaObstacles {
                 ObstacleKind.WATCHED,
                 "",
                 Obstacles.watched(vm).why(),
-                "drover vm set " + vm.argument() + " protection=migration-only");
+                Remedy.of(Action.setVm(vm, "protection", "migration-only")));
     }
 
     /** Is for a VM that runs on its host, or is about to. */
     public static Obstacle hostIsUp(VmId vm, NodeId host, NodeId replicaHost, boolean canPlan) {
-        String planned = canPlan
-                ? "drover vm migrate " + vm.argument() + " --to " + replicaHost
-                : "use a planned failover in Hyper-V";
+        Remedy planned = canPlan
+                ? Remedy.of("otherwise move it without losing data", byPlannedFailover(vm, replicaHost))
+                : Remedy.of("otherwise use a planned failover in Hyper-V, which loses no data");
         return Obstacles.of(
                 ObstacleKind.NOT_CONFIRMED_OFF,
                 "",
                 "its host " + host + " is up, and runs it or is about to",
-                "if its disks are damaged, stop the VM first; otherwise move it without losing data: " + planned);
+                Remedy.of("if its disks are damaged, stop the VM first", ActionKind.STOP_VM, vm)
+                        .and(planned));
+    }
+
+    /** A restart on the host of a VM's replica is a planned failover. */
+    public static Action byPlannedFailover(VmId vm, NodeId replicaHost) {
+        return Action.of(ActionKind.MIGRATE_VM, vm)
+                .with(ActionOption.TO, replicaHost)
+                .with(ActionOption.TYPE, "restart");
     }
 
     /** Is for a VM that a person has stopped, and has not named in the request. */
@@ -135,7 +149,7 @@ public final class ReplicaObstacles {
                 ObstacleKind.NOT_CONFIRMED_OFF,
                 "",
                 "its host " + host + " is up, and the VM is only stopped",
-                "if its disks are damaged, name it: drover replica failover " + vm.argument());
+                Remedy.of("if its disks are damaged, name it", ActionKind.FAIL_OVER_VM, vm));
     }
 
     /** Takes what the VM's host has yet to do, worded to follow "has not". */
@@ -149,22 +163,23 @@ public final class ReplicaObstacles {
                         ObstacleKind.OLD_COPY_MAY_START,
                         "",
                         "Hyper-V could start the old copy on " + host + ": " + answer,
-                        run(vm, host, "Set-VM -AutomaticStartAction Nothing")
-                                + ", and try again; if Hyper-V refuses that, keep the VM's volume offline, "
-                                + run(vm, replicaHost, "Start-VMFailover") + "; " + keep(vm, replicaHost))
+                        Remedy.of(run(vm, host, "Set-VM -AutomaticStartAction Nothing")
+                                        + ", and try again; if Hyper-V refuses that, keep the VM's volume offline, "
+                                        + run(vm, replicaHost, "Start-VMFailover"))
+                                .and(keep(vm, replicaHost)))
                 .at(host);
     }
 
     public static Obstacle hostNotConfirmedOff(NodeId host) {
         return notOff(
-                host, "its host " + host + " is not confirmed to be off", "switch it off, then: " + confirmDead(host));
+                host, "its host " + host + " is not confirmed to be off", confirmDead("switch it off, then", host));
     }
 
     public static Obstacle hostIsPoweredOnSoon(NodeId host) {
         return notOff(
                 host,
                 "Drover is about to power " + host + " on again",
-                "wait for the host, or keep it off: " + confirmDead(host));
+                confirmDead("wait for the host, or keep it off", host));
     }
 
     public static Obstacle hostUnknown(VmSpec vm, NodeId replicaHost) {
@@ -174,33 +189,39 @@ public final class ReplicaObstacles {
 
     /** Takes a sentence about where the VM may be running. */
     public static Obstacle mayRunElsewhere(VmId vm, String where) {
-        return Obstacles.of(ObstacleKind.NOT_CONFIRMED_OFF, "", where, "drover vm explain " + vm.argument());
+        return Obstacles.of(ObstacleKind.NOT_CONFIRMED_OFF, "", where, Remedy.of(ActionKind.EXPLAIN_VM, vm));
     }
 
     /** Turns a host's refusal, which is worded to follow its name, into a sentence about the VM. */
     public static Obstacle ofTarget(NodeId host, Obstacle refusal) {
-        String remedy = switch (refusal.kind()) {
-            case NO_MEMORY -> "stop other VMs on " + host + ", or name only the VMs that you need";
-            default -> refusal.remedy().isEmpty() ? "drover node show " + host : refusal.remedy();
-        };
+        Remedy remedy = refusal.kind() == ObstacleKind.NO_MEMORY
+                ? Remedy.of("stop other VMs on " + host + ", or name only the VMs that you need")
+                : refusal.remedy().orElse(Remedy.of(ActionKind.SHOW_NODE, host));
         return Obstacles.of(refusal.kind(), refusal.cause(), host + " " + refusal.why(), remedy)
                 .at(host);
     }
 
     /** Words a failover without Drover, to the replica on this host. */
-    public static String byHand(VmSpec vm, NodeId host) {
-        return "make sure that the VM is off and stays off, " + run(vm, host, "Start-VMFailover") + "; "
-                + keep(vm, host);
+    public static Remedy byHand(VmSpec vm, NodeId host) {
+        return byHand("", vm, host);
+    }
+
+    private static Remedy byHand(String opening, VmSpec vm, NodeId host) {
+        return Remedy.of(opening + "make sure that the VM is off and stays off, " + run(vm, host, "Start-VMFailover"))
+                .and(keep(vm, host));
     }
 
     /** Start-VMFailover refuses some states. Without its relationship, a replica is an ordinary VM. */
-    private static String detach(VmSpec vm, NodeId host) {
-        return "make sure that the VM is off and stays off, " + run(vm, host, "Remove-VMReplication")
-                + ", and start that copy, whose disks may be inconsistent; " + keep(vm, host);
+    private static Remedy detach(VmSpec vm, NodeId host) {
+        return Remedy.of("if the VM's own disks are lost, make sure that the VM is off and stays off, "
+                        + run(vm, host, "Remove-VMReplication")
+                        + ", and start that copy, whose disks may be inconsistent")
+                .and(keep(vm, host));
     }
 
-    private static String keep(VmSpec vm, NodeId host) {
-        return "then: drover vm keep " + vm.id().argument() + " --on " + host;
+    /** The cluster knows the copy only once it has been started by hand. */
+    public static Remedy keep(VmSpec vm, NodeId host) {
+        return Remedy.later("then", Action.of(ActionKind.KEEP_VM, vm.id()).with(ActionOption.ON, host));
     }
 
     /** Uses the GUID, because the VM may have another name on its host. */
@@ -208,11 +229,12 @@ public final class ReplicaObstacles {
         return "run on " + host + ": Get-VM -Id " + vm.hypervisorId() + " | " + cmdlet;
     }
 
-    private static Obstacle notOff(NodeId host, String why, String remedy) {
+    private static Obstacle notOff(NodeId host, String why, Remedy remedy) {
         return Obstacles.of(ObstacleKind.NOT_CONFIRMED_OFF, "", why, remedy).at(host);
     }
 
-    private static String confirmDead(NodeId host) {
-        return "drover node confirm-dead " + host + " --reason TEXT";
+    /** The cluster takes no such word while the host shows signs of life. */
+    public static Remedy confirmDead(String text, Object host) {
+        return Remedy.later(text, Action.of(ActionKind.CONFIRM_DEAD, host));
     }
 }

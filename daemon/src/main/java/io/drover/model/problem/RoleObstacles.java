@@ -1,6 +1,8 @@
 package io.drover.model.problem;
 
 import io.drover.model.NodeId;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Summaries;
 import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
@@ -8,7 +10,6 @@ import io.drover.model.windows.RoleAnswer;
 import io.drover.model.windows.RoleOrder;
 import io.drover.model.windows.RoleState;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Words what keeps a role of a Windows failover cluster from moving. Pure. */
@@ -19,7 +20,7 @@ public final class RoleObstacles {
 
     /** Takes the host's state, worded to follow its name. */
     public static Obstacle closed(String state, NodeId host) {
-        return of(ObstacleKind.HOST_CLOSED, state, "drover node show " + host);
+        return of(ObstacleKind.HOST_CLOSED, state, Remedy.of(ActionKind.SHOW_NODE, host));
     }
 
     public static Obstacle notAnOwner() {
@@ -65,7 +66,7 @@ public final class RoleObstacles {
     }
 
     public static Obstacle unreported(NodeId host) {
-        return of(ObstacleKind.CLUSTER_ROLE, host + " does not report it", "drover node show " + host);
+        return of(ObstacleKind.CLUSTER_ROLE, host + " does not report it", Remedy.of(ActionKind.SHOW_NODE, host));
     }
 
     public static Obstacle oldAgent(NodeId host) {
@@ -98,7 +99,10 @@ public final class RoleObstacles {
     }
 
     private static Obstacle of(ObstacleKind kind, String why, String remedy) {
-        return new Obstacle(
-                kind, Optional.empty(), Optional.empty(), "", List.of(), new Obstacle.Wording(why, why, remedy));
+        return of(kind, why, Remedy.of(remedy));
+    }
+
+    private static Obstacle of(ObstacleKind kind, String why, Remedy remedy) {
+        return Obstacles.of(kind, "", why, remedy);
     }
 }

@@ -1,5 +1,7 @@
 package io.drover.model.problem;
 
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Summaries;
 import io.drover.model.windows.Clearance;
 import io.drover.model.windows.Concern;
@@ -20,15 +22,19 @@ public final class WindowsObstacles {
                 ruling.grade() == Clearance.Grade.NO ? ObstacleKind.CLUSTER_ROLE : ObstacleKind.NOT_KNOWN,
                 "",
                 more > 0 ? why + "; and " + more + " more" : why,
-                "drover status");
+                Remedy.of(ActionKind.SHOW_STATUS));
     }
 
     public static Obstacle unanswered() {
-        return Obstacles.of(ObstacleKind.NOT_KNOWN, "", "its Windows cluster does not answer", "drover status");
+        return Obstacles.of(
+                ObstacleKind.NOT_KNOWN, "", "its Windows cluster does not answer", Remedy.of(ActionKind.SHOW_STATUS));
     }
 
     public static Obstacle unreported() {
         return Obstacles.of(
-                ObstacleKind.NOT_KNOWN, "", "its Windows cluster does not list it on that host", "drover status");
+                ObstacleKind.NOT_KNOWN,
+                "",
+                "its Windows cluster does not list it on that host",
+                Remedy.of(ActionKind.SHOW_STATUS));
     }
 }

@@ -55,6 +55,9 @@ public enum ActionKind implements Labelled {
     /** List the rules. */
     LIST_RULES,
 
+    /** List the racks. */
+    LIST_RACKS,
+
     /** List the VMs that are not in the cluster. */
     DISCOVER_VMS,
 

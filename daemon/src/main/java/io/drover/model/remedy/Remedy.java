@@ -1,5 +1,6 @@
 package io.drover.model.remedy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -63,6 +64,17 @@ public record Remedy(List<Step> steps) {
     /** Returns these steps, and then the other's. */
     public Remedy and(Remedy next) {
         return new Remedy(Stream.concat(steps.stream(), next.steps.stream()).toList());
+    }
+
+    /** Returns these steps, and then the other's as an alternative. */
+    public Remedy or(Remedy other) {
+        if (isEmpty() || other.isEmpty()) {
+            return and(other);
+        }
+        List<Step> alternative = new ArrayList<>(other.steps);
+        Step first = alternative.get(0);
+        alternative.set(0, new Step(("or " + first.text).strip(), first.action, first.isLater));
+        return and(new Remedy(alternative));
     }
 
     /** Returns the other if this one is empty. */

@@ -99,11 +99,11 @@ public record HostAbilities(
         }
         Optional<MobilityLimit> pin = traits.pin();
         if (pin.isPresent() && !traits.host().equalsIgnoreCase(computer)) {
-            return Optional.of(Obstacles.pinned(pin.get(), traits.host()));
+            return Optional.of(Obstacles.pinned(vm.id(), pin.get(), traits.host()));
         }
         return traits.needs().stream()
                 .filter(need -> !has(need))
-                .map(Obstacles::unmet)
+                .map(need -> Obstacles.unmet(vm.id(), need))
                 .findFirst()
                 .or(() -> missingParent(traits))
                 .or(() -> storage(vm));

@@ -10,10 +10,6 @@ public enum MobilityLimit {
     GPU_PARTITION(ProtectionLevel.PROTECTED, "it has a GPU partition on a host before Windows Server 2025"),
     SHARED_DISK(ProtectionLevel.PROTECTED, "it shares a disk with other VMs");
 
-    /** What to do about {@link #LOCAL_FILES}. */
-    public static final String WITH_FILES =
-            "set hypervisor.localFolder on the hosts (Install-Drover.ps1 -LocalFolder), or move it with --with-storage";
-
     private final ProtectionLevel bestCare;
     private final String text;
 

@@ -51,7 +51,7 @@ public record Need(Kind kind, List<String> anyOf) {
         return switch (kind) {
             case VERSION -> "use a host that has that version, or raise it with: Update-VMVersion";
             case GUARDIAN -> "copy the guardian's two certificates to that host, with their private keys";
-            case PROCESSOR -> "move it with --type restart";
+            case PROCESSOR -> "move it with a restart";
             case HARDWARE -> "use a host that has the hardware";
         };
     }

@@ -23,7 +23,7 @@ public sealed interface RoleRemoval {
         if (vm.isEmpty()) {
             return new Refused(
                     "it is not known what the group of its role '" + role + "' holds",
-                    "run this version of Drover on its host, and there: drover host smoke-test");
+                    "run this version of Drover on its host, and its smoke test there");
         }
         boolean isAlone = resources.stream()
                 .allMatch(

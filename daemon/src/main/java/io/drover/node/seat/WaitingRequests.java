@@ -10,6 +10,8 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -123,8 +125,8 @@ final class WaitingRequests {
                 ErrorKind.NO_COORDINATOR,
                 "the cluster cannot take requests now",
                 why,
-                "try again in a few seconds",
-                "drover status"));
+                Remedy.of("try again in a few seconds"),
+                Remedy.of(ActionKind.SHOW_STATUS)));
     }
 
     void conclude(Waiting waiting, Verdict.Accepted accepted, CommitOutcome outcome) {

@@ -23,8 +23,13 @@ public final class RemedyText {
 
     private static String of(Remedy.Step step) {
         return step.action()
-                .map(action -> step.text().isEmpty() ? command(action) : step.text() + ": " + command(action))
+                .map(action -> step.text().isEmpty() ? command(action) : step.text() + joint(action) + command(action))
                 .orElse(step.text());
+    }
+
+    /** Options continue the clause. */
+    private static String joint(Action action) {
+        return action.kind() == ActionKind.REPEAT ? " " : ": ";
     }
 
     /** Returns the command for an action; for a repeated request, only the options to add. */
@@ -58,6 +63,7 @@ public final class RemedyText {
             case LIST_VMS -> "vm list";
             case LIST_VM_SETTINGS -> "vm set --help";
             case LIST_OPERATIONS -> "op list";
+            case LIST_RACKS -> "rack list";
             case LIST_RULES -> "rules list";
             case DISCOVER_VMS -> "vm discover";
             case VALIDATE -> "validate";

@@ -15,6 +15,7 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.Integration;
 import io.drover.model.settings.IntegrationType;
 import io.drover.model.settings.Integrations;
@@ -47,7 +48,7 @@ import java.util.function.UnaryOperator;
 public record IntegrationChanges(AgentConfig config, ClusterAccess cluster, IntegrationChecks checks, Workers workers)
         implements IntegrationCalls {
     private static final String UNCHANGED = "the settings are not changed";
-    private static final String LIST = "drover integration list";
+    private static final Remedy LIST = Remedy.of("drover integration list");
 
     private interface Change<T> {
         T apply(ClusterView view) throws IOException, InterruptedException;

@@ -38,6 +38,10 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.RoleStep;
 import io.drover.model.operation.StepState;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.BalanceMode;
 import io.drover.model.settings.ClusterSettings;
@@ -521,7 +525,11 @@ final class Samples {
                 Optional.of(AT.plusSeconds(2)),
                 Optional.of(AT.plusSeconds(3)),
                 "no memory",
-                "free some",
+                Remedy.later(
+                        "free some",
+                        Action.of(ActionKind.MIGRATE_VM, "SQL --old")
+                                .with(ActionOption.TO, "hv2")
+                                .setting("a", "b")),
                 Optional.of(new MigrationFigures(
                         Duration.ofMillis(37), Duration.ofSeconds(12), Duration.ofSeconds(11), 1L << 33)),
                 true,

@@ -107,8 +107,8 @@ public final class Failover {
         } else if (gone.contains(target) && note.isEmpty()) {
             String text = "node " + target + " is gone";
             round.put(
-                    vm.withLastMigration(MigrationResult.notMoved(
-                            migrating, MigrationResult.Outcome.LOST, text, "drover node show " + target, true)),
+                    vm.withLastMigration(
+                            MigrationResult.notMoved(migrating, MigrationResult.Outcome.LOST, text, "", true)),
                     Set.of(target),
                     Reason.of(Severity.WARNING, EventKind.MIGRATION, vm.id(), "does not arrive: " + text)
                             .in(migrating.operation()));

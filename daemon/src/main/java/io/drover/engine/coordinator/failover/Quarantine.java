@@ -88,6 +88,6 @@ public final class Quarantine {
                                 + Summaries.times(recent(record, view)) + " within "
                                 + policy.quarantineWindow().toMinutes()
                                 + " minutes (limit: " + policy.quarantineAfter()
-                                + "); 'drover node clear-quarantine " + record.id() + "' ends it"));
+                                + ")"));
     }
 }

@@ -43,8 +43,7 @@ public final class SafeMode {
                     round,
                     settings,
                     "safe mode: a share shows that quorum was forced on other hosts, which may be running"
-                            + " the VMs. Restore the network to them. Only if they are off for good, resume automatic failover"
-                            + " with 'drover failover resume'");
+                            + " the VMs. Restore the network to them. Only if they are off for good, resume automatic failover");
             return true;
         }
         // Nodes remember their first records for good. Once that loss is accepted, only a higher epoch is news.
@@ -56,8 +55,7 @@ public final class SafeMode {
         }
         String why = "safe mode: the records are older than what " + newer.get().node()
                 + " remembers, so the cluster database was lost or restored from an old backup, or a forced quorum"
-                + " lacks its last changes. VMs that are missing from it keep running. Add them again (drover"
-                + " restore, or drover vm add), then resume automatic failover with 'drover failover resume'";
+                + " lacks its last changes. VMs that are missing from it keep running. Restore a backup or add them again, then resume automatic failover";
         ClusterSettings next = view.vms().isEmpty() && view.unreadable().isEmpty() ? afresh(view, initial) : settings;
         enter(round, next, why);
         return true;

@@ -41,8 +41,7 @@ public final class HostFaults {
                             Severity.ERROR,
                             EventKind.HARDWARE_FAULT,
                             node.id(),
-                            "has a hardware fault: " + probe.evidence()
-                                    + "; after the repair: drover node clear-faults " + node.id()));
+                            "has a hardware fault: " + probe.evidence()));
         } else if (!probe.isLasting()
                 && probe.isChecked()
                 && known.filter(HostFault::isCleared).isPresent()) {

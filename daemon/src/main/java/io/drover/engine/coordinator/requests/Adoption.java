@@ -5,6 +5,10 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.HostedVm;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.ByteCount;
@@ -71,7 +75,7 @@ public final class Adoption {
                             asked.name(),
                             ErrorKind.REFUSED,
                             "on " + named.get(0).node() + ", " + named.get(0).obstacle(),
-                            "drover vm discover");
+                            Remedy.of(ActionKind.DISCOVER_VMS));
         }
         String node = asked.node().map(NodeId::value).orElse("");
         Predicate<Copy> isOnNode = copy -> copy.node().value().equalsIgnoreCase(node);
@@ -93,7 +97,8 @@ public final class Adoption {
                     asked.name(),
                     ErrorKind.REFUSED,
                     "several VMs have this name: " + copies,
-                    "choose one with --node or --hypervisor-id");
+                    Remedy.of("choose one with", Action.repeat(ActionOption.NODE))
+                            .or(Remedy.of(Action.repeat(ActionOption.HYPERVISOR_ID))));
         }
         Copy copy = meant.get(0);
         Outcome outcome = completed(asked, copy, featureLevel);
@@ -153,8 +158,10 @@ public final class Adoption {
                 found.computers().isEmpty() || silent.isEmpty() ? ErrorKind.USAGE : ErrorKind.REFUSED,
                 "no host has a VM of that name" + NearMiss.hint(asked.name(), found.names())
                         + (silent.isEmpty() ? "" : "; no answer from " + Summaries.names(silent)),
-                "drover vm discover",
-                "to register it from its files: add --hypervisor-id GUID and --memory SIZE");
+                Remedy.of(ActionKind.DISCOVER_VMS),
+                Remedy.of(
+                        "to register it from its files, add",
+                        Action.repeat(ActionOption.HYPERVISOR_ID).with(ActionOption.MEMORY)));
     }
 
     private static Outcome completed(AskedVm asked, Copy copy, int featureLevel) {
@@ -199,8 +206,8 @@ public final class Adoption {
                             asked.context(), valid, node, asked.desired().orElse(byDefault), asked.isConfirmedOff()),
                     notes);
         } catch (IllegalArgumentException e) {
-            return new Refused(RequestError.of(
-                    ErrorKind.USAGE, "the request is not accepted", String.valueOf(e.getMessage()), "drover --help"));
+            return new Refused(
+                    RequestError.of(ErrorKind.USAGE, "the request is not accepted", String.valueOf(e.getMessage())));
         }
     }
 
@@ -213,23 +220,26 @@ public final class Adoption {
                             asked.name(),
                             ErrorKind.REFUSED,
                             copy.obstacle() + ", and a VM can have only one manager",
-                            "to show it in the status: add --protection monitor-only",
-                            "to adopt the role while the VM runs: add --adopt");
+                            Remedy.of(
+                                    "to show it in the status, add",
+                                    Action.repeat(ActionOption.PROTECTION, "monitor-only")),
+                            Remedy.of("to adopt the role while the VM runs, add", Action.repeat(ActionOption.ADOPT)));
         }
         if (featureLevel < FeatureLevel.CARE) {
             return refused(
                     vm.name(),
                     ErrorKind.REFUSED,
                     "the cluster functional level is too low for adopting roles",
-                    "drover upgrade commit");
+                    Remedy.of(ActionKind.COMMIT_UPGRADE));
         }
         if (vm.role().isEmpty()) {
             return refused(
                     vm.name(),
                     ErrorKind.REFUSED,
                     "its Windows cluster does not say which role it is",
-                    "note its policies, see that its group holds nothing else, and remove it with: Get-ClusterGroup -VMId "
-                            + vm.hypervisorId() + " | Remove-ClusterGroup -RemoveResources");
+                    Remedy.of(
+                            "note its policies, see that its group holds nothing else, and remove it with: Get-ClusterGroup -VMId "
+                                    + vm.hypervisorId() + " | Remove-ClusterGroup -RemoveResources"));
         }
         return new AdoptRole(add, copy.node(), vm.role().get());
     }
@@ -239,10 +249,10 @@ public final class Adoption {
                 asked.name(),
                 ErrorKind.USAGE,
                 "memory of the VM is missing, and no host knows it",
-                "add --memory SIZE, such as 4GiB");
+                Remedy.of("give a size, such as 4GiB, with", Action.repeat(ActionOption.MEMORY)));
     }
 
-    private static Refused refused(String vm, ErrorKind kind, String why, String... remedies) {
-        return new Refused(RequestError.of(kind, "VM '" + vm + "' is not added", why, remedies));
+    private static Refused refused(String vm, ErrorKind kind, String why, Remedy best, Remedy... others) {
+        return new Refused(RequestError.of(kind, "VM '" + vm + "' is not added", why, best, others));
     }
 }

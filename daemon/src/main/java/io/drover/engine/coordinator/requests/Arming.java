@@ -12,6 +12,8 @@ import io.drover.model.operation.Operation;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.settings.LeaseTerms;
@@ -110,8 +112,7 @@ public final class Arming {
                     request.context(),
                     policy,
                     Severity.WARNING,
-                    "stays in safe mode, with automatic failover suspended, until you run 'drover restore'"
-                            + " or 'drover failover resume'"
+                    "stays in safe mode, with automatic failover suspended, until a backup is restored or automatic failover is resumed"
                             + Verdicts.because(request.context()));
         }
         Optional<Instant> until = length.map(view.now()::plus);
@@ -138,7 +139,7 @@ public final class Arming {
                     RefusalCode.ALREADY_ARMED,
                     "nothing is changed",
                     "automatic failover is already enabled",
-                    "drover status");
+                    Remedy.of(ActionKind.SHOW_STATUS));
         }
         FailoverPolicy next = view.settings()
                 .failover()

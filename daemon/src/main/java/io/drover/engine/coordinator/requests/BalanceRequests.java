@@ -8,6 +8,9 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.Purpose;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.BalanceMode;
 import java.util.Optional;
 
@@ -18,7 +21,8 @@ final class BalanceRequests {
     static Verdict balance(ClusterView view, Request.Balance request) {
         String what = "the cluster is not balanced";
         if (view.settings().placement().balance() == BalanceMode.OFF) {
-            return Verdicts.refused(what, "placement.balance is off", "drover config set placement.balance=manual");
+            return Verdicts.refused(
+                    what, "placement.balance is off", Remedy.of(Action.set("placement.balance", "manual")));
         }
         if (NodeStates.isSettling(view)) {
             return Verdicts.refused(
@@ -34,7 +38,10 @@ final class BalanceRequests {
             return Verdicts.refused(
                     what,
                     "operation " + busy.get().id() + " moves VMs, so memory use is about to change",
-                    "wait for it to finish: drover op watch " + busy.get().id());
+                    Remedy.of(
+                            "wait for it to finish",
+                            ActionKind.WATCH_OPERATION,
+                            busy.get().id()));
         }
         Plan plan = BalancePlanner.plan(round);
         Request.Context context = request.context();

@@ -10,6 +10,8 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.MoveKind;
 import java.util.Optional;
 
@@ -27,7 +29,7 @@ final class CancelRequests {
             return Verdicts.refused(
                     "nothing is cancelled",
                     "VM '" + request.vm() + "' is not being moved, started or stopped",
-                    "drover vm show " + request.vm().argument());
+                    Remedy.of(ActionKind.SHOW_VM, request.vm()));
         }
         Operation operation = found.get();
         Optional<Verdict> refusal = refusal(operation, request);
@@ -52,7 +54,7 @@ final class CancelRequests {
             return Optional.of(Verdicts.refused(
                     what,
                     "a failover to a replica is not undone",
-                    "to keep it off: drover vm stop " + request.vm().argument()));
+                    Remedy.of("to keep it off", ActionKind.STOP_VM, request.vm())));
         }
         OperationStep step = operation.step(request.vm()).orElseThrow();
         if (operation.vm().isPresent() || (step.state() == StepState.RUNNING && step.kind() == MoveKind.LIVE)) {
@@ -63,7 +65,7 @@ final class CancelRequests {
                 step.state() == StepState.RUNNING
                         ? "it is being stopped to be started on another node"
                         : "its move has not begun",
-                "drover op cancel " + operation.id()));
+                Remedy.of(ActionKind.CANCEL_OPERATION, operation.id())));
     }
 
     /** Refuses to cancel a start or stop: it changes the desired state, so the opposite request undoes it. */
@@ -72,7 +74,9 @@ final class CancelRequests {
         return Verdicts.refused(
                 what,
                 "operation " + operation.id() + (starts ? " starts" : " stops") + " it; only moves can be cancelled",
-                "drover vm " + (starts ? "stop " : "start ") + operation.vm().orElseThrow());
+                Remedy.of(
+                        starts ? ActionKind.STOP_VM : ActionKind.START_VM,
+                        operation.vm().orElseThrow()));
     }
 
     /** Cancels only this attempt. The node operation continues with another target. */
@@ -89,7 +93,7 @@ final class CancelRequests {
             return Verdicts.refused(
                     "operation " + operation.id() + " is not cancelled",
                     "it has ended: " + operation.message(),
-                    "drover op show " + operation.id());
+                    Remedy.of(ActionKind.SHOW_OPERATION, operation.id()));
         }
         if (operation.vm().isPresent()
                 && (operation.kind() == OperationKind.START || operation.kind() == OperationKind.STOP)) {

@@ -9,6 +9,8 @@ import io.drover.model.VmId;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.FoundVm;
 import io.drover.model.report.HostedVm;
 import io.drover.model.text.NameMatch;
@@ -49,7 +51,7 @@ public final class Discoveries {
                         ErrorKind.USAGE,
                         "unknown node '" + Printable.line(name) + "'",
                         "no node of that name runs VMs" + NearMiss.hint(name, names),
-                        "drover node list")))));
+                        Remedy.of(ActionKind.LIST_NODES))))));
     }
 
     /** Judges the hosts' VMs, and sorts them by node and name. */

@@ -5,6 +5,8 @@ import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.maintenance.PatchGuard;
 import io.drover.model.NodeId;
 import io.drover.model.maintenance.Maintenance;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +22,7 @@ final class FailedHosts {
                         .map(node -> Verdicts.refused(
                                 what,
                                 node + " failed in the previous rolling update, and is still out of service",
-                                "fix the host, then: drover node resume " + node))
+                                Remedy.of("fix the host, then", ActionKind.RESUME_NODE, node)))
                         .or(() -> guard(view).ofRequest(hosts).map(suspect -> refused(what, suspect)));
     }
 

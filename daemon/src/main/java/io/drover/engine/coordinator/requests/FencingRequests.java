@@ -19,6 +19,10 @@ import io.drover.model.node.NodeRecordBuilder;
 import io.drover.model.node.ProofKind;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.IntegrationType;
 import io.drover.model.text.Summaries;
 import java.time.Duration;
@@ -59,10 +63,12 @@ final class FencingRequests {
 
     private static Optional<Verdict> settled(NodeRecord record, String what) {
         if (record.incarnation() == 0) {
-            return Optional.of(Verdicts.refused(what, "it has never joined", "drover node remove " + record.id()));
+            return Optional.of(
+                    Verdicts.refused(what, "it has never joined", Remedy.of(ActionKind.REMOVE_NODE, record.id())));
         } else if (NodeStates.isGone(record)) {
             String how = record.fencing() == FencingState.LEFT ? "it has left" : "it is fenced: ";
-            return Optional.of(Verdicts.refused(what, how + record.fencingProof(), "drover node show " + record.id()));
+            return Optional.of(
+                    Verdicts.refused(what, how + record.fencingProof(), Remedy.of(ActionKind.SHOW_NODE, record.id())));
         }
         return Optional.empty();
     }
@@ -73,21 +79,23 @@ final class FencingRequests {
             return Optional.of(Verdicts.refused(
                     what,
                     "it is being fenced already: " + NodeStates.fencingProgress(node, view),
-                    "drover node show " + id));
+                    Remedy.of(ActionKind.SHOW_NODE, id)));
         } else if (isCoordinator(view, id) && !hasSuccessor(view)) {
             return Optional.of(Verdicts.refused(
-                    what, "it is the coordinator, and no other host could take that over", "drover node list"));
+                    what,
+                    "it is the coordinator, and no other host could take that over",
+                    Remedy.of(ActionKind.LIST_NODES)));
         } else if (node.record().witness()) {
             return Optional.of(
-                    Verdicts.refused(what, "it is a witness and runs no VMs", "drover quorum remove-voter " + id));
+                    Verdicts.refused(what, "it is a witness and runs no VMs", Remedy.of(ActionKind.REMOVE_VOTER, id)));
         }
         boolean lives = NodeStates.isHeard(node, view.now());
         return lives && !mayHaveDevice(view, id)
                 ? Optional.of(Verdicts.refused(
                         what,
                         "it is reachable and has no fencing device, so it would rejoin at once",
-                        "drover node drain " + id,
-                        "switch the host off, then ask again"))
+                        Remedy.of(ActionKind.DRAIN_NODE, id),
+                        Remedy.of("switch the host off, then ask again")))
                 : Optional.empty();
     }
 
@@ -161,7 +169,7 @@ final class FencingRequests {
                     ErrorKind.USAGE,
                     what,
                     "no reason is given (expected: how you made sure that it is off)",
-                    "drover node confirm-dead " + id + " --reason TEXT")));
+                    Remedy.of(ActionKind.CONFIRM_DEAD, id))));
         }
         Duration lease = view.settings().lease().duration();
         Duration age = Duration.between(SignsOfLife.lastOrKnown(node, view), view.now());
@@ -173,14 +181,17 @@ final class FencingRequests {
             return Optional.of(Verdicts.refused(
                     what,
                     sign + Suspicion.seconds(age) + " ago",
-                    "switch it off, and ask again after " + lease.toSeconds() + " s",
-                    "drover node fence " + id));
+                    Remedy.of("switch it off, and ask again after " + lease.toSeconds() + " s"),
+                    Remedy.of(ActionKind.FENCE_NODE, id)));
         }
         if (request.force()) {
             return Optional.empty();
         }
         return doubt(view, node)
-                .map(why -> Verdicts.refused(what, why, "make sure again that it is off, and add --force"));
+                .map(why -> Verdicts.refused(
+                        what,
+                        why,
+                        Remedy.of("make sure again that it is off, and add", Action.repeat(ActionOption.FORCE))));
     }
 
     /** Returns why the coordinator cannot verify that the node shows no sign of life. */
@@ -208,7 +219,7 @@ final class FencingRequests {
                     "node '" + record.id() + "' is not taken out of quarantine",
                     "it is not quarantined; it failed "
                             + Summaries.times(record.departures().size()) + " recently",
-                    "drover node show " + record.id());
+                    Remedy.of(ActionKind.SHOW_NODE, record.id()));
         }
         return Verdicts.put(
                 view,

@@ -16,6 +16,8 @@ import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.operation.Operation;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.windows.RoleState;
@@ -88,7 +90,7 @@ public final class HostTurns {
                 new UpdatedHost(view, host).turn().isPresent() && !host.record().isPausedByUpdate();
         return isOutOfTurn || isOverridden
                 ? Optional.of(Verdicts.refused(
-                        what, "the rolling update no longer works on it", "drover rolling-update status"))
+                        what, "the rolling update no longer works on it", Remedy.of(ActionKind.SHOW_UPDATE)))
                 : Optional.empty();
     }
 

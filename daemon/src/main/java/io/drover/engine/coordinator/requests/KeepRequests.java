@@ -10,6 +10,8 @@ import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.CopyReport;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.OtherCopy;
@@ -36,10 +38,7 @@ final class KeepRequests {
         }
         String what = "VM '" + vm.id() + "' is not kept on " + node;
         if (vm.conflictingHosts().isEmpty() && vm.otherCopies().stream().noneMatch(OtherCopy::isRejected)) {
-            return Verdicts.refused(
-                    what,
-                    "it has no conflicting copy",
-                    "drover vm show " + vm.id().argument());
+            return Verdicts.refused(what, "it has no conflicting copy", Remedy.of(ActionKind.SHOW_VM, vm.id()));
         }
         return isCopy ? keepCopy(view, vm, request, what) : keepOriginal(view, vm, request, what);
     }
@@ -77,8 +76,7 @@ final class KeepRequests {
             return Verdicts.refused(
                     what,
                     "the original is being moved",
-                    "wait for the move, or cancel it with 'drover vm cancel "
-                            + vm.id().argument() + "'");
+                    Remedy.of("wait for the move").or(Remedy.of("cancel it", ActionKind.CANCEL_MOVE, vm.id())));
         }
         Round round = new Round(view);
         VmRecord next = CopyChoices.replacedByCopy(view, vm, request.node());

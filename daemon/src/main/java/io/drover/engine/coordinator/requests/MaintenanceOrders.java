@@ -19,6 +19,10 @@ import io.drover.model.node.NodeState;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.MaintenancePolicy;
@@ -133,8 +137,8 @@ public final class MaintenanceOrders {
                             .map(at -> "another rolling update is planned for " + at.truncatedTo(ChronoUnit.SECONDS))
                             .orElse("the previous rolling update has not ended: "
                                     + last.run().counts()),
-                    "drover rolling-update status",
-                    "to end it: drover rolling-update cancel"));
+                    Remedy.of(ActionKind.SHOW_UPDATE),
+                    Remedy.of("to end it", ActionKind.CANCEL_UPDATE)));
         }
         return Optional.empty();
     }
@@ -161,14 +165,19 @@ public final class MaintenanceOrders {
         List<NodeId> up = inService(view);
         if (up.size() < 2) {
             return Optional.of(Verdicts.refused(
-                    NOT_BEGUN, "fewer than two hosts are up, so VMs have nowhere to go", "drover status"));
+                    NOT_BEGUN,
+                    "fewer than two hosts are up, so VMs have nowhere to go",
+                    Remedy.of(ActionKind.SHOW_STATUS)));
         }
         return hosts.stream()
                 .filter(node -> !up.contains(node))
                 .findFirst()
                 .map(node -> view.node(node).isEmpty()
                         ? Verdicts.unknownNode(view, node)
-                        : Verdicts.refused(NOT_BEGUN, node + " is not a host that is in service", "drover node list"));
+                        : Verdicts.refused(
+                                NOT_BEGUN,
+                                node + " is not a host that is in service",
+                                Remedy.of(ActionKind.LIST_NODES)));
     }
 
     private static Optional<Verdict> unlessAble(ClusterView view, String what, List<NodeId> hosts) {
@@ -177,9 +186,10 @@ public final class MaintenanceOrders {
                     RefusalCode.FEATURE_LEVEL,
                     what,
                     "the cluster functional level is too low for the cluster to orchestrate a rolling update",
-                    "once all nodes run this version: drover upgrade commit"));
+                    Remedy.later("once all nodes run this version", Action.of(ActionKind.COMMIT_UPGRADE))));
         } else if (!view.settings().failover().isArmed(view.now())) {
-            return Optional.of(Verdicts.refused(what, "automatic failover is suspended", "drover failover resume"));
+            return Optional.of(
+                    Verdicts.refused(what, "automatic failover is suspended", Remedy.of(ActionKind.RESUME_FAILOVER)));
         }
         List<NodeId> unable = hosts.stream()
                 .filter(node ->
@@ -190,8 +200,8 @@ public final class MaintenanceOrders {
                 : Optional.of(Verdicts.refused(
                         what,
                         "no update command is configured on " + Summaries.names(unable),
-                        "on Windows: Install-Drover.ps1 -WindowsUpdate; on Linux: drover-update --enable",
-                        "or supply your own command: drover rolling-update run --command C"));
+                        Remedy.of("on Windows: Install-Drover.ps1 -WindowsUpdate; on Linux: drover-update --enable"),
+                        Remedy.of("or supply your own command", ActionKind.RUN_UPDATE)));
     }
 
     static Verdict resume(ClusterView view, Request.ResumeMaintenance request) {
@@ -200,14 +210,14 @@ public final class MaintenanceOrders {
         Maintenance run = last.run();
         Optional<MaintenanceOrder> open = view.settings().openOrder();
         if (run.pending().isEmpty()) {
-            return Verdicts.refused(what, "no rolling update is in progress", "drover rolling-update status");
+            return Verdicts.refused(what, "no rolling update is in progress", Remedy.of(ActionKind.SHOW_UPDATE));
         } else if (open.isPresent()) {
             return run.isPaused() ? taken(view, request.context(), run, open.get(), "continues") : unchanged(view);
         } else if (!run.runner().isEmpty() && !last.isRunnerSilent() && !request.force()) {
             return Verdicts.refused(
                     what,
                     "the rolling update is orchestrated by " + run.runner(),
-                    "if that process has ended, add --force");
+                    Remedy.of("if that process has ended, add", Action.repeat(ActionOption.FORCE)));
         }
         MaintenancePolicy usual = view.settings().maintenance();
         Optional<MaintenanceOrder> former = last.lead().order();

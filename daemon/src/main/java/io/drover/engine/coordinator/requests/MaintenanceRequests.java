@@ -11,6 +11,8 @@ import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.MaintenanceLead;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.text.Summaries;
 import java.util.Locale;
@@ -31,7 +33,7 @@ final class MaintenanceRequests {
         Maintenance next = request.next().withChangedAt(stored.flatMap(Maintenance::changedAt));
         boolean isRepeated = stored.equals(Optional.of(next));
         if (!isRepeated && next.revision() != stored.map(Maintenance::revision).orElse(0L) + 1) {
-            return Verdicts.refused(what, "somebody else has just changed it", "drover rolling-update status");
+            return Verdicts.refused(what, "somebody else has just changed it", Remedy.of(ActionKind.SHOW_UPDATE));
         }
         if (next.pending().size() + next.done().size() + next.failed().size() > Limits.NODES
                 || Stream.concat(
@@ -48,7 +50,7 @@ final class MaintenanceRequests {
             return Verdicts.refused(
                     what,
                     "the cluster may still be running the update command on its current host",
-                    "stop it after that host, and then resume it: drover rolling-update pause");
+                    Remedy.of("stop it after that host, and then resume it", ActionKind.PAUSE_UPDATE));
         }
         Optional<Verdict> failedHost = FailedHosts.unlessStorable(view, what, next);
         if (failedHost.isPresent()) {
@@ -56,7 +58,7 @@ final class MaintenanceRequests {
         }
         Optional<String> objection = HostTurns.objectionToReboot(view, next);
         if (objection.isPresent()) {
-            return Verdicts.refused("the reboot is not ordered", objection.get(), "drover rolling-update status");
+            return Verdicts.refused("the reboot is not ordered", objection.get(), Remedy.of(ActionKind.SHOW_UPDATE));
         }
         Round round = new Round(view);
         if (!isRepeated) {

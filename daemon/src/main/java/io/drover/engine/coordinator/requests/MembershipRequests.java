@@ -18,6 +18,10 @@ import io.drover.model.node.NodeState;
 import io.drover.model.node.VoterSet;
 import io.drover.model.operation.Operation;
 import io.drover.model.problem.RefusalCode;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.IntegrationType;
 import io.drover.model.settings.Integrations;
 import io.drover.model.text.Summaries;
@@ -75,8 +79,8 @@ final class MembershipRequests {
             return Optional.of(Verdicts.refused(
                     what,
                     "it is not down",
-                    "drain it, shut its host or its agent down, and ask again",
-                    "drover node confirm-dead " + id + " --reason TEXT, if it is permanently off"));
+                    Remedy.of("drain it, shut its host or its agent down, and ask again"),
+                    Remedy.later("if it is permanently off", Action.of(ActionKind.CONFIRM_DEAD, id))));
         }
         List<VmId> owned = view.vms().on(id).stream().map(VmRecord::id).toList();
         if (!owned.isEmpty()) {
@@ -84,7 +88,7 @@ final class MembershipRequests {
                     what, "it still owns VMs: " + Summaries.names(owned), howToRelease(view, node.record())));
         }
         if (view.voters().members().contains(id)) {
-            return Optional.of(Verdicts.refused(what, "it is a voter", "drover quorum remove-voter " + id));
+            return Optional.of(Verdicts.refused(what, "it is a voter", Remedy.of(ActionKind.REMOVE_VOTER, id)));
         }
         return view.operations().values().stream()
                 .filter(operation ->
@@ -92,20 +96,24 @@ final class MembershipRequests {
                 .map(Operation::id)
                 .findFirst()
                 .map(operation -> Verdicts.refused(
-                        what, "operation " + operation + " is working on it", "drover op cancel " + operation));
+                        what,
+                        "operation " + operation + " is working on it",
+                        Remedy.of(ActionKind.CANCEL_OPERATION, operation)));
     }
 
-    private static String[] howToRelease(ClusterView view, NodeRecord node) {
-        List<String> steps = new ArrayList<>();
+    private static Remedy howToRelease(ClusterView view, NodeRecord node) {
+        List<Remedy> steps = new ArrayList<>();
         if (!node.isConfirmedOff()) {
-            steps.add("make sure that the host is off and stays off, then: drover node confirm-dead " + node.id()
-                    + " --reason TEXT");
+            steps.add(Remedy.of(
+                    "make sure that the host is off and stays off, then", ActionKind.CONFIRM_DEAD, node.id()));
         }
         if (!view.settings().failover().isArmed(view.now())) {
-            steps.add("no VMs are released while automatic failover is suspended; resume it: drover failover resume");
+            steps.add(Remedy.of(
+                    "no VMs are released while automatic failover is suspended; resume it",
+                    ActionKind.RESUME_FAILOVER));
         }
-        steps.add("repeat this once the VMs are released, which takes a few seconds");
-        return steps.toArray(String[]::new);
+        steps.add(Remedy.of("repeat this once the VMs are released, which takes a few seconds"));
+        return steps.stream().reduce(Remedy.NONE, Remedy::and);
     }
 
     /** Only the node's record keeps these guests from being added and started on another host. */
@@ -117,8 +125,9 @@ final class MembershipRequests {
                         what,
                         "it may still run VMs that are not clustered, which could then be started twice: "
                                 + Summaries.all(guests),
-                        "switch its host off, or never add those guests; then: drover node remove " + node.id()
-                                + " --force"));
+                        Remedy.of(
+                                "switch its host off, or never add those guests; then",
+                                Action.of(ActionKind.REMOVE_NODE, node.id()).with(ActionOption.FORCE))));
     }
 
     static Verdict addVoter(ClusterView view, Request.AddVoter request) {
@@ -132,17 +141,19 @@ final class MembershipRequests {
             String why = view.voters().members().contains(record.id())
                     ? "it is already a voter"
                     : "it is about to become a voter";
-            return Verdicts.refused(what, why, "drover quorum show");
+            return Verdicts.refused(what, why, Remedy.of(ActionKind.SHOW_QUORUM));
         }
         if (VoterChoice.wanted(view) >= VoterSet.MOST) {
             return Verdicts.refused(
                     what,
                     VoterSet.MOST + " nodes are configured to vote already, which is the limit",
-                    "drover quorum remove-voter NODE, then ask again");
+                    Remedy.of("first remove another", ActionKind.REMOVE_VOTER));
         }
         if (!VoterChoice.isAlive(record.id(), view)) {
             return Verdicts.refused(
-                    what, "it is unresponsive, so its vote would weaken the quorum", "drover node show " + record.id());
+                    what,
+                    "it is unresponsive, so its vote would weaken the quorum",
+                    Remedy.of(ActionKind.SHOW_NODE, record.id()));
         }
         return Verdicts.put(
                 view,
@@ -166,12 +177,12 @@ final class MembershipRequests {
         if (!record.voter()) {
             String why = isMember ? "it does so in the place of another, until that one is back" : "it is not a voter";
             return isMember
-                    ? Verdicts.refused(RefusalCode.NOT_A_VOTER, what, why, "drover quorum show")
+                    ? Verdicts.refused(RefusalCode.NOT_A_VOTER, what, why, Remedy.of(ActionKind.SHOW_QUORUM))
                     : Verdicts.refused(
                             RefusalCode.NOT_A_VOTER,
                             "node '" + record.id() + "' is not removed from the voters",
                             why,
-                            "drover quorum show");
+                            Remedy.of(ActionKind.SHOW_QUORUM));
         }
         Optional<String> loss = isMember ? loss(view, record.id()) : Optional.empty();
         boolean isLast = VoterChoice.wanted(view) == 1;
@@ -179,7 +190,7 @@ final class MembershipRequests {
             return Verdicts.refused(
                     what,
                     isLast ? "it is the only configured voter" : loss.get(),
-                    "first add a node that is up: drover quorum add-voter NODE");
+                    Remedy.of("first add a node that is up", ActionKind.ADD_VOTER));
         }
         return Verdicts.put(
                 view,

@@ -19,6 +19,11 @@ import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.problem.ReplicaObstacles;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MobilityLimit;
@@ -68,7 +73,8 @@ final class MigrateRequests {
             String whose = held.equals(vm.id()) ? "" : "for " + held + ", which moves with it: ";
             Verdict blocked = steps.stream().anyMatch(OperationStep::isPlannedFailover)
                     ? Verdicts.refused(what(vm), whose + first.why(), first.remedy())
-                    : Verdicts.refused(what(vm), whose + first.why(), "choose another target", first.remedy());
+                    : Verdicts.refused(
+                            what(vm), whose + first.why(), Remedy.of("choose another target"), first.remedy());
             return Previews.showing(plan, blocked);
         }
         return begin(round, operation, plan);
@@ -171,7 +177,9 @@ final class MigrateRequests {
         }
         if (!request.storage().isEmpty() && request.kind() != MoveKind.LIVE) {
             return Optional.of(Verdicts.refused(
-                    what(vm), "storage migration requires a running VM", "omit --type, or use --type live"));
+                    what(vm),
+                    "storage migration requires a running VM",
+                    Remedy.of("use", Action.repeat(ActionOption.TYPE, "live"))));
         }
         boolean isOnQemu = Optional.ofNullable(view.nodes().get(placed.owner()))
                 .flatMap(NodeView::report)
@@ -226,9 +234,9 @@ final class MigrateRequests {
         return kind(request, vm) == MoveKind.LIVE && !spec.leavesLive();
     }
 
-    private static String remedy(ClusterView view, Request.MigrateVm request, VmRecord vm) {
+    private static Remedy remedy(ClusterView view, Request.MigrateVm request, VmRecord vm) {
         if (!(vm.phase() instanceof Phase.Placed placed)) {
-            return "drover vm show " + vm.id().argument();
+            return Remedy.of(ActionKind.SHOW_VM, vm.id());
         }
         Optional<NodeId> replicaHost = Replicas.of(view, vm).stream()
                 .map(replica -> replica.host().id())
@@ -236,24 +244,27 @@ final class MigrateRequests {
                 .findFirst();
         boolean isNotLive = isNotLive(request, vm) && !isPlannedFailover(view, request, vm);
         if (isNotLive && replicaHost.isPresent()) {
-            return "to restart it from its replica, without losing data: drover vm migrate "
-                    + vm.id().argument() + " --to " + replicaHost.get() + " --type restart";
+            return Remedy.of(
+                    "to restart it from its replica, without losing data",
+                    ReplicaObstacles.byPlannedFailover(vm.id(), replicaHost.get()));
         } else if (isNotLive) {
             return vm.spec()
                     .traits()
                     .pin()
                     .map(mobilityLimit -> mobilityLimit == MobilityLimit.LOCAL_FILES
-                            ? MobilityLimit.WITH_FILES
-                            : "change that in Hyper-V first")
-                    .orElse("move it with --type restart: it is stopped, and started on the other node");
+                            ? Obstacles.withFiles(vm.id())
+                            : Remedy.of("change that in Hyper-V first"))
+                    .orElse(Remedy.of(
+                            "to stop it, and start it on the other node, add",
+                            Action.repeat(ActionOption.TYPE, "restart")));
         }
         return new Round(view)
                 .operationOn(vm.id())
-                .map(busy -> "drover op watch " + busy.id())
+                .map(busy -> Remedy.of(ActionKind.WATCH_OPERATION, busy.id()))
                 .orElse(
                         vm.desired() == DesiredState.OFF
-                                ? "drover vm show " + vm.id().argument()
-                                : "drover node show " + placed.owner());
+                                ? Remedy.of(ActionKind.SHOW_VM, vm.id())
+                                : Remedy.of(ActionKind.SHOW_NODE, placed.owner()));
     }
 
     /** Refuses the group's move if this member cannot move. */
@@ -263,6 +274,6 @@ final class MigrateRequests {
                         "VM '" + request.vm() + "' is not migrated",
                         member.id() + " must stay on the same host as this VM, and cannot move: " + why,
                         remedy(view, request, member),
-                        "change the rules of the cluster"));
+                        Remedy.of("change the rules of the cluster")));
     }
 }

@@ -31,7 +31,7 @@ final class NewMachines {
                     .map(machine -> Verdicts.refused(
                             what,
                             "no node runs QEMU, and these hardware options apply only to QEMU",
-                            "leave out --machine, --processor, --firmware, --disk-bus and --mac"));
+                            "leave out the machine, processor, firmware, disk bus and MAC addresses"));
         }
         if (!needsMachine(vm)) {
             return Optional.empty();
@@ -39,8 +39,7 @@ final class NewMachines {
         if (view.settings().featureLevel() < FeatureLevel.MACHINES) {
             return Optional.of(Verdicts.levelTooLow(what, "would start it with different virtual hardware"));
         }
-        return mistake(view, vm)
-                .map(why -> new Verdict.Refused(RequestError.of(ErrorKind.USAGE, what, why, "drover vm add --help")));
+        return mistake(view, vm).map(why -> new Verdict.Refused(RequestError.of(ErrorKind.USAGE, what, why)));
     }
 
     private static Optional<String> mistake(ClusterView view, VmSpec vm) {

@@ -104,8 +104,8 @@ final class NodeRequests {
                 return Optional.of(Verdicts.unknownNode(view, target));
             }
             if (target.equals(request.node())) {
-                return Optional.of(
-                        Verdicts.refused(what, "its VMs cannot be sent to the node itself", "leave out --to"));
+                return Optional.of(Verdicts.refused(
+                        what, "its VMs cannot be sent to the node itself", "name another destination, or none"));
             }
         }
         if (node.record().witness()) {
@@ -117,14 +117,14 @@ final class NodeRequests {
                     what,
                     state == NodeState.DOWN ? "it is down" : "it is unresponsive, so its VMs cannot be live migrated",
                     Remedies.toOpen(node, view).orElseThrow(),
-                    "drover node show " + request.node()));
+                    Remedy.of(ActionKind.SHOW_NODE, request.node())));
         }
         Optional<Operation> running = drainOf(view, request.node());
         if (running.isPresent()) {
             return Optional.of(Verdicts.refused(
                     what,
                     "operation " + running.get().id() + " is already draining it",
-                    "drover op watch " + running.get().id()));
+                    Remedy.of(ActionKind.WATCH_OPERATION, running.get().id())));
         }
         boolean alone = view.nodes().values().stream()
                 .noneMatch(other -> !other.id().equals(request.node())
@@ -137,8 +137,8 @@ final class NodeRequests {
                             .filter(other -> !other.id().equals(node.id()))
                             .flatMap(other -> Remedies.toOpen(other, view).stream())
                             .findFirst()
-                            .orElse("add a node"),
-                    "to switch the whole cluster off: drover cluster stop"));
+                            .orElse(Remedy.of("add a node")),
+                    Remedy.of("to switch the whole cluster off", ActionKind.STOP_CLUSTER)));
         }
         return Optional.empty();
     }
@@ -159,8 +159,9 @@ final class NodeRequests {
         return Verdicts.refused(
                 what,
                 "it is a witness, which runs no VMs",
-                "stop it before work on its machine: nodes keep their leases as long as a majority of the voters runs",
-                "drover node show " + node);
+                Remedy.of(
+                        "stop it before work on its machine: nodes keep their leases as long as a majority of the voters runs"),
+                Remedy.of(ActionKind.SHOW_NODE, node));
     }
 
     private static boolean isAnotherJoining(ClusterView view, NodeId node) {
@@ -284,14 +285,12 @@ final class NodeRequests {
                 case IMMEDIATE -> "another operation has to end first";
             };
             notes.add("not returning: " + Summaries.names(live) + ", because " + why
-                    + "; to bring back the drained VMs: drover node resume " + node + " --failback immediate");
+                    + "; an immediate failback brings them back");
         }
         List<VmId> fixed = byLive.getOrDefault(false, List.of());
         if (!fixed.isEmpty()) {
             notes.add("not returning: " + Summaries.names(fixed)
-                    + ", which cannot be live migrated; to move with a restart: drover vm migrate "
-                    + fixed.get(0).argument()
-                    + " --to " + node + " --type restart");
+                    + ", which cannot be live migrated; a migration with a restart brings them back");
         }
         return notes;
     }
@@ -307,14 +306,15 @@ final class NodeRequests {
         }
         NodeState state = NodeStates.of(found.get(), view);
         if (state == NodeState.ISOLATED || state == NodeState.DOWN) {
-            return Verdicts.refused(what, "it is unresponsive", "drover node show " + request.node());
+            return Verdicts.refused(what, "it is unresponsive", Remedy.of(ActionKind.SHOW_NODE, request.node()));
         }
         boolean already = view.operations().values().stream()
                 .anyMatch(operation -> !operation.state().isFinal()
                         && operation.node().equals(Optional.of(request.node()))
                         && operation.kind() != OperationKind.RESUME);
         if (already) {
-            return Verdicts.refused(what, "it is already being drained or evacuated", "drover op list");
+            return Verdicts.refused(
+                    what, "it is already being drained or evacuated", Remedy.of(ActionKind.LIST_OPERATIONS));
         }
         Round round = new Round(view);
 
@@ -360,7 +360,7 @@ final class NodeRequests {
             return Verdicts.refused(
                     "nothing is cleared on node '" + node.id() + "'",
                     "it has no hardware fault",
-                    "drover node show " + node.id());
+                    Remedy.of(ActionKind.SHOW_NODE, node.id()));
         }
         String faults = node.openFaults().stream()
                 .map(fault -> fault.found().evidence())

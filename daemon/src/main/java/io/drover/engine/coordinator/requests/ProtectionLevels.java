@@ -3,6 +3,9 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Words;
 import io.drover.model.vm.MobilityLimit;
@@ -54,14 +57,16 @@ final class ProtectionLevels {
                     "its protection level can only be '" + Words.of(next.degree()) + "', because "
                             + mobilityLimit.text(),
                     mobilityLimit == MobilityLimit.ROLE
-                            ? "remove it from Drover, and add it with --adopt"
+                            ? "remove it from Drover, and add it again as a role to adopt"
                             : "change that in Hyper-V first"));
         }
         return new Round(view)
                 .operationOn(vm.id())
                 .filter(unused -> next.isWatched())
                 .map(busy -> Verdicts.refused(
-                        what, "operation " + busy.id() + " is working on it", "drover op watch " + busy.id()))
+                        what,
+                        "operation " + busy.id() + " is working on it",
+                        Remedy.of(ActionKind.WATCH_OPERATION, busy.id())))
                 .or(() -> unlessStorable(view, what, next));
     }
 
@@ -76,6 +81,6 @@ final class ProtectionLevels {
                         : Verdicts.refused(
                                 what,
                                 Obstacles.watched(vm.id()).why(),
-                                "drover vm set " + vm.id().argument() + " protection=migration-only"));
+                                Remedy.of(Action.setVm(vm.id(), "protection", "migration-only"))));
     }
 }

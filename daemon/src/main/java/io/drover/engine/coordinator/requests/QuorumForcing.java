@@ -17,6 +17,8 @@ import io.drover.model.event.Severity;
 import io.drover.model.node.LeaseState;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.GuestReport;
 import io.drover.model.settings.ForcedQuorum;
 import io.drover.model.vm.GuestState;
@@ -49,7 +51,7 @@ public final class QuorumForcing {
                     ErrorKind.USAGE,
                     NOT_FORCED,
                     "no reason is given (expected: how you made sure that the unresponsive hosts are off)",
-                    "drover quorum force --reason TEXT"));
+                    Remedy.of(ActionKind.FORCE_QUORUM)));
         }
         Optional<Verdict> refusal = refusal(view, request);
         if (refusal.isPresent()) {
@@ -101,8 +103,8 @@ public final class QuorumForcing {
     private static Optional<Verdict> refusal(ClusterView view, Request.ForceQuorum request) {
         if (hasMajority(view)) {
             return request.formerServers().isEmpty()
-                    ? Optional.of(
-                            Verdicts.refused(NOT_FORCED, "a majority of the voters answers", "drover quorum show"))
+                    ? Optional.of(Verdicts.refused(
+                            NOT_FORCED, "a majority of the voters answers", Remedy.of(ActionKind.SHOW_QUORUM)))
                     : Optional.empty();
         } else if (!view.unreadable().isEmpty()) {
             return Optional.of(

@@ -9,6 +9,8 @@ import io.drover.model.event.Severity;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.vm.VmRecord;
@@ -167,7 +169,7 @@ public final class References {
                                 ? "the cluster has no VMs"
                                 : "none of the cluster's " + view.vms().size() + " VMs has that name"
                                         + NearMiss.hint(name, vmNames(view)),
-                        "drover vm list")
+                        Remedy.of(ActionKind.LIST_VMS))
                 .coded(RefusalCode.NO_SUCH_VM);
     }
 

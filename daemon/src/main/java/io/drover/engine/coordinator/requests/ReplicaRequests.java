@@ -17,6 +17,8 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.MoveKind;
@@ -56,7 +58,9 @@ final class ReplicaRequests {
         List<VmRecord> vms = chosen(round.view(), request);
         if (vms.isEmpty()) {
             return Verdicts.refused(
-                    what, request.node().orElseThrow() + " has no VM that depends on a replica", "drover vm list");
+                    what,
+                    request.node().orElseThrow() + " has no VM that depends on a replica",
+                    Remedy.of(ActionKind.LIST_VMS));
         } else if (vms.size() > Limits.VMS_PER_NODE) {
             return Verdicts.refused(
                     what,
@@ -96,7 +100,7 @@ final class ReplicaRequests {
                 .map(other -> Verdicts.refused(
                         what,
                         "the " + other.kind().text() + " " + other.id() + " is still running",
-                        "drover op watch " + other.id()));
+                        Remedy.of(ActionKind.WATCH_OPERATION, other.id())));
     }
 
     private static Optional<Verdict> unlessAnyIsPossible(List<ReplicaRecovery> preview, String what) {
@@ -162,8 +166,8 @@ final class ReplicaRequests {
                         : step.to(preview.target().orElseThrow()));
     }
 
-    private static String remedy(Obstacle obstacle) {
-        return obstacle.remedy().isEmpty() ? "drover status" : obstacle.remedy();
+    private static Remedy remedy(Obstacle obstacle) {
+        return obstacle.remedy().orElse(Remedy.of(ActionKind.SHOW_STATUS));
     }
 
     /** Returns why a VM cannot be given {@code prepareReplica}, if it asks for that. */
@@ -177,7 +181,7 @@ final class ReplicaRequests {
                     what,
                     "a prepared VM needs a quorum to start after a boot, so the cluster needs " + VOTERS_TO_PREPARE
                             + " voters, and it has " + voters,
-                    "add a witness on any third machine: drover node token NAME"));
+                    Remedy.of("add a witness on any third machine", ActionKind.INVITE_NODE)));
         }
         return unlessStorable(view, what).or(() -> ProtectionLevels.unlessCaredFor(what, vm));
     }

@@ -6,6 +6,8 @@ import io.drover.model.VmId;
 import io.drover.model.maintenance.DrainPolicy;
 import io.drover.model.maintenance.Immovable;
 import io.drover.model.maintenance.Maintenance;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.vm.DesiredState;
@@ -179,13 +181,13 @@ public sealed interface Request {
      * @param change derives the new settings from the current ones; throws {@link IllegalArgumentException} if they are
      *     invalid
      * @param what describes the change
-     * @param remedy the command that helps if the change is invalid
+     * @param remedy what helps if the change is invalid
      */
-    record Configure(Context context, UnaryOperator<ClusterSettings> change, String what, String remedy)
+    record Configure(Context context, UnaryOperator<ClusterSettings> change, String what, Remedy remedy)
             implements Request {
         /** Creates a change of named settings. */
         public Configure(Context context, UnaryOperator<ClusterSettings> change, String what) {
-            this(context, change, what, "drover config get");
+            this(context, change, what, Remedy.of(ActionKind.SHOW_SETTINGS));
         }
     }
 

@@ -3,6 +3,10 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.VmId;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
@@ -28,12 +32,12 @@ final class Resizing {
             return Optional.empty();
         }
         String what = "VM '" + vm.id() + "' is not changed";
-        String name = vm.id().argument();
+        VmId name = vm.id();
         if (!vm.spec().hypervisorId().isEmpty() && next.memory() % HYPERV_STEP != 0) {
             return Optional.of(Verdicts.refused(
                     what,
                     "Hyper-V takes memory in steps of 2 MiB",
-                    "drover vm set " + name + " memory=" + 2 * (next.memory() / HYPERV_STEP + 1) + "MiB"));
+                    Remedy.of(Action.setVm(name, "memory", 2 * (next.memory() / HYPERV_STEP + 1) + "MiB"))));
         }
         boolean hasMemory = view.nodes().values().stream()
                 .flatMap(node -> node.guest(vm.id()).stream())
@@ -46,8 +50,8 @@ final class Resizing {
                 : Optional.of(Verdicts.refused(
                         what,
                         "memory and processors change only while it is off",
-                        "drover vm stop " + name + " --wait",
-                        "then repeat this, and start it again"));
+                        Remedy.of(ActionKind.STOP_VM, name),
+                        Remedy.of("then repeat this, and start it again")));
     }
 
     /** Says when an accepted size takes effect, to follow the list of changes. */

@@ -13,6 +13,10 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.problem.Obstacle;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Phase;
@@ -42,19 +46,17 @@ final class RestartRequests {
                         .map(other -> Verdicts.refused(
                                 what,
                                 "operation " + other.id() + " is working on it",
-                                "drover op watch " + other.id())))
+                                Remedy.of(ActionKind.WATCH_OPERATION, other.id()))))
                 .or(() -> unlessStoppable(view, what, vm))
                 .or(() -> unlessStartable(round, what, vm))
                 .orElseGet(() -> begin(round, vm, request.context()));
     }
 
     private static Optional<Verdict> unlessStoppable(ClusterView view, String what, VmRecord vm) {
-        String show = "drover vm show " + vm.id().argument();
+        Remedy show = Remedy.of(ActionKind.SHOW_VM, vm.id());
         if (vm.desired() == DesiredState.OFF || vm.failed() || vm.isKeptSaved()) {
-            return Optional.of(Verdicts.refused(
-                    what,
-                    "it is stopped, saved or failed",
-                    "drover vm start " + vm.id().argument()));
+            return Optional.of(
+                    Verdicts.refused(what, "it is stopped, saved or failed", Remedy.of(ActionKind.START_VM, vm.id())));
         }
         if (!(vm.phase() instanceof Phase.Placed placed)
                 || vm.stopRequest().isPresent()
@@ -65,7 +67,10 @@ final class RestartRequests {
         return Reports.guest(view, vm.id(), placed.owner())
                 .filter(guest -> guest.awaited().isWaiting())
                 .map(guest -> Verdicts.refused(
-                        what, "its host is busy with it: " + guest.waitsFor(), "try again afterwards", show));
+                        what,
+                        "its host is busy with it: " + guest.waitsFor(),
+                        Remedy.of("try again afterwards"),
+                        show));
     }
 
     /** A restart must not shut down a VM that would then stay off. */
@@ -79,9 +84,10 @@ final class RestartRequests {
                 .map(why -> Verdicts.refused(
                         what,
                         "it could not start again on " + host.id() + ", which " + why,
-                        "drover node show " + host.id(),
-                        "or restart it on another host: drover vm move "
-                                + vm.id().argument() + " --type restart"));
+                        Remedy.of(ActionKind.SHOW_NODE, host.id()),
+                        Remedy.of(
+                                "or restart it on another host",
+                                Action.of(ActionKind.MIGRATE_VM, vm.id()).with(ActionOption.TYPE, "restart"))));
     }
 
     private static Verdict begin(Round round, VmRecord vm, Request.Context context) {

@@ -8,6 +8,10 @@ import io.drover.model.NodeId;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmSpec;
@@ -38,11 +42,13 @@ public final class RoleAdoption {
         VmSpec vm = plan.add().request().spec();
         RoleRemoval removal = RoleRemoval.of(plan.role().name(), owners.resources());
         if (removal instanceof RoleRemoval.Refused refused) {
-            return refused(vm, refused.why(), refused.remedy());
+            return refused(vm, refused.why(), Remedy.of(refused.remedy()));
         }
         if (!vm.mayBe(((RoleRemoval.Allowed) removal).hypervisorId())) {
             return refused(
-                    vm, "the role '" + plan.role().name() + "' now contains a different VM", "drover vm discover");
+                    vm,
+                    "the role '" + plan.role().name() + "' now contains a different VM",
+                    Remedy.of(ActionKind.DISCOVER_VMS));
         }
         List<String> heirs = owners.possible().stream()
                 .filter(computer -> !computer.equalsIgnoreCase(vm.traits().host()))
@@ -62,8 +68,10 @@ public final class RoleAdoption {
                 .flatMap(why -> refused(
                         vm,
                         "its Windows cluster fails it over, and Drover would not: " + why,
-                        "fix that first",
-                        "to adopt it as migration only: add --protection migration-only"));
+                        Remedy.of("fix that first"),
+                        Remedy.of(
+                                "to adopt it as migration only, add",
+                                Action.repeat(ActionOption.PROTECTION, "migration-only"))));
     }
 
     private static Optional<String> noHeir(ClusterView view, VmSpec vm, List<String> heirs, Discovery found) {
@@ -89,7 +97,7 @@ public final class RoleAdoption {
                 : Optional.of(Obstacles.noQuorum(host).why());
     }
 
-    private static Optional<RequestError> refused(VmSpec vm, String why, String... remedies) {
-        return Optional.of(RequestError.of(ErrorKind.REFUSED, "VM '" + vm.id() + "' is not added", why, remedies));
+    private static Optional<RequestError> refused(VmSpec vm, String why, Remedy best, Remedy... others) {
+        return Optional.of(RequestError.of(ErrorKind.REFUSED, "VM '" + vm.id() + "' is not added", why, best, others));
     }
 }

@@ -14,6 +14,8 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.RoleStep;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.MoveKind;
@@ -38,8 +40,9 @@ final class RoleRequests {
                         "nothing is cancelled",
                         "VM '" + role.vm() + "' is a role, and only its Windows cluster can stop its migration",
                         RolePlans.operationOn(new Round(view), role)
-                                .map(operation -> "to ask for no further attempt: drover op cancel " + operation.id())
-                                .orElse("use Failover Cluster Manager")));
+                                .map(operation -> Remedy.of(
+                                        "to ask for no further attempt", ActionKind.CANCEL_OPERATION, operation.id()))
+                                .orElse(Remedy.of("use Failover Cluster Manager"))));
     }
 
     private static Optional<Role> named(ClusterView view, VmId typed) {
@@ -71,7 +74,7 @@ final class RoleRequests {
             return Verdicts.refused(
                     what,
                     "it is a role of a Windows cluster, which Drover only live migrates, and without its files",
-                    "leave out --type and the storage options, or use Failover Cluster Manager");
+                    "ask for a live migration without storage, or use Failover Cluster Manager");
         } else if (alike.size() > 1) {
             return Verdicts.refused(
                     what,
@@ -85,7 +88,7 @@ final class RoleRequests {
             return Verdicts.refused(
                     what,
                     "operation " + busy.get().id() + " is working on it",
-                    "drover op watch " + busy.get().id());
+                    Remedy.of(ActionKind.WATCH_OPERATION, busy.get().id()));
         }
         RoleStep step = RoleStep.queued(role.vm(), role.group(), source.get().id());
         RoleTargets targets = new RoleTargets(round, windows);

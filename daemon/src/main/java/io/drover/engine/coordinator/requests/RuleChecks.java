@@ -3,6 +3,8 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.placement.Affinity;
 import io.drover.model.VmId;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.Racks;
@@ -40,7 +42,8 @@ final class RuleChecks {
                                 .map(Affinity.Contradiction::text),
                         added.stream().flatMap(rule -> againstOwners(view, rule).stream()))
                 .findFirst()
-                .map(why -> Verdicts.refused(what, why, "change or remove one of the two", "drover rules list"));
+                .map(why -> Verdicts.refused(
+                        what, why, Remedy.of("change or remove one of the two"), Remedy.of(ActionKind.LIST_RULES)));
     }
 
     /** Describes two VMs that a rule keeps together although their possible owners have no place in common. */

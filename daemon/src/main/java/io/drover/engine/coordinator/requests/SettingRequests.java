@@ -13,6 +13,8 @@ import io.drover.model.event.Severity;
 import io.drover.model.node.FencingState;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
@@ -74,15 +76,16 @@ final class SettingRequests {
                         next.placement().racks().byNode().size(),
                         Limits.NODES));
         if (excess.isPresent()) {
-            return Verdicts.refused(what, excess.get(), "remove a rule first", "drover rules list");
+            return Verdicts.refused(
+                    what, excess.get(), Remedy.of("remove a rule first"), Remedy.of(ActionKind.LIST_RULES));
         }
         Optional<String> hindrance = hindrance(view, next);
         if (hindrance.isPresent()) {
             return Verdicts.refused(
                     what,
                     hindrance.get(),
-                    "ask again when all nodes are up or down, or set a longer lease",
-                    "drover status");
+                    Remedy.of("ask again when all nodes are up or down, or set a longer lease"),
+                    Remedy.of(ActionKind.SHOW_STATUS));
         }
         if (next.equals(view.settings())) {
             return new Verdict.Accepted(

@@ -9,6 +9,8 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.operation.Operation;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
@@ -58,8 +60,8 @@ public final class Upgrades {
             return Optional.of(Verdicts.refused(
                     REFUSED,
                     name + " does not report, so its version is unknown",
-                    "start its agent",
-                    "if it is permanently gone: drover node evict " + node.id()));
+                    Remedy.of("start its agent"),
+                    Remedy.of("if it is permanently gone", ActionKind.EVICT_NODE, node.id())));
         }
         NodeReport report = node.report().orElseThrow();
         if (report.abilities().featureLevel() < FeatureLevel.NEWEST) {
@@ -72,7 +74,7 @@ public final class Upgrades {
         // This is where a missing or outdated guard is reported.
         return report.health().closedFor().stream()
                 .findFirst()
-                .map(why -> Verdicts.refused(REFUSED, name + " " + why, "drover node show " + node.id()));
+                .map(why -> Verdicts.refused(REFUSED, name + " " + why, Remedy.of(ActionKind.SHOW_NODE, node.id())));
     }
 
     private static void raise(Round round, ClusterSettings settings, String actor) {

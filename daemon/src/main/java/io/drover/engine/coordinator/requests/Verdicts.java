@@ -15,6 +15,8 @@ import io.drover.model.operation.Operation;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.NearMiss;
@@ -55,7 +57,7 @@ final class Verdicts {
                         "there is no node '" + node + "'",
                         "the cluster's nodes are " + Summaries.all(view.nodes().keySet())
                                 + NearMiss.hint(node.value(), References.nodeNames(view)),
-                        "drover node list")
+                        Remedy.of(ActionKind.LIST_NODES))
                 .coded(RefusalCode.NO_SUCH_NODE));
     }
 
@@ -65,8 +67,8 @@ final class Verdicts {
                 RefusalCode.UNREADABLE_RECORD,
                 "cannot act on " + what,
                 ClusterView.TOO_OLD,
-                "upgrade Drover on all nodes",
-                "drover status");
+                Remedy.of("upgrade Drover on all nodes"),
+                Remedy.of(ActionKind.SHOW_STATUS));
     }
 
     static Verdict unknownVm(ClusterView view, VmId vm) {
@@ -89,8 +91,11 @@ final class Verdicts {
     /** Refuses a request while the cluster is stopped. */
     static Optional<Verdict> unlessRunning(ClusterView view, String what) {
         return view.clusterStop()
-                .map(stop ->
-                        refused(RefusalCode.CLUSTER_STOPPED, what, "the cluster is stopped", "drover cluster start"));
+                .map(stop -> refused(
+                        RefusalCode.CLUSTER_STOPPED,
+                        what,
+                        "the cluster is stopped",
+                        Remedy.of(ActionKind.START_CLUSTER)));
     }
 
     /**
@@ -99,14 +104,13 @@ final class Verdicts {
      * @param harm what older versions would do, such as "would start the VMs again"
      */
     static Verdict levelTooLow(String what, String harm, String... otherRemedies) {
-        String[] remedies = Stream.concat(
-                        Stream.of("once all nodes run this version: drover upgrade commit"), Stream.of(otherRemedies))
-                .toArray(String[]::new);
+
         return refused(
                 RefusalCode.FEATURE_LEVEL,
                 what,
                 "older versions of Drover " + harm + ", and the cluster functional level still allows those versions",
-                remedies);
+                Remedy.later("once all nodes run this version", Action.of(ActionKind.COMMIT_UPGRADE)),
+                Stream.of(otherRemedies).map(Remedy::of).toArray(Remedy[]::new));
     }
 
     /** Refuses to keep VMs off in a way that an older coordinator would undo. */
@@ -123,8 +127,8 @@ final class Verdicts {
                         RefusalCode.SPARE_ROOM,
                         what,
                         why,
-                        "stop another VM, add a node, or lower placement.spareHosts",
-                        "drover capacity"));
+                        Remedy.of("stop another VM, add a node, or lower placement.spareHosts"),
+                        Remedy.of(ActionKind.SHOW_CAPACITY)));
     }
 
     /** Refuses a VM that would wait for itself. */
@@ -146,7 +150,7 @@ final class Verdicts {
                         ErrorKind.USAGE,
                         "there is no operation '" + operation + "'",
                         "it never existed, or it ended too long ago",
-                        "drover op list")
+                        Remedy.of(ActionKind.LIST_OPERATIONS))
                 .coded(RefusalCode.NO_SUCH_OPERATION));
     }
 

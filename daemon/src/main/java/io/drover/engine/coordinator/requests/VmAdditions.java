@@ -22,6 +22,10 @@ import io.drover.model.node.FencingState;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.GuestReport;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
@@ -61,8 +65,10 @@ final class VmAdditions {
                         RefusalCode.VM_RUNS,
                         what,
                         "it is to be off, and runs on " + runs.node(),
-                        "shut it down there first",
-                        "or add it without --state off, and stop it with 'drover vm stop " + id.argument() + "'");
+                        Remedy.of("shut it down there first"),
+                        Remedy.of(
+                                "or add it as running, and stop it afterwards, with",
+                                Action.repeat(ActionOption.STATE, "running")));
             }
             // Without a record, a host cannot tell a restored copy from the VM that the request describes.
             Optional<NodeId> original = home(view, request.spec())
@@ -94,17 +100,18 @@ final class VmAdditions {
                     ErrorKind.USAGE,
                     what,
                     "no reason is given (expected: how you made sure that no host runs it)",
-                    "drover vm add " + id.argument() + " --confirmed-off --reason TEXT"));
+                    Remedy.of("give one with", Action.repeat(ActionOption.CONFIRMED_OFF))));
         } else if (found instanceof Whereabouts.RunsUnheld held) {
             return Verdicts.refused(what, found.text(), remedy(view, id, held.node()));
         } else if (found.isUnsure() && !isConfirmed) {
             return Verdicts.refused(
                     what,
                     found.text(),
-                    "try again once that node answers",
-                    "if you have made sure that no host runs it: drover vm add " + id.argument()
-                            + " --confirmed-off --reason TEXT",
-                    "if that node is off, for all its VMs at once: drover node confirm-dead NODE --reason TEXT");
+                    Remedy.of("try again once that node answers"),
+                    Remedy.of(
+                            "if you have made sure that no host runs it, add",
+                            Action.repeat(ActionOption.CONFIRMED_OFF)),
+                    Remedy.of("if that node is off, for all its VMs at once", ActionKind.CONFIRM_DEAD));
         }
         if (!id.isPlain()
                 && !isConfirmed
@@ -113,7 +120,7 @@ final class VmAdditions {
             return Verdicts.refused(
                     what,
                     "a node that may run it has not learned of the upgrade yet",
-                    "try again once 'drover status' shows all nodes as up");
+                    "try again once the status shows all nodes as up");
         }
         return addOff(view, request, what, isConfirmed);
     }
@@ -128,7 +135,7 @@ final class VmAdditions {
         String what = notAdded(id);
         return namesake(view, id)
                 .map(known -> Verdicts.refused(
-                        what, "the cluster has a VM of that name", "drover vm show " + known.argument()))
+                        what, "the cluster has a VM of that name", Remedy.of(ActionKind.SHOW_VM, known)))
                 .or(() -> view.vms()
                         .withIdentifier(request.spec().hypervisorId())
                         .map(twin -> Verdicts.refused(
@@ -225,7 +232,7 @@ final class VmAdditions {
                         .isPresent()
                 ? "resume it in the hypervisor of " + node
                         + ", or turn it off there if it may have run elsewhere since; then try again"
-                : "try again once 'drover status' shows " + node + " as up";
+                : "try again once the status shows " + node + " as up";
     }
 
     /** Adds a VM that no host is running. */
@@ -244,7 +251,9 @@ final class VmAdditions {
         }
         if (vm.spec().isWatched()) {
             return Verdicts.refused(
-                    what, "it is off, and the cluster starts no VM that it only monitors", "add it with --state off");
+                    what,
+                    "it is off, and the cluster starts no VM that it only monitors",
+                    Remedy.of("add it with", Action.repeat(ActionOption.STATE, "off")));
         }
         Optional<NodeId> wanted = request.node()
                 .or(() -> vm.phase().node().filter(unused -> !vm.spec().isProtected()));
@@ -259,7 +268,7 @@ final class VmAdditions {
                     what,
                     "no node can take it: " + nowhere.text(),
                     Remedies.of(view, vm.spec(), nowhere),
-                    "or add it with --state off");
+                    Remedy.of("or add it with", Action.repeat(ActionOption.STATE, "off")));
         }
         Choice.Chosen best = (Choice.Chosen) choice;
         Choice.Chosen chosen = wanted.isEmpty() ? SpareCapacity.sparing(round, vm, best) : best;

@@ -33,6 +33,8 @@ import io.drover.model.operation.Purpose;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
@@ -69,8 +71,8 @@ final class VmRequests {
                     "VM '" + request.vm() + "' is not removed",
                     busy.map(operation -> "operation " + operation.id() + " is working on it")
                             .orElse("it is moving to another node"),
-                    "wait for the move to finish, or cancel it with 'drover vm cancel "
-                            + request.vm().argument() + "'");
+                    Remedy.of("wait for the move to finish")
+                            .or(Remedy.of("cancel it", ActionKind.CANCEL_MOVE, request.vm())));
         }
         Optional<String> hindrance =
                 unsettled(view, found.get()).flatMap(owner -> hindrance(view, owner, request.vm()));
@@ -78,9 +80,8 @@ final class VmRequests {
             return Verdicts.refused(
                     "VM '" + request.vm() + "' is not removed",
                     hindrance.get(),
-                    "try again in a few seconds",
-                    "if it does not start: stop it with 'drover vm stop "
-                            + request.vm().argument() + "' first");
+                    Remedy.of("try again in a few seconds"),
+                    Remedy.of("if it does not start, stop it first", ActionKind.STOP_VM, request.vm()));
         }
         List<Proposal.Put> puts = new ArrayList<>(List.of(new Proposal.Put.ForgetVm(request.vm())));
         ofOwner(view, found.get()).ifPresent(puts::add);
@@ -161,7 +162,8 @@ final class VmRequests {
                 ProtectionLevels.unlessCaredFor(what, vm.spec()).or(() -> Verdicts.unlessRunning(view, what));
         if (vm.isParked()) {
             NodeId host = vm.phase().node().orElseThrow();
-            return Verdicts.refused(what, "the drain of " + host + " has saved it", "drover node resume " + host);
+            return Verdicts.refused(
+                    what, "the drain of " + host + " has saved it", Remedy.of(ActionKind.RESUME_NODE, host));
         }
         if (untouchable.isPresent()) {
             return untouchable.get();
@@ -172,9 +174,7 @@ final class VmRequests {
         }
         if (vm.replica().isFailoverPending()) {
             return Verdicts.refused(
-                    what,
-                    "it is " + Replicas.pendingFailover(view, vm),
-                    "drover vm show " + vm.id().argument());
+                    what, "it is " + Replicas.pendingFailover(view, vm), Remedy.of(ActionKind.SHOW_VM, vm.id()));
         }
         boolean isAtRest = vm.phase() instanceof Phase.Stopped
                 || vm.has(OutsideAct.Kind.SAVED)
@@ -203,7 +203,8 @@ final class VmRequests {
         if (vm.phase() instanceof Phase.Stopped stopped) {
             Whereabouts found = Whereabouts.of(view, vm.spec(), stopped.lastOwner());
             if (found.isUnsure()) {
-                return Verdicts.refused(what, found.text(), "try again in a few seconds", "drover node list");
+                return Verdicts.refused(
+                        what, found.text(), Remedy.of("try again in a few seconds"), Remedy.of(ActionKind.LIST_NODES));
             }
             Choice choice = place(round, wanted, stopped.lastOwner());
             if (found instanceof Whereabouts.Runs runs) {
@@ -247,13 +248,13 @@ final class VmRequests {
     /** Says why a start would change nothing for a VM that has an owner and should run already. */
     private static Verdict refuseOwned(ClusterView view, VmRecord vm, String what) {
         NodeId owner = vm.phase().node().orElseThrow();
-        String explain = "drover vm explain " + vm.id().argument();
+        Remedy explain = Remedy.of(ActionKind.EXPLAIN_VM, vm.id());
         if (view.node(owner).filter(node -> NodeStates.isInContact(node, view)).isEmpty()) {
             return Verdicts.refused(
                     what,
                     "its host " + owner + " does not answer, and still owns it",
                     explain,
-                    "drover node show " + owner);
+                    Remedy.of(ActionKind.SHOW_NODE, owner));
         }
         return Reports.guest(view, vm.id(), owner)
                 .filter(guest -> guest.state() == GuestState.PAUSED
@@ -264,10 +265,8 @@ final class VmRequests {
                         "it stays paused until " + owner
                                 + (guest.vitals() == Vitals.STALLED ? " reaches its storage" : " regains its lease"),
                         explain))
-                .orElseGet(() -> Verdicts.refused(
-                        what,
-                        "it runs or is being started",
-                        "drover vm show " + vm.id().argument()));
+                .orElseGet(() ->
+                        Verdicts.refused(what, "it runs or is being started", Remedy.of(ActionKind.SHOW_VM, vm.id())));
     }
 
     /** Chooses a node for a stopped VM: its last one, unless it prefers others or does not fit there. */
@@ -311,8 +310,8 @@ final class VmRequests {
             return Verdicts.refused(
                     what,
                     "it is moving from " + migrating.source() + " to " + migrating.target(),
-                    "wait for the move to finish, or cancel it with 'drover vm cancel "
-                            + vm.id().argument() + "'");
+                    Remedy.of("wait for the move to finish")
+                            .or(Remedy.of("cancel it", ActionKind.CANCEL_MOVE, vm.id())));
         }
         Set<NodeId> standsOn = Set.of();
         Optional<NodeView> savedOn = request.turnOff() ? savedWithoutOwner(view, vm) : Optional.empty();
@@ -325,8 +324,7 @@ final class VmRequests {
                 && vm.desired() == DesiredState.OFF
                 && !vm.has(OutsideAct.Kind.SHUT_DOWN)) {
             if (!(Whereabouts.of(view, vm.spec(), Optional.empty()) instanceof Whereabouts.Runs runs)) {
-                return Verdicts.refused(
-                        what, "it is off", "drover vm show " + vm.id().argument());
+                return Verdicts.refused(what, "it is off", Remedy.of(ActionKind.SHOW_VM, vm.id()));
             }
             // An operator started it there manually, or a start took effect long after it was requested.
             vm = Starts.ownedBy(vm, runs);

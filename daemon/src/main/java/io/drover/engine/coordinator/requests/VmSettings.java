@@ -11,6 +11,8 @@ import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.SettingDefinition;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
@@ -40,7 +42,7 @@ final class VmSettings {
                     ErrorKind.USAGE,
                     "VM '" + vm.id() + "' is not changed",
                     String.valueOf(e.getMessage()),
-                    "drover vm set --help"));
+                    Remedy.of(ActionKind.LIST_VM_SETTINGS)));
         }
         Optional<Verdict> refusal = Resizing.refusal(view, vm, next)
                 .or(() -> ProtectionLevels.refusal(view, vm, next))

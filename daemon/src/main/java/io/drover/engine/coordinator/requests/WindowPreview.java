@@ -67,7 +67,7 @@ final class WindowPreview {
                 .limit(DRAINS_MAX)
                 .flatMap(host -> obstacle(view, host).map(text -> warning(host, text)).stream());
         Stream<Reason> untried = hosts.size() > DRAINS_MAX
-                ? Stream.of(info("has checked the drains of " + DRAINS_MAX + " hosts; for all: drover validate"))
+                ? Stream.of(info("has checked the drains of " + DRAINS_MAX + " hosts; a validation checks all"))
                 : Stream.empty();
         return Stream.concat(refusal, Stream.concat(drains, untried));
     }

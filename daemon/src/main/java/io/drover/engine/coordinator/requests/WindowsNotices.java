@@ -4,6 +4,10 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.PartState;
 import io.drover.model.windows.WindowsPicture;
@@ -27,8 +31,8 @@ final class WindowsNotices {
                         .map(concern -> Verdicts.refused(
                                 what,
                                 concern.why(),
-                                "wait until the storage is whole: drover status",
-                                "to ask Windows anyway, add --force"));
+                                Remedy.of("wait until the storage is whole", ActionKind.SHOW_STATUS),
+                                Remedy.of("to ask Windows anyway, add", Action.repeat(ActionOption.FORCE))));
     }
 
     /** Adds the warnings about the whole Windows cluster to a drain's plan. */

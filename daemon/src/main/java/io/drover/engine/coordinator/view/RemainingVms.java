@@ -82,12 +82,10 @@ public final class RemainingVms {
                 .or(() -> HostSuitability.noOtherHost(view, spec, host))
                 .or(() -> spec.isWatched() ? Optional.of("Drover only monitors it") : Optional.empty());
         if (obstacle.isPresent()) {
-            return obstacle.get() + "; move or restore it yourself, or remove it from the cluster: drover vm remove "
-                    + vm.id().argument();
+            return obstacle.get() + "; move or restore it yourself, or remove it from the cluster";
         }
         return vm.desired() == DesiredState.RUNNING && spec.failsOver()
                 ? "it fails over as soon as another host can take it"
-                : "to run it on another host afterwards: drover vm start "
-                        + vm.id().argument();
+                : "you can start it on another host afterwards";
     }
 }

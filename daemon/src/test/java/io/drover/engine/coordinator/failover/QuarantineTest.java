@@ -36,8 +36,7 @@ class QuarantineTest {
         leave(cluster, "hv4", 1);
         assertThat(state(cluster, "hv4")).isEqualTo(NodeState.QUARANTINED);
         assertThat(cluster.told())
-                .contains("hv4 is quarantined for 120 minutes: it failed 3 times within 60 minutes (limit: 3);"
-                        + " 'drover node clear-quarantine hv4' ends it");
+                .contains("hv4 is quarantined for 120 minutes: it failed 3 times within 60 minutes (limit: 3)");
         ClusterView view = cluster.view();
         assertThat(NodeStates.closed(view.nodes().get(new NodeId("hv4")), view).orElseThrow())
                 .startsWith("is quarantined until 2030-01-01T02:");

@@ -11,6 +11,7 @@ import io.drover.model.report.ShareReach;
 import io.drover.model.vm.Need;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmTraits;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,8 @@ class DoubtsTest extends HealthFixture {
         cluster.ticks(2);
 
         assertThat(problems()).singleElement().asString().contains("/vms", "access is denied");
-        assertThat(failoverOf("a").obstacle().orElseThrow().remedy()).contains("agents' account");
+        assertThat(RemedyText.of(failoverOf("a").obstacle().orElseThrow().remedy()))
+                .contains("agents' account");
     }
 
     @Test

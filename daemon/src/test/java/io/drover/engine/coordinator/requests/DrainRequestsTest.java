@@ -62,10 +62,10 @@ class DrainRequestsTest {
                         .toList());
         assertThat(steps.stream()
                         .filter(step -> step.state() == StepState.FAILED)
-                        .map(step -> List.of(step.vm(), step.message(), step.remedy())))
+                        .map(step -> List.of(step.vm(), step.message(), RemedyText.of(step.remedy()))))
                 .hasSize(1)
                 .isEqualTo(plan.blocked().stream()
-                        .map(left -> List.of(left.vm().orElseThrow(), left.why(), left.remedy()))
+                        .map(left -> List.of(left.vm().orElseThrow(), left.why(), RemedyText.of(left.remedy())))
                         .toList());
     }
 

@@ -83,7 +83,7 @@ class EvictionTest {
                 .extracting(Reason::text)
                 .satisfiesExactly(
                         node -> assertThat(node).startsWith("is removed"),
-                        app -> assertThat(app).contains("own disks", "drover vm remove app"),
+                        app -> assertThat(app).contains("own disks", "remove it from the cluster"),
                         template -> assertThat(template).contains("not in the cluster"));
         assertThat(RemainingVms.hostOf(cluster.vm("app"), cluster.view())).isEmpty();
     }

@@ -14,6 +14,7 @@ import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.PlannedFailover.Stage;
 import io.drover.model.vm.ReplicationHealth;
 import io.drover.model.vm.ReplicationState;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -52,12 +53,13 @@ class PlannedFailoverRequestsTest {
     void aDrainNeedsTheSettingAndThenATestOfTheHosts() {
         assertThat(drainPreview().blocked())
                 .hasSize(2)
-                .allMatch(each -> each.remedy().contains("plannedFailover=true"));
+                .allMatch(each -> RemedyText.of(each.remedy()).contains("plannedFailover=true"));
 
         permitAll();
         assertThat(drainPreview().blocked())
                 .hasSize(2)
-                .allMatch(each -> each.remedy().equals("drover host test-failover hv1 hv2 --planned-failover"));
+                .allMatch(each ->
+                        RemedyText.of(each.remedy()).endsWith("drover host test-failover hv1 hv2 --planned-failover"));
 
         pair.rehearse();
         assertThat(drainPreview().moves())
@@ -67,8 +69,9 @@ class PlannedFailoverRequestsTest {
 
     @Test
     void aLiveMigrationToTheReplicaIsStillRefusedAndNamesTheAlternative() {
-        assertThat(cluster.refused(Requests.migrateTo("db", "hv2", MoveKind.LIVE))
-                        .toString())
+        assertThat(RemedyText.of(cluster.refused(Requests.migrateTo("db", "hv2", MoveKind.LIVE))
+                        .remedies()
+                        .get(0)))
                 .contains("drover vm migrate db --to hv2 --type restart");
     }
 

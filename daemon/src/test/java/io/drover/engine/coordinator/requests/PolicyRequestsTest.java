@@ -69,7 +69,7 @@ class PolicyRequestsTest {
         RequestError live = cluster.refused(Requests.migrateTo("vm3", "hv2"));
         assertThat(live.why()).isEqualTo("it cannot be live migrated");
         assertThat(RemedyText.of(live.remedies()))
-                .containsExactly("move it with --type restart: it is stopped, and started on the other node");
+                .containsExactly("to stop it, and start it on the other node, add --type restart");
         assertThat(cluster.operations()).isEmpty();
     }
 

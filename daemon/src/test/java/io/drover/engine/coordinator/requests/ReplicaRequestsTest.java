@@ -50,6 +50,7 @@ import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -275,7 +276,7 @@ class ReplicaRequestsTest {
     }
 
     private String adviceForDb() {
-        return preview().get(0).obstacles().get(0).remedy();
+        return RemedyText.of(preview().get(0).obstacles().get(0).remedy());
     }
 
     @ParameterizedTest
@@ -307,7 +308,7 @@ class ReplicaRequestsTest {
     @Test
     void aVmThatWorksIsSentToAPlannedFailover() {
         assertThat(obstacles()).containsOnly(ObstacleKind.NOT_CONFIRMED_OFF);
-        assertThat(adviceForDb()).endsWith("drover vm migrate db --to hv2");
+        assertThat(adviceForDb()).endsWith("drover vm migrate db --to hv2 --type restart");
     }
 
     @Test
@@ -357,13 +358,13 @@ class ReplicaRequestsTest {
     @Test
     void aFailoverByHandIsAdvisedOnlyOnceTheLiveHostIsGivenUp() {
         OperationId operation = stopAndFailOver(APP);
-        assertThat(cluster.step(operation, "app").remedy()).isEmpty();
+        assertThat(RemedyText.of(cluster.step(operation, "app").remedy())).isEmpty();
         assertThat(cluster.step(operation, "app").attempts()).isZero();
 
         cluster.until(() -> cluster.operation(operation).state().isFinal(), Duration.ofMinutes(13));
 
         assertThat(cluster.step(operation, "app").state()).isEqualTo(StepState.FAILED);
-        assertThat(cluster.step(operation, "app").remedy()).contains("Start-VMFailover");
+        assertThat(RemedyText.of(cluster.step(operation, "app").remedy())).contains("Start-VMFailover");
     }
 
     @Test
@@ -374,7 +375,8 @@ class ReplicaRequestsTest {
         oldHostAnswers(new ReplicaResult(ReplicaOrder.prepare(DB), ReplicaResult.Outcome.FAILED, "no storage"));
 
         assertThat(cluster.end(operation).state()).isEqualTo(OperationState.FAILED);
-        assertThat(cluster.step(operation, "db").remedy()).contains("AutomaticStartAction", "Start-VMFailover");
+        assertThat(RemedyText.of(cluster.step(operation, "db").remedy()))
+                .contains("AutomaticStartAction", "Start-VMFailover");
         assertThat(cluster.nodeOf("db")).isEqualTo("hv1");
     }
 

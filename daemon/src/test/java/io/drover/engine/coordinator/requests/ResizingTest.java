@@ -40,7 +40,7 @@ class ResizingTest {
     void runningVmKeepsItsSize() {
         assertThat(RemedyText.of(
                         cluster.refused(Requests.set("vm1", "memory", "8GiB")).remedies()))
-                .contains("drover vm stop vm1 --wait");
+                .contains("drover vm stop vm1");
         assertThat(cluster.refused(Requests.set("vm1", "cpus", "2")).why()).endsWith("only while it is off");
     }
 

@@ -19,6 +19,7 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.settings.ClusterSettingsBuilder;
 import io.drover.model.vm.GuestState;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -100,7 +101,7 @@ class FailedMovesTest {
 
         OperationStep step = cluster.step(drain, "vm1");
         assertThat(step.message()).isEqualTo("hv2 is busy");
-        assertThat(step.remedy()).isEqualTo("look at the target");
+        assertThat(RemedyText.of(step.remedy())).isEqualTo("look at the target");
         assertThat(step.refusedBy()).containsExactly(new NodeId("hv2"));
         assertThat(step.notBefore()).isPresent();
     }
@@ -181,7 +182,7 @@ class FailedMovesTest {
         OperationStep left = cluster.step(ended.id(), "vm1");
         assertThat(left.state()).isEqualTo(StepState.FAILED);
         assertThat(left.attempts()).isEqualTo(UsualSettings.NEWEST.attemptsPerStep());
-        assertThat(left.remedy()).isEqualTo("look at the target");
+        assertThat(RemedyText.of(left.remedy())).isEqualTo("look at the target");
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv1");
         assertThat(cluster.host("hv1").guest("vm1")).contains(GuestState.RUNNING);
         assertThat(cluster.node("hv1").drainStatus()).isEqualTo(DrainStatus.FAILED);
@@ -223,7 +224,7 @@ class FailedMovesTest {
         assertThat(step.message())
                 .isEqualTo(
                         "the hypervisors should have ended it after 1800 s but have not; the VM stays on hv1 until they do");
-        assertThat(step.remedy()).startsWith("check the hypervisor of hv1; Drover does nothing else");
+        assertThat(RemedyText.of(step.remedy())).startsWith("check the hypervisor of hv1; Drover does nothing else");
         assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()).message())
                 .isEqualTo("to hv2: " + step.message() + "; drover op show " + move);
 
@@ -283,7 +284,8 @@ class FailedMovesTest {
         assertThat(ended.message())
                 .isEqualTo("0 of 1 moved; left: "
                         + "vm1 (waiting for capacity: hv2: has 24 GiB of memory free, 60 GiB needed)");
-        assertThat(ended.steps().get(0).remedy()).isEqualTo("free memory on another node, or add a node");
+        assertThat(RemedyText.of(ended.steps().get(0).remedy()))
+                .isEqualTo("free memory on another node, or add a node");
     }
 
     @Test
@@ -294,7 +296,7 @@ class FailedMovesTest {
         Operation ended = cluster.end(cluster.begin(Requests.drain("hv1")));
 
         assertThat(ended.message()).isEqualTo("1 of 2 moved; left: vm2 (it cannot be live migrated)");
-        assertThat(cluster.step(ended.id(), "vm2").remedy()).startsWith("drain with --force");
+        assertThat(RemedyText.of(cluster.step(ended.id(), "vm2").remedy())).contains("drain with --force");
         assertThat(cluster.nodeOf("vm2")).isEqualTo("hv1");
         assertThat(cluster.vm("vm2").stopRequest()).isEmpty();
     }

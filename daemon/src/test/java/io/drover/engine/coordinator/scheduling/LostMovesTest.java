@@ -16,6 +16,7 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmFailure;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ class LostMovesTest {
                         + " host has it");
         OperationStep step = ended.steps().get(0);
         assertThat(step.attempts()).isEqualTo(1);
-        assertThat(step.remedy()).isEqualTo("look at the target");
+        assertThat(RemedyText.of(step.remedy())).isEqualTo("look at the target");
         isOnlyStartedAgain(cluster, "vm1", "hv1");
     }
 
@@ -99,7 +100,7 @@ class LostMovesTest {
         assertThat(step.state()).isEqualTo(StepState.FAILED);
         assertThat(step.message())
                 .isEqualTo("it is not moved automatically: it was lost in a move to hv2 less than 24 h ago");
-        assertThat(step.remedy()).startsWith("drover vm migrate vm1");
+        assertThat(RemedyText.of(step.remedy())).endsWith("drover vm migrate vm1");
         assertThat(cluster.nodeOf("vm2")).isNotEqualTo("hv1");
         isOnlyStartedAgain(cluster, "vm1", "hv1");
     }

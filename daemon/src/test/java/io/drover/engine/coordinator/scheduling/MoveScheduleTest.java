@@ -104,7 +104,7 @@ class MoveScheduleTest extends AffinityRulesFixture {
 
         Plan plan = ((Verdict.Planned) cluster.ask(Requests.as(Requests.DRY_RUN, Requests.drain("hv1")))).plan();
 
-        assertThat(plan.moves().get(0).why()).contains("may not converge", "2 Gbit/s", "1 Gbit/s", "--type quick");
+        assertThat(plan.moves().get(0).why()).contains("may not converge", "2 Gbit/s", "1 Gbit/s", "quick migration");
         assertThat(plan.moves().get(1).why()).doesNotContain("converge");
     }
 }

@@ -157,7 +157,7 @@ class PowerTest {
         Operation ended = cluster.end(stop);
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
         assertThat(ended.message()).isEqualTo("waiting for the guest to shut down");
-        assertThat(ended.steps().get(0).remedy()).isEqualTo("drover vm stop vm1 --off");
+        assertThat(RemedyText.of(ended.steps().get(0).remedy())).isEqualTo("drover vm stop vm1 --off");
         assertThat(cluster.end(cluster.begin(Requests.turnOff("vm1"))).state()).isEqualTo(OperationState.COMPLETED);
     }
 
@@ -249,7 +249,7 @@ class PowerTest {
         assertThat(moving.what()).isEqualTo("VM 'vm2' is not stopped");
         assertThat(moving.why()).isEqualTo("it is moving from hv1 to hv2");
         assertThat(RemedyText.of(moving.remedies()))
-                .containsExactly("wait for the move to finish, or cancel it with 'drover vm cancel vm2'");
+                .containsExactly("wait for the move to finish; or cancel it: drover vm cancel vm2");
     }
 
     @Test

@@ -26,6 +26,7 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.messages.RemedyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -223,7 +224,7 @@ class RandomPlansTest {
         require(vetoes.isEmpty(), vetoes);
         moves += made.size();
         for (Obstacle left : planned.plan().blocked()) {
-            require(!left.remedy().isEmpty() && left.kind() != ObstacleKind.UNSOUND_PLAN, left);
+            require(!RemedyText.of(left.remedy()).isEmpty() && left.kind() != ObstacleKind.UNSOUND_PLAN, left);
             if (left.kind() != ObstacleKind.NOT_LIVE) {
                 fitsNowhere(cluster, hosts, made, left, wanted);
                 blocked++;

@@ -72,8 +72,8 @@ class ResumeTest {
         Verdict.Accepted first = (Verdict.Accepted) cluster.ask(Requests.resume("hv1", FailbackMode.POLICY));
 
         assertThat(first.plan().notes())
-                .containsExactly("not returning: vm2, because by default only VMs that prefer hv1 return; to bring back"
-                        + " the drained VMs: drover node resume hv1 --failback immediate");
+                .containsExactly("not returning: vm2, because by default only VMs that prefer hv1 return; an immediate"
+                        + " failback brings them back");
         cluster.end(first.operation().orElseThrow());
         assertThat(RemedyText.of(cluster.refused(Requests.resume("hv1", FailbackMode.POLICY))
                         .remedies()))

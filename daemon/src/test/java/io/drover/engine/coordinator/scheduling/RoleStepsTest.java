@@ -27,6 +27,7 @@ import io.drover.model.windows.RoleOrder;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -214,7 +215,7 @@ class RoleStepsTest {
         }
 
         assertThat(cluster.end(move).message()).isEqualTo("Windows refused its live migration to HV3: denied");
-        assertThat(onlyRole(move).remedy())
+        assertThat(RemedyText.of(onlyRole(move).remedy()))
                 .isEqualTo("Move-ClusterVirtualMachineRole -Name 'r1 group' -Node HV3 -MigrationType Live");
     }
 

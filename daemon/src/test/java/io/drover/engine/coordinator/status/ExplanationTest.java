@@ -12,12 +12,14 @@ import io.drover.engine.coordinator.scheduling.targets.Remedies;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
 import io.drover.model.UsualSettings;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.NodeReportBuilder;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
+import io.drover.platform.messages.RemedyText;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.HealthLevel;
@@ -158,10 +160,11 @@ class ExplanationTest extends AffinityRulesFixture {
                 .lease(node.report().orElseThrow().lease().withState(io.drover.model.node.LeaseState.NONE))
                 .build();
 
-        Optional<String> remedy = Remedies.toOpen(
+        Optional<Remedy> remedy = Remedies.toOpen(
                 new NodeView(node.record(), node.live(), Optional.of(new NodeView.Heard(report, cluster.now()))),
                 cluster.view());
 
-        assertThat(remedy).contains("wait until hv1 has a lease; that requires quorum: drover quorum show");
+        assertThat(remedy.map(RemedyText::of))
+                .contains("wait until hv1 has a lease; that requires quorum: drover quorum show");
     }
 }

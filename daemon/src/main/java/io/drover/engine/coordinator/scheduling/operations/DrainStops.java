@@ -9,6 +9,8 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.PlannedFailover;
@@ -86,8 +88,8 @@ final class DrainStops {
                 Optional.empty());
     }
 
-    static String remedy(Operation operation) {
-        return "drover op show " + operation.id();
+    static Remedy remedy(Operation operation) {
+        return Remedy.of(ActionKind.SHOW_OPERATION, operation.id());
     }
 
     static String notStopped(String refusal) {

@@ -14,6 +14,8 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
@@ -66,7 +68,7 @@ final class KeptSteps {
                 vm.withStopRequest(new StopRequest(drain.id(), StopRequest.Way.PARK)),
                 Reason.of(Severity.INFO, EventKind.VM, vm.id(), Immovable.PAUSED_IS_SAVED)
                         .in(drain.id()));
-        return step.begun(drain.node().orElseThrow(), now).saying(Immovable.PAUSED_IS_SAVED, "");
+        return step.begun(drain.node().orElseThrow(), now).saying(Immovable.PAUSED_IS_SAVED, Remedy.NONE);
     }
 
     /** Turns the failed steps of a drain that has nothing else to do into steps that keep their VMs. */
@@ -91,9 +93,9 @@ final class KeptSteps {
         NodeId node = drain.node().orElseThrow();
         Instant now = round.view().now();
         String text = drain.policy().immovable().outcome(node) + ", because it cannot leave: " + step.message();
-        OperationStep kept = step.by(MoveKind.RESTART).begun(node, now).saying(text, "");
+        OperationStep kept = step.by(MoveKind.RESTART).begun(node, now).saying(text, Remedy.NONE);
         if (drain.policy().immovable() == Immovable.RUN) {
-            return kept.ended(StepState.DONE, now, text, "", Optional.empty());
+            return kept.ended(StepState.DONE, now, text, Remedy.NONE, Optional.empty());
         }
         VmRecord asked = drain.policy().immovable() == Immovable.SAVE
                 ? vm.withStopRequest(new StopRequest(drain.id(), StopRequest.Way.PARK))
@@ -123,7 +125,7 @@ final class KeptSteps {
         } else if (isSaved
                 || (wasPaused && vm.has(OutsideAct.Kind.SAVED))
                 || !vm.phase().nodes().contains(node)) {
-            return step.ended(StepState.DONE, now, step.message(), "", Optional.empty());
+            return step.ended(StepState.DONE, now, step.message(), Remedy.NONE, Optional.empty());
         }
         if (vm.stopRequest().isPresent() && !RestartSteps.isOverdue(round, step, vm)) {
             return step;
@@ -132,7 +134,7 @@ final class KeptSteps {
                 StepState.FAILED,
                 now,
                 wasPaused || drain.policy().immovable() == Immovable.SAVE ? "it was not saved" : "it has not shut down",
-                "drover events --vm " + vm.id().argument(),
+                Remedy.of(ActionKind.SHOW_VM_EVENTS, vm.id()),
                 Optional.empty());
     }
 }

@@ -6,6 +6,8 @@ import io.drover.model.NodeId;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.MigrationResult;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Phase;
@@ -33,7 +35,7 @@ public final class LostInMigration {
                 vm.phase() instanceof Phase.Placed placed ? Optional.of(placed.owner()) : Optional.empty();
         String text = "it was lost during its migration from " + ended.source() + " to " + ended.target()
                 + " and restarts from its disks: " + ended.reason();
-        String remedy = ended.remedy().isEmpty() ? REMEDY : ended.remedy();
+        Remedy remedy = Remedy.of(ended.remedy().isEmpty() ? REMEDY : ended.remedy());
         if (Retries.mayRestart(round, operation, step)) {
             // Restarting the VM elsewhere costs no more than another lost migration would.
             return Retries.byRestart(round, step, text, remedy);
@@ -71,7 +73,7 @@ public final class LostInMigration {
                 StepState.FAILED,
                 round.view().now(),
                 text,
-                "drover vm migrate " + vm.id().argument() + ", after checking both hosts",
+                Remedy.of("check both hosts, then", ActionKind.MIGRATE_VM, vm.id()),
                 Optional.empty());
     }
 }

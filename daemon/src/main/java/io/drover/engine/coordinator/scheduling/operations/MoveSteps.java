@@ -17,6 +17,8 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.LocalFolder;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
@@ -47,7 +49,8 @@ public final class MoveSteps {
         Instant now = round.view().now();
         Optional<VmRecord> found = round.vm(step.vm());
         if (found.isEmpty()) {
-            return step.ended(StepState.CANCELLED, now, "the VM was removed from the cluster", "", Optional.empty());
+            return step.ended(
+                    StepState.CANCELLED, now, "the VM was removed from the cluster", Remedy.NONE, Optional.empty());
         }
         VmRecord vm = found.get();
         if (wentDownWithNode(operation, vm)) {
@@ -115,15 +118,17 @@ public final class MoveSteps {
                     operation,
                     step,
                     "the move ended without a result",
-                    "drover vm show " + vm.id().argument(),
+                    Remedy.of(ActionKind.SHOW_VM, vm.id()),
                     true);
         }
         MigrationResult ended = result.get();
         return switch (ended.outcome()) {
-            case SUCCEEDED -> step.ended(StepState.DONE, now, "", "", Optional.of(MigrationFigures.of(ended)));
+            case SUCCEEDED -> step.ended(StepState.DONE, now, "", Remedy.NONE, Optional.of(MigrationFigures.of(ended)));
             case CANCELLED -> cancelled(round, operation, step, ended);
-            case FAILED -> Retries.again(round, operation, step, ended.reason(), ended.remedy(), ended.retryable());
-            case NO_SLOT -> Retries.again(round, operation, step.putOff(), ended.reason(), ended.remedy(), true);
+            case FAILED ->
+                Retries.again(round, operation, step, ended.reason(), Remedy.of(ended.remedy()), ended.retryable());
+            case NO_SLOT ->
+                Retries.again(round, operation, step.putOff(), ended.reason(), Remedy.of(ended.remedy()), true);
             case LOST -> LostInMigration.settle(round, operation, step, vm, ended);
         };
     }
@@ -132,7 +137,8 @@ public final class MoveSteps {
     private static OperationStep cancelled(
             Round round, Operation operation, OperationStep step, MigrationResult result) {
         if (!operation.cancelRequested() && !step.cancelRequested()) {
-            return Retries.again(round, operation, step, result.reason(), result.remedy(), result.retryable());
+            return Retries.again(
+                    round, operation, step, result.reason(), Remedy.of(result.remedy()), result.retryable());
         }
 
         if (operation.emptiesNode() && operation.isPastDeadline(round.view().now())) {
@@ -144,10 +150,15 @@ public final class MoveSteps {
                     Optional.empty());
         }
         if (operation.emptiesNode() && !operation.cancelRequested()) {
-            return Retries.again(round, operation, step, "cancelled by an operator", "drain the node again", true);
+            return Retries.again(
+                    round, operation, step, "cancelled by an operator", Remedy.of("drain the node again"), true);
         }
         return step.ended(
-                StepState.CANCELLED, round.view().now(), "cancelled; the VM keeps running", "", Optional.empty());
+                StepState.CANCELLED,
+                round.view().now(),
+                "cancelled; the VM keeps running",
+                Remedy.NONE,
+                Optional.empty());
     }
 
     /** Starts the waiting steps that can start, and records what the others are waiting for. */
@@ -171,7 +182,8 @@ public final class MoveSteps {
         Instant now = round.view().now();
         Optional<VmRecord> found = round.vm(step.vm());
         if (found.isEmpty()) {
-            return step.ended(StepState.CANCELLED, now, "the VM was removed from the cluster", "", Optional.empty());
+            return step.ended(
+                    StepState.CANCELLED, now, "the VM was removed from the cluster", Remedy.NONE, Optional.empty());
         }
         VmRecord vm = found.get();
         if (ShutdownRules.isOverridden(round, operation, vm.id())) {
@@ -186,7 +198,7 @@ public final class MoveSteps {
         }
         if (vm.phase() instanceof Phase.Stopped) {
             StepState end = operation.emptiesNode() ? StepState.DONE : StepState.CANCELLED;
-            return step.ended(end, now, "it is off", "", Optional.empty());
+            return step.ended(end, now, "it is off", Remedy.NONE, Optional.empty());
         }
         if (!(vm.phase() instanceof Phase.Placed placed)) {
             return round.holdUp(operation, step, Obstacles.moving(vm.id()));
@@ -198,14 +210,15 @@ public final class MoveSteps {
         Optional<String> there = isStorageOnly ? Optional.empty() : isThere(operation, step, placed, wanted);
         if (there.isPresent()) {
             OperationStep arrived = operation.emptiesNode() ? step.to(placed.owner()) : step;
-            return arrived.ended(StepState.DONE, now, there.get(), "", Optional.empty());
+            return arrived.ended(StepState.DONE, now, there.get(), Remedy.NONE, Optional.empty());
         }
         if (vm.spec().isWatched()) {
             return step.ended(
                     StepState.CANCELLED, now, Obstacles.notLive(vm.spec()).why(), remedy(vm), Optional.empty());
         }
         if ((operation.isAutomatic() || operation.isRequestedDrain()) && Reports.isKeptSaved(round.view(), vm)) {
-            return step.ended(StepState.CANCELLED, now, "it is saved, and stays with its host", "", Optional.empty());
+            return step.ended(
+                    StepState.CANCELLED, now, "it is saved, and stays with its host", Remedy.NONE, Optional.empty());
         }
         if (step.kind() != MoveKind.LIVE && ShutdownRules.leavesToHypervisor(round, operation, vm)) {
             return RestartSteps.leave(round, step, placed.owner());
@@ -376,7 +389,7 @@ public final class MoveSteps {
                 && migrating.nodes().stream().allMatch(node -> Reports.isHeard(round.view(), node));
     }
 
-    private static String remedy(VmRecord vm) {
-        return "drover vm show " + vm.id().argument();
+    private static Remedy remedy(VmRecord vm) {
+        return Remedy.of(ActionKind.SHOW_VM, vm.id());
     }
 }

@@ -7,6 +7,7 @@ import io.drover.model.operation.OperationState;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.RoleStep;
 import io.drover.model.operation.StepState;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Summaries;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ final class OperationResults {
     private static final int LONGEST = 2_000;
 
     /** The remedy for a missed deadline. */
-    static final String LONGER_DEADLINE = "repeat the request with a longer deadline";
+    static final Remedy LONGER_DEADLINE = Remedy.of("repeat the request with a longer deadline");
 
     private OperationResults() {}
 
@@ -54,7 +55,7 @@ final class OperationResults {
             failures.add(failure(operation, done, left, staying));
         }
         Optional<OperationStep> role = roles(operation, StepState.FAILED).findFirst();
-        role.map(OperationStep::remedy)
+        role.map(step -> step.remedy().withoutActions())
                 .filter(remedy -> !remedy.isEmpty() && operation.vm().isEmpty())
                 .ifPresent(remedy -> failures.add("for " + role.get().vm() + ": " + remedy));
         if (windows instanceof WindowsDrains.Progress.Failed failed && (!failed.hasTried() || role.isEmpty())) {

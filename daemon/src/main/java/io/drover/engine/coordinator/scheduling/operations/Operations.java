@@ -25,6 +25,8 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Priority;
@@ -115,7 +117,11 @@ public final class Operations {
         if (!step.state().isFinal() && round.view().isUnreadable(step.vm())) {
             // The VM has not been removed, but this coordinator cannot tell what happens to it.
             return step.ended(
-                    StepState.FAILED, round.view().now(), ClusterView.TOO_OLD, "drover status", Optional.empty());
+                    StepState.FAILED,
+                    round.view().now(),
+                    ClusterView.TOO_OLD,
+                    Remedy.of(ActionKind.SHOW_STATUS),
+                    Optional.empty());
         }
         return switch (operation.kind()) {
             case DRAIN, EVACUATE, RESUME, MIGRATE -> MoveSteps.settle(round, operation, step);
@@ -210,11 +216,11 @@ public final class Operations {
     private static Operation giveUpStuck(Round round, Operation operation) {
         return operation.mapSteps(step -> DrainStops.isHeld(round, operation, step)
                 ? step
-                : giveUp(round, step, "", "drover op show " + operation.id()));
+                : giveUp(round, step, "", Remedy.of(ActionKind.SHOW_OPERATION, operation.id())));
     }
 
     /** Fails a waiting step with its wait reason. Cancels a running step and waits for it. */
-    private static OperationStep giveUp(Round round, OperationStep step, String why, String remedy) {
+    private static OperationStep giveUp(Round round, OperationStep step, String why, Remedy remedy) {
         if (step.state() == StepState.WAITING) {
             return step.ended(
                     StepState.FAILED,
@@ -229,7 +235,8 @@ public final class Operations {
     private static Operation cancelWaiting(Round round, Operation operation) {
         return operation.mapSteps(step -> {
             if (step.state() == StepState.WAITING) {
-                return step.ended(StepState.CANCELLED, round.view().now(), "not started", "", Optional.empty());
+                return step.ended(
+                        StepState.CANCELLED, round.view().now(), "not started", Remedy.NONE, Optional.empty());
             }
             return cancelled(round, step, StepState.CANCELLED, "");
         });
@@ -255,7 +262,7 @@ public final class Operations {
                         end,
                         round.view().now(),
                         joined(why, text),
-                        "drover node show " + silent.get(),
+                        Remedy.of(ActionKind.SHOW_NODE, silent.get()),
                         Optional.empty());
     }
 

@@ -7,6 +7,7 @@ import io.drover.engine.migration.MigrationTerms;
 import io.drover.model.operation.MoveProgress;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.GuestReport;
 import io.drover.model.text.DurationText;
 import io.drover.model.vm.Phase;
@@ -34,7 +35,8 @@ public final class OverdueMoves {
                 .isPresent();
         if (isExtended && !Links.isLosing(view, vm)) {
             return step.saying(
-                    "it has taken over " + DurationText.format(limit) + ", and continues while it makes progress", "");
+                    "it has taken over " + DurationText.format(limit) + ", and continues while it makes progress",
+                    Remedy.NONE);
         }
         Optional<Instant> due = step.startedAt().map(began -> began.plus(limit).plus(MARGIN));
         boolean isOverdue = due.filter(at -> !view.now().isBefore(at)).isPresent();
@@ -47,8 +49,8 @@ public final class OverdueMoves {
         return step.saying(
                 "the hypervisors should have ended it after " + limit.toSeconds() + " s but have not; the VM stays on "
                         + migrating.source() + " until they do",
-                "check the hypervisor of " + migrating.source()
-                        + "; Drover does nothing else with the VM until this move has ended");
+                Remedy.of("check the hypervisor of " + migrating.source()
+                        + "; Drover does nothing else with the VM until this move has ended"));
     }
 
     /** Returns the message of the step for a VM's current migration. */

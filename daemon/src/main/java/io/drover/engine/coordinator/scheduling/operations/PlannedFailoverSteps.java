@@ -20,6 +20,9 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.problem.ReplicaObstacles;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Phase;
@@ -98,8 +101,8 @@ final class PlannedFailoverSteps {
                         PlannedFailoverWaits.of(round, vm, planned)
                                 .map(why -> "waiting for " + why)
                                 .orElse("it " + planned.text()),
-                        "");
-            case SYNCHRONIZING -> step.saying("it " + planned.text(), "");
+                        Remedy.NONE);
+            case SYNCHRONIZING -> step.saying("it " + planned.text(), Remedy.NONE);
             case CANCELLING, REVERSING -> followHost(round, step, vm, planned);
             case NOT_BEGUN -> ended(round, operation, step, planned);
             case CANCELLED, REVERSED, NOT_REVERSED -> followStart(round, operation, step, vm, planned);
@@ -110,7 +113,7 @@ final class PlannedFailoverSteps {
         String text = "it is " + WaitReasons.forPlannedFailover(round.view(), vm, planned);
         return isHostLost(round, vm, planned) || hasLasted(round, planned, STEP_LIMIT)
                 ? end(round, step, StepState.FAILED, text)
-                : step.saying(text, "");
+                : step.saying(text, Remedy.NONE);
     }
 
     private static OperationStep followStart(
@@ -127,7 +130,7 @@ final class PlannedFailoverSteps {
                     round.view().now(),
                     "it " + planned.text() + "; it does not start: " + FailureHistory.lastFailure(vm),
                     planned.stage() == Stage.REVERSED
-                            ? "to return it: drover vm migrate " + vm.id().argument() + " --to " + planned.source()
+                            ? Remedy.of("to return it", ReplicaObstacles.byPlannedFailover(vm.id(), planned.source()))
                             : show(step),
                     Optional.empty());
         }
@@ -143,7 +146,7 @@ final class PlannedFailoverSteps {
         return isHostLost(round, vm, planned)
                         || hasLasted(round, planned, isStuck ? WAIT_LIMIT : timeToStart(round, vm))
                 ? end(round, step, StepState.FAILED, text)
-                : step.saying(text, "");
+                : step.saying(text, Remedy.NONE);
     }
 
     private static Duration timeToStart(Round round, VmRecord vm) {
@@ -178,10 +181,14 @@ final class PlannedFailoverSteps {
 
     private static OperationStep end(Round round, OperationStep step, StepState state, String text) {
         return step.ended(
-                state, round.view().now(), text, state == StepState.FAILED ? show(step) : "", Optional.empty());
+                state,
+                round.view().now(),
+                text,
+                state == StepState.FAILED ? show(step) : Remedy.NONE,
+                Optional.empty());
     }
 
-    private static String show(OperationStep step) {
-        return "drover vm show " + step.vm().argument();
+    private static Remedy show(OperationStep step) {
+        return Remedy.of(ActionKind.SHOW_VM, step.vm());
     }
 }

@@ -8,6 +8,10 @@ import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
@@ -29,7 +33,7 @@ final class PowerSteps {
             return step;
         }
         if (found.isEmpty() || found.get().desired() == DesiredState.OFF) {
-            return step.ended(StepState.CANCELLED, now, "it is no longer meant to run", "", Optional.empty());
+            return step.ended(StepState.CANCELLED, now, "it is no longer meant to run", Remedy.NONE, Optional.empty());
         }
         VmRecord vm = found.get();
         if (vm.failed() || FailureHistory.awaitsDiscard(vm, round.view())) {
@@ -37,19 +41,19 @@ final class PowerSteps {
                     StepState.FAILED,
                     now,
                     FailureHistory.lastFailure(vm),
-                    "drover vm show " + vm.id().argument(),
+                    Remedy.of(ActionKind.SHOW_VM, vm.id()),
                     Optional.empty());
         }
         if (vm.stopRequest().isPresent()) {
-            return step.waitingFor("waiting for it to shut down before it starts again", "");
+            return step.waitingFor("waiting for it to shut down before it starts again", Remedy.NONE);
         }
         if (vm.phase() instanceof Phase.Placed placed && Reports.isRunningOn(round.view(), vm.id(), placed.owner())) {
-            return step.ended(StepState.DONE, now, "runs on " + placed.owner(), "", Optional.empty());
+            return step.ended(StepState.DONE, now, "runs on " + placed.owner(), Remedy.NONE, Optional.empty());
         }
         if (vm.phase() instanceof Phase.Stopped && Starts.answer(round, vm) instanceof Starts.Answer.Waits waits) {
-            return step.waitingFor(waits.why(), "drover vm show " + vm.id().argument());
+            return step.waitingFor(waits.why(), Remedy.of(ActionKind.SHOW_VM, vm.id()));
         }
-        return step.waitingFor("starting", "");
+        return step.waitingFor("starting", Remedy.NONE);
     }
 
     /** Like a start, but fails if the guest stays paused: the hypervisor refuses, or the agent is of release 0.5.0. */
@@ -62,7 +66,7 @@ final class PowerSteps {
                         StepState.FAILED,
                         now,
                         "its host has not resumed it",
-                        "drover vm explain " + step.vm().argument(),
+                        Remedy.of(ActionKind.EXPLAIN_VM, step.vm()),
                         Optional.empty());
     }
 
@@ -81,7 +85,7 @@ final class PowerSteps {
                     StepState.FAILED,
                     round.view().now(),
                     "it has not shut down",
-                    "drover vm show " + vm.id().argument(),
+                    Remedy.of(ActionKind.SHOW_VM, vm.id()),
                     Optional.empty());
         }
         boolean awaitsItsHost = vm.phase() instanceof Phase.Stopped
@@ -97,14 +101,14 @@ final class PowerSteps {
             return step;
         }
         if (found.isEmpty() || found.get().desired() == DesiredState.RUNNING) {
-            return step.ended(StepState.CANCELLED, now, "it is meant to run again", "", Optional.empty());
+            return step.ended(StepState.CANCELLED, now, "it is meant to run again", Remedy.NONE, Optional.empty());
         }
         if (found.get().phase() instanceof Phase.Stopped) {
-            return step.ended(StepState.DONE, now, "it is off", "", Optional.empty());
+            return step.ended(StepState.DONE, now, "it is off", Remedy.NONE, Optional.empty());
         }
         return step.waitingFor(
                 "waiting for the guest to shut down",
-                "drover vm stop " + step.vm().argument() + " --off");
+                Remedy.of(Action.of(ActionKind.STOP_VM, step.vm()).with(ActionOption.OFF)));
     }
 
     /** Completes the step of a preemption once the VM is off. */
@@ -122,7 +126,7 @@ final class PowerSteps {
                 isOff ? StepState.DONE : StepState.CANCELLED,
                 round.view().now(),
                 isOff ? "it is off" : "it no longer has to be stopped",
-                "",
+                Remedy.NONE,
                 Optional.empty());
     }
 }

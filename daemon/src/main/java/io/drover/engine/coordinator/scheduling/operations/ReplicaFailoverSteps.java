@@ -20,6 +20,8 @@ import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.problem.ReplicaObstacles;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.report.ReplicaResult;
 import io.drover.model.vm.DesiredState;
@@ -96,7 +98,7 @@ final class ReplicaFailoverSteps {
             OperationStep step,
             Obstacle obstacle,
             Duration limit,
-            String lastResort) {
+            Remedy lastResort) {
         return hasLasted(limit, operation.createdAt(), round.view())
                 ? step.ended(StepState.FAILED, round.view().now(), obstacle.why(), lastResort, Optional.empty())
                 : round.holdUp(operation, step, obstacle);
@@ -150,7 +152,11 @@ final class ReplicaFailoverSteps {
         NodeId target = step.target().orElseThrow();
         if (operation.cancelRequested()) {
             return step.ended(
-                    StepState.CANCELLED, view.now(), "its failover had begun, and continues", "", Optional.empty());
+                    StepState.CANCELLED,
+                    view.now(),
+                    "its failover had begun, and continues",
+                    Remedy.NONE,
+                    Optional.empty());
         } else if (vm.isBlockedByCopy()) {
             return failed(round, step, Obstacles.conflictingCopy(vm).why());
         } else if (view.node(target)
@@ -164,9 +170,9 @@ final class ReplicaFailoverSteps {
             String waiting = Replicas.pendingFailover(view, vm);
             return isRefused || hasLasted(FAILOVER_LIMIT, step.startedAt().orElseThrow(), view)
                     ? failed(round, step, "it is still " + waiting)
-                    : step.saying(waiting, "");
+                    : step.saying(waiting, Remedy.NONE);
         } else if (vm.desired() == DesiredState.OFF) {
-            return step.ended(StepState.DONE, view.now(), "stays off on " + target, "", Optional.empty());
+            return step.ended(StepState.DONE, view.now(), "stays off on " + target, Remedy.NONE, Optional.empty());
         }
         return followStart(round, operation, step, vm);
     }
@@ -195,10 +201,6 @@ final class ReplicaFailoverSteps {
 
     private static OperationStep failed(Round round, OperationStep step, String why) {
         return step.ended(
-                StepState.FAILED,
-                round.view().now(),
-                why,
-                "drover vm show " + step.vm().argument(),
-                Optional.empty());
+                StepState.FAILED, round.view().now(), why, Remedy.of(ActionKind.SHOW_VM, step.vm()), Optional.empty());
     }
 }

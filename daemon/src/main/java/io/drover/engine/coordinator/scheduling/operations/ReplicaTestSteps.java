@@ -10,6 +10,8 @@ import io.drover.model.node.FencingState;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.report.ReplicaResult;
 import io.drover.model.vm.ReplicaRecord;
@@ -44,7 +46,8 @@ final class ReplicaTestSteps {
             }
             NodeId host = step.target().orElseThrow();
             busy.add(host);
-            return step.begun(host, round.view().now()).saying("waiting for the heartbeat of its test copy", "");
+            return step.begun(host, round.view().now())
+                    .saying("waiting for the heartbeat of its test copy", Remedy.NONE);
         });
     }
 
@@ -92,9 +95,9 @@ final class ReplicaTestSteps {
     }
 
     private static OperationStep ended(ClusterView view, OperationStep step, StepState state, String message) {
-        String remedy = state == StepState.FAILED
-                ? "fix the cause, then: drover replica test " + step.vm().argument()
-                : "";
+        Remedy remedy = state == StepState.FAILED
+                ? Remedy.of("fix the cause, then", ActionKind.TEST_REPLICA, step.vm())
+                : Remedy.NONE;
         return step.ended(state, view.now(), message, remedy, Optional.empty());
     }
 }

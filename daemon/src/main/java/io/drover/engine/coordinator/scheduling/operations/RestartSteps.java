@@ -22,6 +22,8 @@ import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.CopyTime;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MoveKind;
@@ -51,7 +53,8 @@ public final class RestartSteps {
                 .flatMap(node -> LostDisks.of(vm.spec(), node))
                 .filter(LostDisks::standsStill);
         if (isForStorage(operation) && lost.isEmpty()) {
-            return step.ended(StepState.CANCELLED, view.now(), "it is no longer Paused-Critical", "", Optional.empty());
+            return step.ended(
+                    StepState.CANCELLED, view.now(), "it is no longer Paused-Critical", Remedy.NONE, Optional.empty());
         }
         MovePlanner.Decision decision = MovePlanner.next(round, operation, step, vm, owner);
         if (!(decision instanceof MovePlanner.Target chosen)) {
@@ -145,7 +148,7 @@ public final class RestartSteps {
         Instant now = round.view().now();
         return step.by(MoveKind.RESTART)
                 .begun(owner, now)
-                .ended(StepState.DONE, now, "it cannot leave, and is left to Hyper-V", "", Optional.empty());
+                .ended(StepState.DONE, now, "it cannot leave, and is left to Hyper-V", Remedy.NONE, Optional.empty());
     }
 
     /** Shuts the VM down with its host, unless Hyper-V is to handle it. */
@@ -169,7 +172,7 @@ public final class RestartSteps {
                 end,
                 round.view().now(),
                 "it is shut down: " + why,
-                "it starts again once a node can run it",
+                Remedy.of("it starts again once a node can run it"),
                 Optional.empty());
     }
 
@@ -181,7 +184,7 @@ public final class RestartSteps {
                     StepState.FAILED,
                     now,
                     FailureHistory.lastFailure(vm),
-                    "drover vm show " + vm.id().argument(),
+                    Remedy.of(ActionKind.SHOW_VM, vm.id()),
                     Optional.empty());
         }
         if (vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.OFF) {
@@ -205,7 +208,7 @@ public final class RestartSteps {
                         StepState.FAILED,
                         now,
                         hindrance(round, vm),
-                        "drover vm show " + vm.id().argument(),
+                        Remedy.of(ActionKind.SHOW_VM, vm.id()),
                         Optional.empty())
                 : step;
     }
@@ -218,22 +221,22 @@ public final class RestartSteps {
                     now,
                     "its memory may be lost: no saved state was handed over, so it was started from its files on "
                             + vm.phase().node().orElseThrow(),
-                    "check the guest as after a power failure",
+                    Remedy.of("check the guest as after a power failure"),
                     Optional.empty());
         }
         if (!step.source().equals(vm.phase().node())) {
             String how = isSaved(round, step) ? "saved and restored" : "stopped and started again";
-            return step.ended(StepState.DONE, now, how, "", Optional.empty());
+            return step.ended(StepState.DONE, now, how, Remedy.NONE, Optional.empty());
         }
         if (operation.cancelRequested()) {
-            return step.ended(StepState.CANCELLED, now, "cancelled; the VM keeps running", "", Optional.empty());
+            return step.ended(
+                    StepState.CANCELLED, now, "cancelled; the VM keeps running", Remedy.NONE, Optional.empty());
         }
         // The request was not stored, the save failed, the target gave the VM back, or an operator restarted it here.
         String what = step.kind() == MoveKind.QUICK
                 ? "it was not saved, or not restored on its target"
                 : "it was not stopped";
-        return Retries.again(
-                round, operation, step, what, "drover vm show " + vm.id().argument(), true);
+        return Retries.again(round, operation, step, what, Remedy.of(ActionKind.SHOW_VM, vm.id()), true);
     }
 
     /** Returns whether the move has taken too long. Applies only while the VM's node is in contact. */

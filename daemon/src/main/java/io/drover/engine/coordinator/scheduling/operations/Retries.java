@@ -9,6 +9,7 @@ import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.MoveKind;
 import java.time.Duration;
@@ -27,7 +28,7 @@ final class Retries {
      * Immovable} to a failed step.
      */
     static OperationStep again(
-            Round round, Operation operation, OperationStep step, String why, String remedy, boolean retryable) {
+            Round round, Operation operation, OperationStep step, String why, Remedy remedy, boolean retryable) {
         ClusterSettings settings = round.view().settings();
         Instant now = round.view().now();
         if (operation.cancelRequested()) {
@@ -78,7 +79,7 @@ final class Retries {
     }
 
     /** Returns a step that restarts the VM elsewhere, with a full set of attempts. */
-    static OperationStep byRestart(Round round, OperationStep step, String why, String remedy) {
+    static OperationStep byRestart(Round round, OperationStep step, String why, Remedy remedy) {
         return step.by(MoveKind.RESTART)
                 .withFreshAttempts()
                 .retry(step.target(), round.view().now(), why, remedy);

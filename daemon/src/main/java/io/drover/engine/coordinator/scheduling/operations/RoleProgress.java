@@ -13,6 +13,7 @@ import io.drover.model.operation.RoleStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.RoleObstacles;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.windows.RoleAnswer;
 import io.drover.model.windows.RoleOrder;
 import io.drover.model.windows.RoleState;
@@ -101,7 +102,7 @@ final class RoleProgress {
                 .isPresent()) {
             return step;
         } else if (operation.emptiesNode() || host.equals(wanted)) {
-            return step.ended(StepState.DONE, now, host, "", "");
+            return step.ended(StepState.DONE, now, host, "", Remedy.NONE);
         } else if (operation.kind() == OperationKind.RESUME && host.isPresent()) {
             return step.foundOn(host.get());
         }
@@ -147,7 +148,7 @@ final class RoleProgress {
             return end(step, StepState.CANCELLED, "it was stopped");
         }
         return step.is(StepState.RUNNING)
-                ? step.map(last -> last.waitingFor("waiting for its Windows cluster", ""))
+                ? step.map(last -> last.waitingFor("waiting for its Windows cluster", Remedy.NONE))
                 : step;
     }
 
@@ -208,7 +209,7 @@ final class RoleProgress {
     }
 
     private RoleStep end(RoleStep step, StepState state, String message) {
-        return step.ended(state, now, Optional.empty(), message, "");
+        return step.ended(state, now, Optional.empty(), message, Remedy.NONE);
     }
 
     /** A new coordinator has not seen what happened before it. */

@@ -22,6 +22,7 @@ import io.drover.model.operation.RoleStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.RoleObstacles;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.windows.RoleAnswer;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,7 +114,10 @@ final class RoleSteps {
                     operation.roles().stream().map(progress::follow).toList());
         }
         if (operation.cancelRequested()) {
-            endOpen(StepState.CANCELLED, step -> mayGoOn(step) ? "Windows may still move it" : "not started", "");
+            endOpen(
+                    StepState.CANCELLED,
+                    step -> mayGoOn(step) ? "Windows may still move it" : "not started",
+                    Remedy.NONE);
         } else if (operation.isPastDeadline(now)) {
             endOpen(StepState.FAILED, RoleSteps::overdue, OperationResults.LONGER_DEADLINE);
         } else if (operation.hasOpenRoles() && !NodeStates.isSettling(view)) {
@@ -136,10 +140,10 @@ final class RoleSteps {
         if (operation.emptiesNode()) {
             empty(progress);
         } else if (progress instanceof Progress.Failed) {
-            endOpen(StepState.FAILED, step -> "its Windows cluster has not resumed the node", "");
+            endOpen(StepState.FAILED, step -> "its Windows cluster has not resumed the node", Remedy.NONE);
         } else if (progress instanceof Progress.Pending) {
-            mapWaiting(step ->
-                    step.map(last -> last.waitingFor("waiting for its Windows cluster to resume the node", "")));
+            mapWaiting(step -> step.map(
+                    last -> last.waitingFor("waiting for its Windows cluster to resume the node", Remedy.NONE)));
         } else if (!isLeftToWindows()) {
             boolean isBlocked = !ask();
             if (isBlocked && isIdle()) {
@@ -156,7 +160,7 @@ final class RoleSteps {
         Optional<String> refusal = WindowsDrains.refusal(view, node);
         if (progress instanceof Progress.Emptied emptied && !emptied.isPaused()) {
             mapWaiting(step -> isOnItsSource(step)
-                    ? step.ended(StepState.CANCELLED, now, Optional.empty(), "it does not run, and stays", "")
+                    ? step.ended(StepState.CANCELLED, now, Optional.empty(), "it does not run, and stays", Remedy.NONE)
                     : step);
         } else if (refusal.isPresent() && isUrgent) {
             boolean isBlocked = !ask();
@@ -169,10 +173,11 @@ final class RoleSteps {
             endOpen(
                     progress instanceof Progress.Failed ? StepState.FAILED : StepState.CANCELLED,
                     step -> refusal.isPresent() ? "the drain was refused" : "its Windows cluster does not answer",
-                    "");
+                    Remedy.NONE);
         } else {
             String message = "waiting for its Windows cluster" + (refusal.isPresent() ? " to accept the pause" : "");
-            mapWaiting(step -> step.step().attempts() > 0 ? step : step.map(last -> last.waitingFor(message, "")));
+            mapWaiting(step ->
+                    step.step().attempts() > 0 ? step : step.map(last -> last.waitingFor(message, Remedy.NONE)));
         }
     }
 
@@ -215,8 +220,8 @@ final class RoleSteps {
         }
         mapWaiting(step -> step.step().notBefore().isPresent() || step.step().attempts() > 0
                 ? step
-                : step.map(last ->
-                        last.from(now.plus(FAILBACK_BEGINS)).waitingFor("waiting for its Windows cluster", "")));
+                : step.map(last -> last.from(now.plus(FAILBACK_BEGINS))
+                        .waitingFor("waiting for its Windows cluster", Remedy.NONE)));
         // Drover's own VMs would find the host's migration slots taken.
         return operation.steps().stream().anyMatch(step -> step.state() == StepState.RUNNING);
     }
@@ -245,7 +250,7 @@ final class RoleSteps {
                     Obstacle why = blocked.obstacle();
                     next = step.map(last -> last.waitingFor(why.why(), why.remedy()));
                 } else if (isDue && step.step().attempts() == 0) {
-                    next = step.map(last -> last.waitingFor("waiting for its turn", ""));
+                    next = step.map(last -> last.waitingFor("waiting for its turn", Remedy.NONE));
                 }
             }
             steps.add(next);
@@ -281,7 +286,7 @@ final class RoleSteps {
                 .toList());
     }
 
-    private void endOpen(StepState state, Function<RoleStep, String> message, String remedy) {
+    private void endOpen(StepState state, Function<RoleStep, String> message, Remedy remedy) {
         operation = operation.withRoles(operation.roles().stream()
                 .map(step ->
                         step.isOpen() ? step.ended(state, now, Optional.empty(), message.apply(step), remedy) : step)

@@ -10,6 +10,8 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.StorageMove;
 import io.drover.model.vm.VmRecord;
@@ -34,7 +36,7 @@ public final class StorageSteps {
                     StepState.CANCELLED,
                     now,
                     "it is on " + owner + " by now; its files stay where they are",
-                    "drover vm show " + vm.id().argument(),
+                    Remedy.of(ActionKind.SHOW_VM, vm.id()),
                     Optional.empty());
         }
         if (!Reports.isRunningOn(round.view(), vm.id(), owner)) {

@@ -8,6 +8,7 @@ import io.drover.model.NodeId;
 import io.drover.model.operation.MoveProgress;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.GuestReport;
 import io.drover.model.settings.PlacementPolicy;
 import io.drover.model.settings.Rack;
@@ -30,8 +31,8 @@ import java.util.stream.LongStream;
 public final class Links {
 
     /** What an operator can do about a migration that does not converge. */
-    public static final String CHOICES =
-            "let it move alone or when it is less busy, raise downtimeLimit or migrationBandwidth, or move it with --type quick";
+    public static final Remedy CHOICES = Remedy.of(
+            "let it move alone or when it is less busy, raise downtimeLimit or migrationBandwidth, or use a quick migration");
 
     private final PlacementPolicy policy;
     private final long limit;
@@ -150,7 +151,8 @@ public final class Links {
         return dirty < rate
                 ? Optional.empty()
                 : Optional.of("it may not converge: it last changed " + RateText.format(dirty)
-                        + " of its memory, and the link carries " + RateText.format(rate) + "; " + CHOICES);
+                        + " of its memory, and the link carries " + RateText.format(rate) + "; "
+                        + CHOICES.withoutActions());
     }
 
     /** Returns whether a running migration has passed over the memory repeatedly, and is not gaining on the guest. */

@@ -22,6 +22,8 @@ import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.FeatureLevel;
@@ -350,7 +352,7 @@ public final class MovePlanner {
 
     /** Repeats a step that has ended if its VM still has to leave. Attempt numbers go on, because they must not repeat. */
     private static OperationStep reopened(ClusterView view, Operation operation, OperationStep step, VmRecord vm) {
-        String remedy = "drover vm show " + vm.id().argument();
+        Remedy remedy = Remedy.of(ActionKind.SHOW_VM, vm.id());
         boolean wasLeftToHypervisor = operation.isForShutdown() && step.state() == StepState.DONE && step.isKept();
         if (wasLeftToHypervisor && vm.spec().isProtected()) {
             return step.by(ShutdownRules.kind(view, vm))

@@ -19,6 +19,8 @@ import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.problem.PlannedFailoverObstacles;
 import io.drover.model.problem.ReplicaObstacles;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
@@ -232,6 +234,6 @@ public final class PlannedFailoverRules {
                         target,
                         refusal,
                         Remedies.toOpen(replica.host(), round.view())
-                                .orElse(refusal.remedy().isEmpty() ? "drover node show " + target : refusal.remedy())));
+                                .orElse(refusal.remedy().orElse(Remedy.of(ActionKind.SHOW_NODE, target)))));
     }
 }

@@ -9,6 +9,8 @@ import io.drover.model.node.NodeMode;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
@@ -18,7 +20,7 @@ public final class Remedies {
 
     /** Sums up why no node takes a VM, with how to open a closed one that may own it, or make an open one suit it. */
     public static Obstacle noHost(ClusterView view, VmSpec vm, Choice.Nowhere nowhere) {
-        Optional<String> open = nowhere.refusals().stream()
+        Optional<Remedy> open = nowhere.refusals().stream()
                 .filter(refusal -> refusal.kind() == ObstacleKind.HOST_CLOSED)
                 .flatMap(refusal -> refusal.host().stream())
                 .filter(vm::mayRunOn)
@@ -28,12 +30,12 @@ public final class Remedies {
     }
 
     /** Returns the remedy of {@link #noHost}. */
-    public static String of(ClusterView view, VmSpec vm, Choice.Nowhere nowhere) {
+    public static Remedy of(ClusterView view, VmSpec vm, Choice.Nowhere nowhere) {
         return noHost(view, vm, nowhere).remedy();
     }
 
     /** Returns how to make a node take VMs again; empty if it does, or is a witness. */
-    public static Optional<String> toOpen(NodeView node, ClusterView view) {
+    public static Optional<Remedy> toOpen(NodeView node, ClusterView view) {
         if (node.record().witness() || NodeStates.closed(node, view).isEmpty()) {
             return Optional.empty();
         }
@@ -42,12 +44,13 @@ public final class Remedies {
                 switch (NodeStates.of(node, view)) {
                     case PAUSED ->
                         node.record().mode() == NodeMode.LEAVING
-                                ? "wait until " + id + " has restarted"
-                                : "take " + id + " back into service: drover node resume " + id;
-                    case QUARANTINED -> "end the quarantine: drover node clear-quarantine " + id;
-                    case DOWN, ISOLATED -> "start the agent of " + id + ", or repair its host or network";
-                    case JOINING -> "wait until " + id + " has a lease; that requires quorum: drover quorum show";
-                    case UP -> "repair " + id + ": drover node show " + id;
+                                ? Remedy.of("wait until " + id + " has restarted")
+                                : Remedy.of("take " + id + " back into service", ActionKind.RESUME_NODE, id);
+                    case QUARANTINED -> Remedy.of("end the quarantine", ActionKind.CLEAR_QUARANTINE, id);
+                    case DOWN, ISOLATED -> Remedy.of("start the agent of " + id + ", or repair its host or network");
+                    case JOINING ->
+                        Remedy.of("wait until " + id + " has a lease; that requires quorum", ActionKind.SHOW_QUORUM);
+                    case UP -> Remedy.of("repair " + id, ActionKind.SHOW_NODE, id);
                 });
     }
 }

@@ -47,8 +47,7 @@ final class ReplicaWarnings {
                             && other.desired() == DesiredState.RUNNING
                             && other.spec().degree() == ProtectionLevel.MOVED)
                     .forEach(other -> warnings.add("it starts after " + other.id()
-                            + ", which does not fail over with it; to start without that VM: drover vm stop "
-                            + other.id().argument()));
+                            + ", which does not fail over with it; to start without that VM, stop it"));
         });
         if (vm.desired() == DesiredState.OFF) {
             warnings.add("it is meant to be off, so its replica is not started");

@@ -64,7 +64,7 @@ public final class RolePlans {
     public static Optional<String> notReturning(ClusterView view, NodeView host, FailbackMode mode) {
         WindowsClusters windows = new WindowsClusters(view);
         List<VmId> away = windows.awayFrom(host).stream().map(Role::vm).toList();
-        String again = "drover node resume " + host.id() + " --failback immediate";
+
         if (away.isEmpty()) {
             return Optional.empty();
         } else if (isPausedByAPerson(windows, host)) {
@@ -76,10 +76,10 @@ public final class RolePlans {
             case IMMEDIATE -> Optional.empty();
             case NONE ->
                 Optional.of("not returning: " + Summaries.names(away)
-                        + ", because failback is none; to bring them back: " + again);
+                        + ", because failback is none; an immediate failback brings them back");
             case POLICY ->
                 Optional.of("their failback policy in Windows decides whether " + Summaries.names(away)
-                        + " return; to bring them back: " + again);
+                        + " return; an immediate failback brings them back");
         };
     }
 

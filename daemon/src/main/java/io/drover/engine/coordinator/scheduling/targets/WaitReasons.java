@@ -24,7 +24,7 @@ public final class WaitReasons {
     /** Returns the reason for a VM that another copy keeps from starting. */
     public static String forChoice(VmRecord vm) {
         Obstacle conflict = Obstacles.conflictingCopy(vm);
-        return "waiting for an operator: " + conflict.why() + "; " + conflict.remedy();
+        return "waiting for an operator: " + conflict.why();
     }
 
     /** Explains that none of a VM's possible owners accepts VMs; empty if one does. */
