@@ -16,6 +16,7 @@ import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.Incident;
+import io.drover.proto.v1.ListHostOutagesResponse;
 import io.drover.sim.scenario.Play;
 import io.drover.sim.scenario.ScenarioReader;
 import io.drover.sim.shell.Defects;
@@ -85,9 +86,10 @@ public final class Onlooker implements Function<String, Map<String, List<String>
                 .accounts()
                 .forEach((vm, account) ->
                         note("decisions", vm, account.hosts(), account.restarts(), account.migrations()));
-        Incidents.find(events, Instant.MIN, Instant.MAX).stream()
+        RecordedOutages none = new RecordedOutages(ListHostOutagesResponse.getDefaultInstance());
+        Incidents.find(events, none, Instant.MIN, Instant.MAX).stream()
                 .findFirst()
-                .map(span -> Incidents.tell(span, events, List.of()))
+                .map(span -> Incidents.tell(span, events, none, List.of()))
                 .ifPresent(this::noteIncident);
         return seen;
     }

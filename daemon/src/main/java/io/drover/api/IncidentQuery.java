@@ -2,15 +2,14 @@ package io.drover.api;
 
 import io.drover.api.history.HistoryQueries;
 import io.drover.platform.messages.Times;
+import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetIncidentRequest;
 import io.drover.proto.v1.GetIncidentResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.Incident;
-import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.ListEventsResponse;
 import io.drover.proto.v1.ListHostOutagesRequest;
-import io.drover.proto.v1.ListHostOutagesResponse;
 import io.drover.proto.v1.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,21 +45,21 @@ final class IncidentQuery {
             warnings.setUntil(Times.toProto(until.plus(AFTERMATH)));
             lost.setUntil(warnings.getUntil());
         }
-        CompletionStage<List<Lapse>> outages =
-                history.hostOutages(lost.build()).thenApply(ListHostOutagesResponse::getOutagesList);
-        return list(warnings, outages).thenCompose(found -> {
+        CompletionStage<RecordedOutages> recorded =
+                history.hostOutages(lost.build()).thenApply(RecordedOutages::new);
+        CompletionStage<ListEventsResponse> listed = list(warnings);
+        return recorded.thenCompose(outages -> listed.thenCompose(found -> {
             GetIncidentResponse.Builder answer =
                     GetIncidentResponse.newBuilder().addAllSilentNodes(found.getSilentNodesList());
-            List<Incidents.Span> spans = Incidents.find(found.getEventsList(), since, until);
-            spans.stream()
-                    .limit(LISTED_MAX)
-                    .forEach(span -> answer.addPast(Incidents.line(span, found.getEventsList())));
+            List<Event> bad = outages.addTo(found.getEventsList());
+            List<Incidents.Span> spans = Incidents.find(bad, outages, since, until);
+            spans.stream().limit(LISTED_MAX).forEach(span -> answer.addPast(Incidents.line(span, bad)));
             return spans.stream()
                     .findFirst()
                     .map(span -> tell(span, outages, status).thenApply(answer::setIncident))
                     .orElseGet(() -> CompletableFuture.completedStage(answer))
                     .thenCombine(status, IncidentQuery::withAbsentNodes);
-        });
+        }));
     }
 
     private static GetIncidentResponse withAbsentNodes(GetIncidentResponse.Builder answer, GetStatusResponse status) {
@@ -72,23 +71,17 @@ final class IncidentQuery {
     }
 
     private CompletionStage<Incident> tell(
-            Incidents.Span span, CompletionStage<List<Lapse>> outages, CompletionStage<GetStatusResponse> status) {
-        return list(
-                        ListEventsRequest.newBuilder()
-                                .setSince(Times.toProto(span.needsFrom()))
-                                .setUntil(Times.toProto(span.last().plus(AFTERMATH))),
-                        outages)
-                .thenCombine(status, (all, now) -> Incidents.tell(span, all.getEventsList(), now.getProblemsList()));
+            Incidents.Span span, RecordedOutages outages, CompletionStage<GetStatusResponse> status) {
+        return list(ListEventsRequest.newBuilder()
+                        .setSince(Times.toProto(span.needsFrom()))
+                        .setUntil(Times.toProto(span.last().plus(AFTERMATH))))
+                .thenCombine(
+                        status,
+                        (all, now) -> Incidents.tell(
+                                span, outages.addTo(all.getEventsList()), outages, now.getProblemsList()));
     }
 
-    private CompletionStage<ListEventsResponse> list(
-            ListEventsRequest.Builder request, CompletionStage<List<Lapse>> outages) {
-        return events.list(request.setLimit(EVENTS_MAX).build(), cluster.peers())
-                .thenCombine(
-                        outages,
-                        (found, lapses) -> found.toBuilder()
-                                .clearEvents()
-                                .addAllEvents(OutageEvents.addTo(found.getEventsList(), lapses))
-                                .build());
+    private CompletionStage<ListEventsResponse> list(ListEventsRequest.Builder request) {
+        return events.list(request.setLimit(EVENTS_MAX).build(), cluster.peers());
     }
 }

@@ -7,12 +7,14 @@ import io.drover.model.text.Summaries;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.Incident;
+import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.Outage;
 import io.drover.proto.v1.PastIncident;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells a failure from the events of all nodes. Pure. */
+/** Tells a failure from the events of all nodes, and takes its outages from the uptime history. Pure. */
 final class Incidents {
     /** Failures that are no further apart belong to one incident. */
     static final Duration GAP = Duration.ofMinutes(5);
@@ -50,11 +52,17 @@ final class Incidents {
 
     private Incidents() {}
 
-    /** The time from an incident's first failure to its last. */
-    record Span(Instant first, Instant last) {
+    /**
+     * The time of an incident.
+     *
+     * @param began when its first guest stopped, or its first failure was noticed
+     * @param first the event of its first failure
+     * @param last that of its last
+     */
+    record Span(Instant began, Instant first, Instant last) {
         /** Returns from when on events are needed to tell it. */
         Instant needsFrom() {
-            return first.minus(FORERUN);
+            return began.minus(FORERUN);
         }
     }
 
@@ -63,16 +71,18 @@ final class Incidents {
      *
      * @param events oldest first; warnings and errors are enough
      */
-    static List<Span> find(List<Event> events, Instant since, Instant until) {
-        List<Span> spans = new ArrayList<>();
-        events.stream().filter(Incidents::isFailure).map(Incidents::at).forEach(at -> {
-            boolean goesOn = !spans.isEmpty()
-                    && !at.isAfter(spans.get(spans.size() - 1).last().plus(GAP));
-            spans.add(new Span(goesOn ? spans.remove(spans.size() - 1).first() : at, at));
+    static List<Span> find(List<Event> events, RecordedOutages outages, Instant since, Instant until) {
+        Deque<Span> spans = new ArrayDeque<>();
+        events.stream().filter(Incidents::isFailure).forEach(failure -> {
+            Span span = new Span(outages.beginning(failure), at(failure), at(failure));
+            while (!spans.isEmpty() && !span.began.isAfter(spans.getFirst().last.plus(GAP))) {
+                Span earlier = spans.removeFirst();
+                span = new Span(TimeOrder.earlier(earlier.began, span.began), earlier.first, span.last);
+            }
+            spans.addFirst(span);
         });
         return spans.stream()
-                .filter(span -> !span.last().isBefore(since) && span.first().isBefore(until))
-                .sorted(Comparator.comparing(Span::first).reversed())
+                .filter(span -> !span.last.isBefore(since) && span.began.isBefore(until))
                 .toList();
     }
 
@@ -87,7 +97,7 @@ final class Incidents {
                 .distinct()
                 .count();
         return PastIncident.newBuilder()
-                .setAt(Times.toProto(span.first()))
+                .setAt(Times.toProto(span.began()))
                 .setSummary(summary(failures, vms))
                 .build();
     }
@@ -97,7 +107,7 @@ final class Incidents {
             case "vm" -> isBad(event) && isOneOf(STOPS, event);
             case "fencing", "evacuation" -> isBad(event);
             case "health" -> event.getSeverity() == io.drover.proto.v1.Severity.SEVERITY_ERROR;
-            default -> false;
+            default -> is(EventKind.QUORUM_LOST, event);
         };
     }
 
@@ -115,12 +125,12 @@ final class Incidents {
      * @param events all from {@link Span#needsFrom} on, oldest first
      * @param problems those that the cluster has now
      */
-    static Incident tell(Span span, List<Event> events, List<String> problems) {
+    static Incident tell(Span span, List<Event> events, RecordedOutages recorded, List<String> problems) {
         List<Event> failures = between(events, span.first(), span.last())
                 .filter(Incidents::isFailure)
                 .toList();
         Set<String> subjects = failures.stream().map(Event::getSubject).collect(Collectors.toSet());
-        List<Outage> outages = outages(span, events);
+        List<Outage> outages = outages(span, events, recorded);
         outages.forEach(outage -> subjects.add(outage.getSource()));
         Optional<Event> firstSign = between(events, span.needsFrom(), span.first())
                 .filter(event ->
@@ -189,33 +199,60 @@ final class Incidents {
                         .map(first -> first.getSubject() + " " + first.getText())
                         .orElse("a failure")
                 : "the cluster lost " + Summaries.names(lost);
+        if (vms == 0 && failures.stream().anyMatch(event -> is(EventKind.QUORUM_LOST, event))) {
+            return what + "; no VM is known to have stopped";
+        }
         return what + "; " + (vms == 0 ? "no VM" : Summaries.count(vms, "VM")) + " stopped";
     }
 
-    private static List<Outage> outages(Span span, List<Event> events) {
+    private static List<Outage> outages(Span span, List<Event> events, RecordedOutages recorded) {
         List<Outage.Builder> all = new ArrayList<>();
-        Map<String, Outage.Builder> open = new HashMap<>();
+        Map<String, Outage.Builder> latest = new HashMap<>();
         between(events, span.first(), Instant.MAX)
                 .filter(event -> event.getTopic().equals("vm"))
                 .forEach(event -> {
-                    Outage.Builder outage = open.get(event.getSubject());
-                    if (outage != null && isOneOf(GOES_ON, event)) {
-                        Duration length = Duration.between(Times.fromProto(outage.getSince()), at(event));
-                        outage.setTarget(hostOf(event)).setLength(Times.toProto(length));
-                        open.remove(event.getSubject());
-                    } else if (outage != null && is(EventKind.VM_FAILS_OVER_TO_REPLICA, event)) {
-                        outage.setReplicaFailover(event);
-                    } else if (outage == null && !at(event).isAfter(span.last()) && isOneOf(STOPS, event)) {
-                        Outage.Builder begun = begun(event, span, events);
+                    Optional<Outage.Builder> known = Optional.ofNullable(latest.get(event.getSubject()));
+                    Optional<Outage.Builder> stored = recorded.during(event).map(Incidents::fromHistory);
+                    Optional<Outage.Builder> current = known.filter(outage -> !outage.hasLength()
+                            || stored.filter(found -> found.getSince().equals(outage.getSince()))
+                                    .isPresent());
+                    if (current.isPresent()) {
+                        follow(current.get(), event);
+                    } else if (!at(event).isAfter(span.last()) && isOneOf(STOPS, event)) {
+                        Outage.Builder begun = stored.orElseGet(() -> fromEvents(event, span, events));
                         all.add(begun);
-                        open.put(event.getSubject(), begun);
+                        latest.put(event.getSubject(), begun);
                     }
                 });
         return all.stream().map(Outage.Builder::build).toList();
     }
 
-    /** The outage of a lost host's VM began with the host's last report, long before the VM was given up. */
-    private static Outage.Builder begun(Event stop, Span span, List<Event> events) {
+    /** Events end an outage only if the history has not, as while there is no coordinator. */
+    private static void follow(Outage.Builder outage, Event event) {
+        if (is(EventKind.VM_FAILS_OVER_TO_REPLICA, event)) {
+            outage.setReplicaFailover(event);
+        } else if (isOneOf(GOES_ON, event) && outage.getTarget().isEmpty()) {
+            outage.setTarget(hostOf(event));
+            if (!outage.hasLength()) {
+                outage.setLength(Times.toProto(Duration.between(Times.fromProto(outage.getSince()), at(event))));
+            }
+        }
+    }
+
+    private static Outage.Builder fromHistory(Lapse lapse) {
+        Outage.Builder outage = Outage.newBuilder()
+                .setVm(lapse.getVm())
+                .setSource(lapse.getHost())
+                .setSince(lapse.getSince())
+                .setTarget(lapse.getBackOn());
+        return lapse.hasUntil()
+                ? outage.setLength(Times.toProto(
+                        Duration.between(Times.fromProto(lapse.getSince()), Times.fromProto(lapse.getUntil()))))
+                : outage;
+    }
+
+    /** The history lacks roles that are not monitored. A lost host's went down with its last report. */
+    private static Outage.Builder fromEvents(Event stop, Span span, List<Event> events) {
         String host = hostOf(stop);
         Outage.Builder outage =
                 Outage.newBuilder().setVm(stop.getSubject()).setSource(host).setSince(stop.getAt());

@@ -37,6 +37,7 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
+import io.drover.model.problem.RecordedFailover;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.UpdateFacts;
@@ -87,19 +88,23 @@ public final class StatusResponses {
     /** Builds the full status with a validation that may be a little older than the view. */
     public static GetStatusResponse.Builder of(
             ClusterView view, Function<String, Optional<Instant>> since, Validation validation) {
-        return of(view, since, validation, List.of());
+        return of(view, since, validation, List.of(), List.of());
     }
 
-    /** Also lists problems that the view does not show. */
+    /** Also lists problems that the view does not show, and takes the history's recent failovers. */
     public static GetStatusResponse.Builder of(
-            ClusterView view, Function<String, Optional<Instant>> since, Validation validation, List<Fault> more) {
+            ClusterView view,
+            Function<String, Optional<Instant>> since,
+            Validation validation,
+            List<Fault> more,
+            List<RecordedFailover> failovers) {
         GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
                 .setEpoch(view.epoch())
                 .setCoordinatorSince(Times.toProto(view.since()))
                 .setAt(Times.toProto(view.now()))
                 .setQuorate(true)
                 .setSettings(SettingsCodec.toProto(view.settings()));
-        Diagnosis diagnosis = Diagnosis.of(view, validation, vm -> since.apply("vm/" + vm));
+        Diagnosis diagnosis = Diagnosis.of(view, validation, vm -> since.apply("vm/" + vm), failovers);
         answer.setQuorum(toProto(diagnosis.quorum()));
         if (QuorumView.isUnneeded(view)) {
             answer.getQuorumBuilder().setUnneeded(true);
@@ -139,6 +144,7 @@ public final class StatusResponses {
                 answer,
                 Stream.concat(diagnosis.problems().stream(), more.stream()).toList());
         FaultMessages.setNews(answer, diagnosis.news());
+        answer.addAllFailovers(FailoverSummaries.of(failovers, view.now()));
         answer.addAllAdvice(Advice.of(view));
         Advice.onTimeToPause(view).ifPresent(answer::setLeaseAdvice);
         FailoverAdvice.of(validation).stream().map(EstimateCodec::toProto).forEach(answer::addFailoverAdvice);

@@ -23,6 +23,7 @@ import io.drover.model.OperationId;
 import io.drover.model.operation.Operation;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.Fault;
+import io.drover.model.problem.RecordedFailover;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.model.report.FoundVm;
@@ -53,6 +54,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Serves the API from the coordinator's seat, or from the records if there is no coordinator. */
 final class AgentAccess implements ClusterAccess {
@@ -81,6 +83,7 @@ final class AgentAccess implements ClusterAccess {
     private final Validations validations = new Validations();
     private final SharedAnswer<GetStatusResponse> statuses = new SharedAnswer<>(this::buildStatus);
     private final Turns staleStatuses = new Turns();
+    private volatile Supplier<List<RecordedFailover>> failovers = List::of;
     private volatile boolean coordinates;
     private volatile Optional<Published> published = Optional.empty();
     private Optional<Built> built = Optional.empty();
@@ -196,12 +199,18 @@ final class AgentAccess implements ClusterAccess {
                 .orElse(view);
     }
 
+    /** Takes the source of the history's recent failovers, which needs this object first. */
+    void failoversFrom(Supplier<List<RecordedFailover>> source) {
+        failovers = source;
+    }
+
     private GetStatusResponse picture(ClusterView view) {
         GetStatusResponse.Builder status = StatusResponses.of(
                 view,
                 states::since,
                 validations.of(view),
-                security.map(AgentTls::expiringCredentials).orElse(List.of()));
+                security.map(AgentTls::expiringCredentials).orElse(List.of()),
+                failovers.get());
         security.ifPresent(tls -> MissedReplacements.correct(status, tls::hasMissedReplacement));
         return status.setCluster(cluster)
                 .setCoordinator(self.value())

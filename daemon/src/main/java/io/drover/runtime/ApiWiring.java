@@ -44,6 +44,7 @@ record ApiWiring(
         EventArchive archive = new EventArchive(data.resolve("event-archive"));
         Histories histories =
                 closing.add("histories", new Histories(data, lease.memory().bootId(), archive, access, agent.clock()));
+        access.failoversFrom(histories::recentFailovers);
         IntegrationWiring integrations =
                 new IntegrationWiring(config, access, agent.folder().id(), host.hypervisor(), closing, agent.clock());
         ClusterServiceServer service = new ClusterServiceServer(

@@ -10,18 +10,23 @@ import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.Incident;
 import io.drover.proto.v1.Lapse;
+import io.drover.proto.v1.ListHostOutagesResponse;
 import io.drover.proto.v1.Outage;
+import io.drover.proto.v1.PastIncident;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The events are those of release 0.3.0, which have no kind. */
 class IncidentsTest {
     private static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
 
     private final List<Event> events = new ArrayList<>();
+    private final ListHostOutagesResponse.Builder history = ListHostOutagesResponse.newBuilder();
 
     private void at(long second, Severity severity, Topic topic, String subject, String text) {
         events.add(EventCodec.typed(Event.newBuilder()
@@ -49,7 +54,18 @@ class IncidentsTest {
     }
 
     private Incident until(Instant end) {
-        return Incidents.tell(Incidents.find(events, Instant.MIN, end).get(0), events, List.of("node hv1 is down"));
+        RecordedOutages recorded = new RecordedOutages(history.build());
+        List<Event> all = recorded.addTo(events);
+        return Incidents.tell(
+                Incidents.find(all, recorded, Instant.MIN, end).get(0), all, recorded, List.of("node hv1 is down"));
+    }
+
+    private List<PastIncident> past(Instant since, Instant until) {
+        RecordedOutages recorded = new RecordedOutages(history.build());
+        List<Event> all = recorded.addTo(events);
+        return Incidents.find(all, recorded, since, until).stream()
+                .map(span -> Incidents.line(span, all))
+                .toList();
     }
 
     @Test
@@ -90,21 +106,53 @@ class IncidentsTest {
 
     @Test
     void vmsThatStoppedWithoutAnEventAreCounted() {
-        List<Event> all = OutageEvents.addTo(
-                events,
+        history.addAllOutages(
                 List.of(lostWithHost("db", 0, 16), lostWithHost("local", 0, 900), lostWithHost("db", 9000, 600)));
-        List<Incidents.Span> spans = Incidents.find(all, Instant.MIN, Instant.MAX);
 
-        assertThat(Incidents.line(spans.get(0), all).getSummary()).isEqualTo("the cluster lost hv1; 1 VM stopped");
-        assertThat(Incidents.tell(spans.get(2), all, List.of()).getOutagesList())
+        assertThat(past(Instant.MIN, Instant.MAX).get(0).getSummary()).isEqualTo("the cluster lost hv1; 1 VM stopped");
+        assertThat(until(NOON.plusSeconds(60)).getOutagesList())
                 .extracting(Outage::getVm, outage -> outage.getLength().getSeconds())
                 .containsExactlyInAnyOrder(tuple("db", 16L), tuple("local", 900L), tuple("web", 0L));
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {89, 8 * 3600})
+    void anOutageBeginsWhenItsGuestStoppedHoweverLateThatIsNoticed(long delay) {
+        Lapse outage =
+                lostWithHost("db", 9000, delay + 7).toBuilder().setBackOn("hv2").build();
+        history.addOutages(outage).addUnplanned(outage);
+        at(9000 + delay, Severity.WARNING, Topic.FENCING, "hv1", "is fenced: incarnation 2 runs no VMs: confirmed");
+        at(9000 + delay, Severity.WARNING, Topic.VM, "db", "has no owner: hv1 is down");
+        at(9006 + delay, Severity.INFO, Topic.VM, "db", "starts on hv2");
+
+        assertThat(until(NOON.plusSeconds(9001)).getOutagesList())
+                .singleElement()
+                .satisfies(told -> {
+                    assertThat(told.getSince()).isEqualTo(outage.getSince());
+                    assertThat(told.getLength().getSeconds()).isEqualTo(delay + 7);
+                    assertThat(told.getTarget()).isEqualTo("hv2");
+                });
+        assertThat(past(NOON.plusSeconds(8000), Instant.MAX))
+                .map(PastIncident::getAt)
+                .containsExactly(outage.getSince());
+    }
+
+    @Test
+    void aVmThatWasStoppedWhileItWasDownDoesNotStayDownOrComeBackWithItsNextStart() {
+        history.addUnplanned(lostWithHost("web", 0, 100));
+        at(4000, Severity.INFO, Topic.VM, "web", "starts on hv2");
+
+        assertThat(until(NOON.plusSeconds(60)).getOutagesList())
+                .extracting(
+                        Outage::getVm,
+                        Outage::getTarget,
+                        outage -> outage.getLength().getSeconds())
+                .contains(tuple("web", "", 100L));
+    }
+
     @Test
     void aQuietPeriodHasNone() {
-        assertThat(Incidents.find(events, NOON.plusSeconds(600), NOON.plusSeconds(1200)))
-                .isEmpty();
+        assertThat(past(NOON.plusSeconds(600), NOON.plusSeconds(1200))).isEmpty();
     }
 
     @Test

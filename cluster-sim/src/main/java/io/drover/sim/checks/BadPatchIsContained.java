@@ -97,7 +97,7 @@ final class BadPatchIsContained extends Invariant {
     void turnEnds(NodeId host, Optional<Maintenance.Setback> setback) {
         if (turn.equals(Optional.of(host)) && patches.hosts().contains(host)) {
             patched.add(host);
-            boolean hasFailed = setback.filter(found -> found.kind() == Maintenance.Setback.Kind.FAILED)
+            boolean hasFailed = setback.filter(found -> found.kind() != Maintenance.Setback.Kind.LEFT_ALONE)
                     .isPresent();
             if (hasFailed || isDefectDue(host)) {
                 exposed.add(host);

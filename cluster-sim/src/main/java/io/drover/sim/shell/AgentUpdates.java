@@ -48,7 +48,8 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostTasks.Commands 
                 new HostAnswers.Ports(
                         Optional.of(() -> updates.checks().check(machine.id(), loop)),
                         () -> updates.checks().startTestVm(machine.id(), loop),
-                        () -> updates.installed(machine.id()))));
+                        () -> updates.installed(machine.id()),
+                        tasks::applied)));
         node.tellSettingsTo(new MaintenanceLeader(loop, node.seat(), this, log)::settingsAre);
     }
 

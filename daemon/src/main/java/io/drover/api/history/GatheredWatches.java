@@ -6,6 +6,7 @@ import io.drover.api.FanOut;
 import io.drover.api.Observers;
 import io.drover.api.Turns;
 import io.drover.model.NodeId;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.HistoryServiceGrpc;
 import io.drover.proto.v1.ListWatchesRequest;
 import java.lang.ref.SoftReference;
@@ -31,6 +32,7 @@ final class GatheredWatches {
     private final ClusterAccess cluster;
     private final Predicate<NodeId> isCopied;
     private final InstantSource clock;
+    private final Optional<Duration> horizon;
 
     /** Guards the fields below. Within one turn, the answers of several agents lock the index. */
     private final Turns turns = new Turns();
@@ -39,8 +41,15 @@ final class GatheredWatches {
     private Instant expiresAt = Instant.MIN;
     private List<String> lastSilent = List.of();
 
-    /** Takes the test whether this node has all watches of another, which is then not asked. */
-    GatheredWatches(ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock) {
+    /**
+     * Begins without watches.
+     *
+     * @param isCopied whether this node has all watches of another, which is then not asked
+     * @param horizon older watches are not fetched
+     */
+    GatheredWatches(
+            ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock, Optional<Duration> horizon) {
+        this.horizon = horizon;
         this.isCopied = isCopied;
         this.cluster = cluster;
         this.clock = clock;
@@ -84,9 +93,10 @@ final class GatheredWatches {
     /** The nodes have mostly the same watches, so those with more than one page send the rest one after the other. */
     private CompletionStage<List<String>> fetch(Set<NodeId> nodes, WatchIndex index) {
         Turns longFetches = new Turns();
+        Timestamp first = Times.toProto(horizon.map(clock.instant()::minus).orElse(Instant.EPOCH));
         return FanOut.ask(
                 nodes,
-                node -> fetchPage(node, Timestamp.getDefaultInstance(), index)
+                node -> fetchPage(node, first, index)
                         .thenCompose(next -> next.isEmpty()
                                 ? CompletableFuture.<Void>completedStage(null)
                                 : longFetches.next(() -> fetchRest(node, next, index))));

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records when a host's guests were running, and why they stopped. It needs no coordinator and no quorum, so it covers
- * the time that the {@link Watcher} misses. Does no I/O. Not thread-safe.
+ * the time that the {@link Watcher} misses. It includes guests that no record gives to the host, because without a
+ * coordinator no record follows a role that Windows fails over. Does no I/O. Not thread-safe.
  */
 public final class GuestLog {
     private static final int ENDED_MAX = 2_000;
@@ -30,11 +31,14 @@ public final class GuestLog {
 
     private final String bootId;
     private final Deque<GuestRun> ended = new ArrayDeque<>();
-    private final Map<VmId, Instant> runningSince = new LinkedHashMap<>();
+    private final Map<VmId, Running> running = new LinkedHashMap<>();
     private Map<VmId, GuestStatus> polledGuests = Map.of();
     private String polledBootId;
     private Instant polledAt;
     private boolean isFirstPoll = true;
+
+    /** A run that has not ended. See {@link GuestRun#getGuestId}. */
+    private record Running(Instant since, String guestId) {}
 
     /**
      * Continues the log of the previous agent process.
@@ -49,7 +53,7 @@ public final class GuestLog {
         this.polledAt = Times.fromProto(stored.getUntil());
         for (GuestRun run : stored.getRunsList()) {
             if (run.getEnd().isEmpty()) {
-                runningSince.put(new VmId(run.getVm()), Times.fromProto(run.getSince()));
+                running.put(new VmId(run.getVm()), new Running(Times.fromProto(run.getSince()), run.getGuestId()));
             } else {
                 ended.add(run);
             }
@@ -67,13 +71,13 @@ public final class GuestLog {
         } else if (poll.at().isBefore(polledAt)) {
             // The clock was set back, so the stored times would refer to the wrong period.
             ended.clear();
-            runningSince.clear();
+            running.clear();
         }
         Optional<Instant> boot = bootedAt.filter(polledAt::isBefore);
         boolean hasNewBootId = !bootId.isEmpty() && !polledBootId.isEmpty() && !bootId.equals(polledBootId);
         boolean hasRebooted = isFirstPoll && (boot.isPresent() || hasNewBootId);
         boolean hasGap = poll.at().isAfter(polledAt.plus(Watcher.GAP_MAX));
-        for (VmId vm : List.copyOf(runningSince.keySet())) {
+        for (VmId vm : List.copyOf(running.keySet())) {
             if (hasRebooted) {
                 end(vm, OutageCause.HOST_LOST, boot.filter(at -> poll.isWorking(vm)));
             } else if (!hasGap && hasCrashed(polledGuests.get(vm), poll.guests().get(vm))) {
@@ -82,15 +86,20 @@ public final class GuestLog {
                 end(vm, cause(poll.guests().get(vm)), Optional.empty());
             }
         }
-        for (VmId vm : poll.owned()) {
-            if (poll.isWorking(vm)) {
-                runningSince.putIfAbsent(vm, poll.at());
-            }
-        }
+        poll.guests().keySet().stream().filter(poll::isWorking).forEach(vm -> follow(vm, poll));
         isFirstPoll = false;
         polledBootId = bootId;
         polledGuests = poll.guests();
         extendTo(poll.at());
+    }
+
+    private void follow(VmId vm, GuestPoll poll) {
+        String guestId = Objects.requireNonNull(poll.guests().get(vm)).hypervisorId();
+        if (poll.owned().contains(vm)) {
+            running.merge(vm, new Running(poll.at(), ""), (before, now) -> new Running(before.since, ""));
+        } else if (!guestId.isEmpty()) {
+            running.putIfAbsent(vm, new Running(poll.at(), guestId));
+        }
     }
 
     private static boolean hasCrashed(@Nullable GuestStatus before, @Nullable GuestStatus now) {
@@ -118,21 +127,23 @@ public final class GuestLog {
 
     private void end(VmId vm, OutageCause cause, Optional<Instant> bootedAt) {
         GuestRun.Builder run =
-                run(vm, Objects.requireNonNull(runningSince.remove(vm))).setEnd(cause.label());
+                run(vm, Objects.requireNonNull(running.remove(vm))).setEnd(cause.label());
         bootedAt.map(Times::toProto).ifPresent(run::setBootedAt);
         Instant expired = polledAt.minus(KEPT);
-        ended.removeIf(old -> old.getVm().equals(vm.value())
-                && Times.fromProto(old.getUntil()).isBefore(expired));
+        ended.removeIf(
+                old -> (old.getVm().equals(vm.value()) || !old.getGuestId().isEmpty())
+                        && Times.fromProto(old.getUntil()).isBefore(expired));
         ended.add(run.build());
         if (ended.size() > ENDED_MAX) {
             ended.remove();
         }
     }
 
-    private GuestRun.Builder run(VmId vm, Instant since) {
+    private GuestRun.Builder run(VmId vm, Running run) {
         return GuestRun.newBuilder()
                 .setVm(vm.value())
-                .setSince(Times.toProto(since))
+                .setGuestId(run.guestId)
+                .setSince(Times.toProto(run.since))
                 .setUntil(Times.toProto(polledAt));
     }
 
@@ -142,7 +153,7 @@ public final class GuestLog {
                 .setUntil(Times.toProto(polledAt))
                 .setBootId(polledBootId)
                 .addAllRuns(ended);
-        runningSince.forEach((vm, since) -> all.addRuns(run(vm, since)));
+        running.forEach((vm, run) -> all.addRuns(run(vm, run)));
         return all.build();
     }
 }

@@ -6,6 +6,7 @@ import io.drover.api.Turns;
 import io.drover.api.events.EventJournal;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
+import io.drover.model.problem.RecordedFailover;
 import io.drover.model.report.GuestPoll;
 import io.drover.model.report.NodeReport;
 import io.drover.platform.messages.Times;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -70,6 +72,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     private final Turns watchReads = new Turns();
     private final Turns loadReads = new Turns();
     private final HistoryQueries queries;
+    private final RecentFailovers failovers;
     private volatile Instant prepareAt = Instant.MIN;
     private final Watcher watcher = new Watcher();
 
@@ -85,6 +88,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         this.guests = new GuestLogFile(dataDirectory.resolve("availability"), bootId);
         this.load = new LoadFolder(dataDirectory.resolve("load"));
         this.queries = new HistoryQueries(cluster, copiedPeers::contains, clock);
+        this.failovers = new RecentFailovers(cluster, copiedPeers::contains, clock);
     }
 
     /** Creates the replicator of these histories. There must be only one. */
@@ -94,6 +98,11 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
 
     public HistoryQueries queries() {
         return queries;
+    }
+
+    /** Returns the failovers of the last days, as this node last read them as the coordinator. Does not block. */
+    public List<RecordedFailover> recentFailovers() {
+        return failovers.get();
     }
 
     /**
@@ -129,7 +138,10 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         while (!answers.isEmpty()) {
             answers.remove().run();
         }
-        watcher.poll(view, view.now()).ifPresent(watch -> watches.extend(watch, true));
+        watcher.poll(view, view.now()).ifPresent(watch -> {
+            watches.extend(watch, true);
+            failovers.follow(watch, view.voters().members());
+        });
         for (NodeId host : watcher.dueLogs()) {
             cluster.agent(host).ifPresentOrElse(agent -> fetchLog(host, agent, offset), () -> watcher.logFailed(host));
         }

@@ -64,13 +64,13 @@ public final class HistoryQueries {
     private final GatheredWatches watches;
 
     HistoryQueries(ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock) {
-        this.watches = new GatheredWatches(cluster, isCopied, clock);
+        this.watches = new GatheredWatches(cluster, isCopied, clock, Optional.empty());
         this.cluster = cluster;
     }
 
     public CompletionStage<GetAvailabilityResponse> availability(GetAvailabilityRequest request) {
         ZoneId zone = zone(request.getTimeZone());
-        return cluster.withView(Function.identity()).thenCompose(view -> {
+        return cluster.lastKnownView().thenCompose(view -> {
             Instant since =
                     request.hasSince() ? TimeOrder.later(moment(request.getSince()), Instant.EPOCH) : Instant.EPOCH;
             Instant until = TimeOrder.earlier(view.now(), request.hasUntil() ? moment(request.getUntil()) : view.now());
@@ -92,7 +92,7 @@ public final class HistoryQueries {
         });
     }
 
-    /** Returns the latest outages that failed hosts have caused. Runs on any node, and needs no coordinator. */
+    /** Returns the latest unplanned outages. Runs on any node, and needs no coordinator. */
     public CompletionStage<ListHostOutagesResponse> hostOutages(ListHostOutagesRequest request) {
         CompletionStage<ListHostOutagesResponse> prepared = cluster.coordinates()
                 ? hostOutagesAsCoordinator(request)
@@ -116,17 +116,12 @@ public final class HistoryQueries {
         return watches.read(
                 keepers,
                 Instant.MAX,
-                (index, silent) -> ListHostOutagesResponse.newBuilder()
-                        .addAllOutages(index.end()
-                                .map(end -> new Uptimes(
-                                                index,
-                                                Set.of(),
-                                                Instant.EPOCH,
-                                                TimeOrder.earlier(end, until),
-                                                ZoneOffset.UTC)
-                                        .hostOutages(HOST_OUTAGES_MAX))
-                                .orElse(List.of()))
-                        .build());
+                (index, silent) -> Uptimes.outagesOf(index, until)
+                        .map(outages -> ListHostOutagesResponse.newBuilder()
+                                .addAllOutages(outages.ofLostHosts(HOST_OUTAGES_MAX))
+                                .addAllUnplanned(outages.unplanned(HOST_OUTAGES_MAX))
+                                .build())
+                        .orElse(ListHostOutagesResponse.getDefaultInstance()));
     }
 
     private static Optional<Uptimes> sumUp(
@@ -142,6 +137,9 @@ public final class HistoryQueries {
         answer.setSince(Times.toProto(uptimes.since()))
                 .setUntil(Times.toProto(uptimes.until()))
                 .setTotal(vms.size());
+        if (request.getSkip() == 0) {
+            answer.setAll(uptimes.total(vms));
+        }
         long bytes = 0;
         for (String name : vms.stream()
                 .skip(Integer.toUnsignedLong(request.getSkip()))

@@ -32,6 +32,7 @@ final class LapseTracker {
     private Instant migratingAt = Instant.MIN;
     private Instant downAt = Instant.MIN;
     private Instant confirmedAt;
+    private Instant hostAliveAt = Instant.MIN;
     private String host = "";
     private boolean isFirst = true;
     private boolean wasConfirmed;
@@ -55,6 +56,9 @@ final class LapseTracker {
     }
 
     void poll(VmRecord vm, ClusterView view, WindowsClusters windows, Instant now) {
+        lapse.filter(open -> !open.isPresumedDown)
+                .flatMap(open -> VmWork.sinceSignOfLife(open.host, view))
+                .ifPresent(age -> hostAliveAt = now.minus(age));
         if (vm.spec().isRole()) {
             pollRole(vm, view, windows, now);
             return;
@@ -142,15 +146,15 @@ final class LapseTracker {
             return;
         }
         if (lapse.filter(open -> open.cause != OutageCause.UNSEEN).isPresent()) {
-            close(at);
+            close(at, by.value());
         } else if (!isOverdue(at)) {
             // A short gap is uptime only between two confirmations.
-            close(wasConfirmed ? confirmedAt : at);
+            close(wasConfirmed ? confirmedAt : at, by.value());
         } else if (lapse.isEmpty()) {
             lapse = Optional.of(unconfirmed());
         } else if (lapse.get().since.plus(UnseenTime.SHORT).isBefore(at)) {
             // On a host whose polls are always slow, this moment of uptime limits how far back a later outage is dated.
-            close(at.minusMillis(1));
+            close(at.minusMillis(1), by.value());
         }
         if (intendedAt.isBefore(at)) {
             intent = Optional.empty();
@@ -190,7 +194,7 @@ final class LapseTracker {
         lapse = Optional.of(
                 new Open(open.since, open.cause, open.host, open.isPresumedDown || (continues && isPresumedDown)));
         if (!continues) {
-            close(now);
+            close(now, "");
             lapse = Optional.of(new Open(now, cause, blamed, isPresumedDown));
         }
     }
@@ -203,10 +207,12 @@ final class LapseTracker {
         return new Open(confirmedAt, OutageCause.UNSEEN, host, false);
     }
 
-    private void close(Instant at) {
+    private void close(Instant at, String backOn) {
         lapse.filter(open -> at.isAfter(open.since))
-                .ifPresent(open ->
-                        ended.accept(toProto(open).setUntil(Times.toProto(at)).build()));
+                .ifPresent(open -> ended.accept(withSignOfLife(open)
+                        .setUntil(Times.toProto(at))
+                        .setBackOn(backOn)
+                        .build()));
         lapse = Optional.empty();
     }
 
@@ -219,7 +225,14 @@ final class LapseTracker {
     Optional<Lapse> current(Instant now) {
         boolean isUnconfirmed = lapse.isEmpty() && now.isAfter(confirmedAt.plus(CONFIRMATION_AGE_MAX));
         return (isUnconfirmed ? Optional.of(unconfirmed()) : lapse)
-                .map(open -> toProto(open).build());
+                .map(open -> (open.isPresumedDown ? withSignOfLife(open) : toProto(open)).build());
+    }
+
+    /** A host outlives its agent, whose watchdog process renews the lease for a while. */
+    private Lapse.Builder withSignOfLife(Open open) {
+        return open.cause == OutageCause.UNSEEN && hostAliveAt.isAfter(open.since.plus(Watcher.GAP_MAX))
+                ? toProto(open).setHostAliveUntil(Times.toProto(hostAliveAt))
+                : toProto(open);
     }
 
     private Lapse.Builder toProto(Open open) {

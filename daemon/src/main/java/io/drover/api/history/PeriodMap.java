@@ -53,10 +53,14 @@ final class PeriodMap<T> {
         return Optional.ofNullable(changes.lowerEntry(time)).flatMap(Map.Entry::getValue);
     }
 
+    /** Returns when the part ends that this time is in. It must be in one. */
+    Instant nextChange(Instant time) {
+        return Objects.requireNonNull(changes.higherKey(time));
+    }
+
     /** Whether a period lies within one part. */
     boolean covers(Instant from, Instant to) {
-        return at(from).isPresent()
-                && !Objects.requireNonNull(changes.higherKey(from)).isBefore(to);
+        return at(from).isPresent() && !nextChange(from).isBefore(to);
     }
 
     /** Returns all parts in order. Adjacent parts have different values. */

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -22,10 +24,11 @@ final class UnseenTime {
     static final Duration SHORT = Duration.ofMinutes(1);
 
     /** How far a host's and a coordinator's times for one change may differ, by their clocks and unwritten data. */
-    private static final Duration TOLERANCE = Duration.ofSeconds(15);
+    static final Duration TOLERANCE = Duration.ofSeconds(15);
 
     private final PeriodMap<DownReason> down;
     private final PeriodMap<DownReason> presumed;
+    private final NavigableSet<Instant> signsOfLife;
     private final PeriodMap<Boolean> running = new PeriodMap<>();
     private final NavigableMap<Instant, GuestRun> byEnd = new TreeMap<>();
 
@@ -37,15 +40,22 @@ final class UnseenTime {
      *
      * @param down has no value where the VM was up; {@link #resolve} changes it
      * @param presumed when the VM's host seemed dead
+     * @param signsOfLife until when its host was known to run, in each time without reports
      * @param runs the VM's runs on all hosts; they may overlap
      */
-    UnseenTime(PeriodMap<DownReason> down, PeriodMap<DownReason> presumed, List<GuestRun> runs) {
+    UnseenTime(
+            PeriodMap<DownReason> down,
+            PeriodMap<DownReason> presumed,
+            NavigableSet<Instant> signsOfLife,
+            List<GuestRun> runs) {
+        this.signsOfLife = signsOfLife;
         this.down = down;
         this.presumed = presumed;
         for (GuestRun run : runs) {
-            running.put(Times.fromProto(run.getSince()), Times.fromProto(run.getUntil()), true);
+            Instant end = Times.fromProto(run.getUntil());
+            running.put(Times.fromProto(run.getSince()), end, true);
             if (!run.getEnd().isEmpty()) {
-                byEnd.put(Times.fromProto(run.getUntil()), run);
+                byEnd.put(end, run);
             }
         }
     }
@@ -84,7 +94,11 @@ final class UnseenTime {
         Instant end = run.filter(GuestRun::hasBootedAt)
                 .map(ended -> TimeOrder.earlier(gap.to(), Times.fromProto(ended.getBootedAt())))
                 .orElse(gap.to());
-        outage.ifPresent(found -> down.put(gap.from(), end, found));
+        // A host that has outlived its agent did not fail with its last report.
+        Instant hostLostAt = Objects.requireNonNullElse(
+                signsOfLife.subSet(gap.from(), true, gap.to(), true).ceiling(gap.from()), gap.from());
+        outage.ifPresent(
+                found -> down.put(isHostLost(found) && before.isEmpty() ? hostLostAt : gap.from(), end, found));
     }
 
     private List<PeriodMap.Part<DownReason>> unknown() {

@@ -2,10 +2,7 @@ package io.drover.api.history;
 
 import io.drover.model.TimeOrder;
 import io.drover.model.event.OutageCause;
-import io.drover.model.text.NameOrder;
 import io.drover.platform.messages.Times;
-import io.drover.proto.v1.GuestRun;
-import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.Uptime;
 import io.drover.proto.v1.VmAvailability;
 import io.drover.proto.v1.VmOutage;
@@ -14,12 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneId;
-import java.util.ArrayList;
+import java.time.ZoneOffset;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
-import java.util.Queue;
+import java.util.Optional;
 import java.util.Set;
 
 /** Sums watches up for each VM. Does no I/O. Not thread-safe. */
@@ -69,6 +64,13 @@ public final class Uptimes {
         this.lastSeen = seen;
     }
 
+    /** Returns the outages that began before a time; empty if the index has no watch. */
+    static Optional<Outages> outagesOf(WatchIndex index, Instant until) {
+        return index.end()
+                .map(end -> new Uptimes(index, Set.of(), Instant.EPOCH, TimeOrder.earlier(end, until), ZoneOffset.UTC))
+                .map(Uptimes::outages);
+    }
+
     public Instant since() {
         return since;
     }
@@ -89,49 +91,21 @@ public final class Uptimes {
         return VmMemberships.of(index.vm(vm), watches, current.contains(vm));
     }
 
-    /** Returns up to this many of the latest outages that failed hosts have caused before the end of the period. */
-    List<Lapse> hostOutages(int limit) {
-        Queue<Lapse> latest = new PriorityQueue<>(
-                Comparator.comparingLong(lapse -> lapse.getSince().getSeconds()));
-        for (String vm : index.names()) {
-            for (PeriodMap.Part<DownReason> part : hostOutagesOf(vm)) {
-                if (part.from().isBefore(until)) {
-                    latest.add(lapse(vm, part));
-                }
-                if (latest.size() > limit) {
-                    latest.remove();
-                }
-            }
-        }
-        return latest.stream()
-                .sorted(Comparator.comparing(Lapse::getVm, NameOrder::compare))
-                .toList();
+    /** Returns the outages that began before the end of the period. */
+    public Outages outages() {
+        return new Outages(index.names(), this::timeline, until, lastSeen);
     }
 
-    /** Returns each outage from the loss of its host on, even if the VM was paused or hung before. */
-    private List<PeriodMap.Part<DownReason>> hostOutagesOf(String vm) {
-        PeriodMap<DownReason> lost = new PeriodMap<>();
-        for (PeriodMap.Part<DownReason> part : downtime(vm).parts()) {
-            DownReason first = lost.before(part.from()).orElse(part.value());
-            if (first.cause() == OutageCause.HOST_LOST && part.value().cause().isUnplanned()) {
-                lost.put(part.from(), part.to(), first);
-            }
-        }
-        return lost.parts();
-    }
-
-    private Lapse lapse(String vm, PeriodMap.Part<DownReason> part) {
-        Lapse.Builder lapse = Lapse.newBuilder()
-                .setVm(vm)
-                .setSince(Times.toProto(part.from()))
-                .setCause(part.value().cause().label())
-                .setHost(part.value().host());
-        return (part.to().isBefore(lastSeen) ? lapse.setUntil(Times.toProto(part.to())) : lapse).build();
+    /** Sums up how these VMs have spent the period. */
+    public Uptime total(List<String> vms) {
+        Sum sum = new Sum();
+        vms.forEach(vm -> sum.add(membership(vm), timeline(vm).down(), since, until));
+        return sum.toProto().build();
     }
 
     /** Returns a VM's months, and at most the given number of its latest outages. */
     public VmAvailability of(String vm, int outagesMax) {
-        PeriodMap<DownReason> down = downtime(vm);
+        PeriodMap<DownReason> down = timeline(vm).down();
         PeriodMap<Boolean> membership = membership(vm);
         VmAvailability.Builder answer = VmAvailability.newBuilder()
                 .setVm(vm)
@@ -147,10 +121,8 @@ public final class Uptimes {
             }
         }
         List<VmOutage> outages = membership.parts().stream()
-                .flatMap(member -> joined(down.parts(member.from(), member.to())).parts().stream())
-                .filter(part -> !part.value().isUnknown()
-                        && part.to().isAfter(since)
-                        && part.from().isBefore(until))
+                .flatMap(member -> Outages.joined(down.parts(member.from(), member.to())).stream())
+                .filter(part -> part.to().isAfter(since) && part.from().isBefore(until))
                 .map(this::outage)
                 .toList();
         int omitted = Math.max(0, outages.size() - outagesMax);
@@ -161,7 +133,7 @@ public final class Uptimes {
 
     /** Returns how a VM spent a part of the period. */
     public Uptime between(String vm, Instant from, Instant to) {
-        return sum(membership(vm), downtime(vm), TimeOrder.later(since, from), TimeOrder.earlier(until, to))
+        return sum(membership(vm), timeline(vm).down(), TimeOrder.later(since, from), TimeOrder.earlier(until, to))
                 .build();
     }
 
@@ -169,77 +141,13 @@ public final class Uptimes {
         return month.atDay(1).atStartOfDay(zone).toInstant();
     }
 
-    /** Returns a timeline that has no value where the VM was up. */
-    private PeriodMap<DownReason> downtime(String vm) {
-        return index.vm(vm).downtime(gaps, this::resolve);
-    }
-
-    private PeriodMap<DownReason> resolve(List<VmHistory.Entry> entries) {
-        PeriodMap<DownReason> down = new PeriodMap<>();
-        PeriodMap<DownReason> presumed = new PeriodMap<>();
-        List<GuestRun> runs = new ArrayList<>();
-        gaps.forEach(gap -> down.put(gap.from(), gap.to(), gap.value()));
-        for (int i = 0; i < entries.size(); i++) {
-            VmHistory.Entry entry = entries.get(i);
-            boolean isContinued = i + 1 < entries.size() && entries.get(i + 1).continues(entry);
-            if (entry.fact() instanceof GuestRun run) {
-                runs.add(run.toBuilder()
-                        .setSince(Times.toProto(entry.since()))
-                        .setUntil(Times.toProto(entry.until()))
-                        .build());
-            } else if (entry.fact() instanceof Lapse lapse && !isContinued) {
-                down.put(entry.since(), entry.until(), DownReason.of(lapse.getCause(), lapse.getHost()));
-                if (lapse.getPresumedDown()) {
-                    presumed.put(entry.since(), entry.until(), new DownReason(OutageCause.HOST_LOST, lapse.getHost()));
-                }
-            }
-        }
-        new UnseenTime(down, presumed, runs).resolve();
-        return down;
-    }
-
-    /** Joins the consecutive parts of each outage, which keeps its first cause and host. */
-    private static PeriodMap<DownReason> joined(List<PeriodMap.Part<DownReason>> parts) {
-        PeriodMap<DownReason> outages = new PeriodMap<>();
-        for (PeriodMap.Part<DownReason> part : parts) {
-            OutageCause cause = part.value().cause();
-            outages.put(
-                    part.from(),
-                    part.to(),
-                    outages.before(part.from())
-                            .filter(first ->
-                                    first.cause() == cause || (first.cause().isUnplanned() && cause.isUnplanned()))
-                            .orElse(part.value()));
-        }
-        return outages;
+    private VmTimeline timeline(String vm) {
+        return index.vm(vm).timeline(gaps);
     }
 
     private static Uptime.Builder sum(
             PeriodMap<Boolean> membership, PeriodMap<DownReason> down, Instant from, Instant to) {
-        Duration up = Duration.ZERO;
-        Duration planned = Duration.ZERO;
-        Duration unplanned = Duration.ZERO;
-        Duration unknown = Duration.ZERO;
-        for (PeriodMap.Part<Boolean> member : membership.parts(from, to)) {
-            up = up.plus(member.length());
-            for (PeriodMap.Part<DownReason> part : down.parts(member.from(), member.to())) {
-                up = up.minus(part.length());
-                if (part.value().isUnknown()) {
-                    unknown = unknown.plus(part.length());
-                } else if (part.value().cause().isPlanned()) {
-                    planned = planned.plus(part.length());
-                } else {
-                    unplanned = unplanned.plus(part.length());
-                }
-            }
-        }
-        Uptime.Builder sum = Uptime.newBuilder()
-                .setUp(Times.toProto(up))
-                .setPlanned(Times.toProto(planned))
-                .setUnplanned(Times.toProto(unplanned))
-                .setUnknown(Times.toProto(unknown));
-        long wanted = up.plus(unplanned).toMillis();
-        return wanted == 0 ? sum : sum.setShare((double) up.toMillis() / wanted);
+        return new Sum().add(membership, down, from, to).toProto();
     }
 
     private VmOutage outage(PeriodMap.Part<DownReason> part) {
@@ -253,5 +161,39 @@ public final class Uptimes {
                 .setWhy(cause.text())
                 .setHost(part.value().host())
                 .build();
+    }
+
+    private static final class Sum {
+        private Duration up = Duration.ZERO;
+        private Duration planned = Duration.ZERO;
+        private Duration unplanned = Duration.ZERO;
+        private Duration unknown = Duration.ZERO;
+
+        Sum add(PeriodMap<Boolean> membership, PeriodMap<DownReason> down, Instant from, Instant to) {
+            for (PeriodMap.Part<Boolean> member : membership.parts(from, to)) {
+                up = up.plus(member.length());
+                for (PeriodMap.Part<DownReason> part : down.parts(member.from(), member.to())) {
+                    up = up.minus(part.length());
+                    if (part.value().isUnknown()) {
+                        unknown = unknown.plus(part.length());
+                    } else if (part.value().cause().isPlanned()) {
+                        planned = planned.plus(part.length());
+                    } else {
+                        unplanned = unplanned.plus(part.length());
+                    }
+                }
+            }
+            return this;
+        }
+
+        Uptime.Builder toProto() {
+            Uptime.Builder sum = Uptime.newBuilder()
+                    .setUp(Times.toProto(up))
+                    .setPlanned(Times.toProto(planned))
+                    .setUnplanned(Times.toProto(unplanned))
+                    .setUnknown(Times.toProto(unknown));
+            long wanted = up.plus(unplanned).toMillis();
+            return wanted == 0 ? sum : sum.setShare((double) up.toMillis() / wanted);
+        }
     }
 }

@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** What the watches say about one VM, in 24 bytes for each entry: a tenth of the parsed messages. Not thread-safe. */
@@ -33,7 +32,7 @@ final class VmHistory {
     /**
      * One statement of a watch.
      *
-     * @param fact a {@link Mark}, or a {@code Lapse} or {@code GuestRun} without its VM and period
+     * @param fact a {@link Mark}, or a {@code Lapse}, {@code GuestRun} or {@code DecidedFailover} without its VM and period
      */
     record Entry(WatchIndex.Head watch, Object fact, Instant since, Instant until) {
 
@@ -43,7 +42,7 @@ final class VmHistory {
         }
     }
 
-    private record Resolved(List<PeriodMap.Part<DownReason>> gaps, PeriodMap<DownReason> down) {}
+    private record Resolved(List<PeriodMap.Part<DownReason>> gaps, VmTimeline timeline) {}
 
     VmHistory(int number) {
         this.number = number;
@@ -109,14 +108,13 @@ final class VmHistory {
         return entries;
     }
 
-    /** Returns the VM's downtime, which is kept until its entries or the gaps between watches change. Do not change it. */
-    PeriodMap<DownReason> downtime(
-            List<PeriodMap.Part<DownReason>> gaps, Function<List<Entry>, PeriodMap<DownReason>> resolve) {
+    /** Returns the VM's timeline, which is kept until its entries or the gaps between watches change. */
+    VmTimeline timeline(List<PeriodMap.Part<DownReason>> gaps) {
         Resolved known = resolved.get();
         if (known == null || !known.gaps.equals(gaps)) {
-            known = new Resolved(gaps, resolve.apply(entries()));
+            known = new Resolved(gaps, new VmTimeline(entries(), gaps));
             resolved = new SoftReference<>(known);
         }
-        return known.down;
+        return known.timeline;
     }
 }

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.NodeId;
@@ -88,6 +89,17 @@ final class VmWork {
                 .filter(host -> !NodeStates.isHeard(host, view.now()))
                 .anyMatch(host -> host.record().fencing() != FencingState.CLEAR
                         || Suspicion.of(host, view).isPresent());
+    }
+
+    /** Returns how long ago a host that sends no reports last showed that it runs, and held its lease. */
+    static Optional<Duration> sinceSignOfLife(String host, ClusterView view) {
+        return Optional.of(host)
+                .filter(name -> !name.isEmpty())
+                .flatMap(name -> view.node(new NodeId(name)))
+                .filter(node ->
+                        !NodeStates.isHeard(node, view.now()) && node.record().fencing() == FencingState.CLEAR)
+                .flatMap(node -> SignsOfLife.last(node, view))
+                .map(at -> Duration.between(at, view.now()));
     }
 
     private static OutageCause unheard(VmRecord vm, @Nullable NodeView host, ClusterView view) {

@@ -135,6 +135,7 @@ final class WatchFolder implements AutoCloseable {
         if (!written.getSince().equals(watch.getSince())
                 || !written.getLapsesList().equals(watch.getLapsesList())
                 || written.getRunsCount() != watch.getRunsCount()
+                || written.getFailoversCount() != watch.getFailoversCount()
                 || written.getAddedCount() != watch.getAddedCount()
                 || written.getRemovedCount() != watch.getRemovedCount()
                 || !next.until.isBefore(Times.fromProto(written.getUntil()).plus(WRITE_EVERY))) {

@@ -4,6 +4,7 @@ import com.google.protobuf.Timestamp;
 import io.drover.model.TimeOrder;
 import io.drover.model.text.NameOrder;
 import io.drover.platform.messages.Times;
+import io.drover.proto.v1.DecidedFailover;
 import io.drover.proto.v1.GuestRun;
 import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.Watch;
@@ -83,6 +84,7 @@ final class WatchIndex {
         int weight = HEAD_WEIGHT
                 + watch.getLapsesCount()
                 + watch.getRunsCount()
+                + watch.getFailoversCount()
                 + watch.getAddedCount()
                 + watch.getRemovedCount()
                 + watch.getMembers().getVmsCount() / 100;
@@ -128,6 +130,14 @@ final class WatchIndex {
                                     .build()),
                             run.getSince(),
                             run.getUntil());
+        }
+        for (DecidedFailover failover : watch.getFailoversList()) {
+            vm(failover.getVm())
+                    .add(
+                            head,
+                            shared(failover.toBuilder().clearVm().clearAt().build()),
+                            failover.getAt(),
+                            failover.getAt());
         }
         watch.getRemovedMap().forEach((name, at) -> vm(name).add(head, VmHistory.Mark.REMOVED, at, at));
     }

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Turns a coordinator's views and the hosts' logs into {@link Watch}es. Does no I/O. Not thread-safe. */
 public final class Watcher {
@@ -38,6 +40,7 @@ public final class Watcher {
     private final GuestLogRequests logs = new GuestLogRequests();
     private final List<GuestRun> received = new ArrayList<>();
     private final List<Lapse> ended = new ArrayList<>();
+    private final DecidedFailovers failovers = new DecidedFailovers();
     private Watch.Builder watch = Watch.newBuilder();
     private Instant membersListedAt = Instant.MIN;
     private Instant last = Instant.MIN;
@@ -70,7 +73,10 @@ public final class Watcher {
                 .values()
                 .forEach(vm -> Objects.requireNonNull(vms.get(vm.id())).poll(vm, view, windows, now));
         requestLogs(view, isFirst);
-        watch.setUntil(Times.toProto(now)).addAllLapses(ended).addAllRuns(received);
+        watch.setUntil(Times.toProto(now))
+                .addAllLapses(ended)
+                .addAllRuns(named(received, view))
+                .addAllFailovers(failovers.newIn(view));
         ended.clear();
         received.clear();
         Watch.Builder soFar = watch.build().toBuilder();
@@ -87,10 +93,31 @@ public final class Watcher {
                 soFar.setConfirmedUntil(Times.toProto(confirmedUntil)).build());
     }
 
+    /** Of the guests that no record gave to their hosts, only monitored roles count. Their names there may differ. */
+    private static List<GuestRun> named(List<GuestRun> runs, ClusterView view) {
+        if (runs.isEmpty()) {
+            return runs;
+        }
+        Map<String, VmId> roles = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        view.vms().values().stream()
+                .filter(vm -> vm.spec().isRole())
+                .forEach(vm -> roles.put(vm.spec().hypervisorId(), vm.id()));
+        return runs.stream()
+                .flatMap(run -> run.getGuestId().isEmpty()
+                        ? Stream.of(run)
+                        : Stream.ofNullable(roles.get(run.getGuestId()))
+                                .map(role -> run.toBuilder()
+                                        .setVm(role.value())
+                                        .clearGuestId()
+                                        .build()))
+                .toList();
+    }
+
     /** A watch has room for one addition or removal of each name. */
     private boolean isFull(ClusterView view) {
         return watch.getLapsesCount()
                                 + watch.getRunsCount()
+                                + watch.getFailoversCount()
                                 + watch.getMembers().getVmsCount()
                         > ENTRIES_MAX
                 || watch.getAddedMap().keySet().stream()

@@ -6,6 +6,8 @@
  * <ul>
  *   <li>When does an outage begin, and what caused it? {@link LapseTracker}, and {@link UnseenTime} for time that no
  *       coordinator saw.
+ *   <li>Which outages do the uptime report, incidents and the summaries of failovers tell? {@link Outages}, from each
+ *       {@link VmTimeline}.
  * </ul>
  */
 @NullMarked

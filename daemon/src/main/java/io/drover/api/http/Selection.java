@@ -1,5 +1,6 @@
 package io.drover.api.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ProtocolMessageEnum;
@@ -8,6 +9,7 @@ import io.drover.api.json.ProtoWords;
 import io.drover.model.text.NameOrder;
 import io.drover.platform.messages.VmHosts;
 import io.drover.proto.v1.DesiredState;
+import io.drover.proto.v1.FailoverSummary;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
@@ -23,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -52,10 +55,19 @@ record Selection(String view, String filter, String sort, int page) {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         GetStatusResponse.Builder shown =
                 whole.toBuilder().clearNodes().clearVms().clearOperations().clearOpenNodes();
-        shown.clearProblems().clearProblemDetails().clearToDo().clearFailoverAdvice();
+        shown.clearProblems()
+                .clearProblemDetails()
+                .clearToDo()
+                .clearFailoverAdvice()
+                .clearFailovers();
         shown.getSettingsBuilder().clearRules().clearUpdateHistory();
-        tree.set("failovers", Failovers.of(whole));
-        tree.set("replicaFailover", Failovers.toReplicas(whole));
+        Map<Boolean, List<JsonNode>> failovers = whole.getFailoversList().stream()
+                .collect(Collectors.partitioningBy(
+                        FailoverSummary::getToReplicas, Collectors.mapping(ProtoJson::tree, Collectors.toList())));
+        tree.putArray("failovers").addAll(failovers.get(false));
+        tree.set(
+                "replicaFailover",
+                Objects.requireNonNull(failovers.get(true)).stream().findFirst().orElse(tree.nullNode()));
         tree.put("openNodes", whole.getOpenNodesCount()).setAll(Headline.of(whole));
         count(whole.getNodesList(), NodeStatus::getState, tree.putObject("nodes"));
         count(whole.getVmsList(), VmStatus::getState, tree.putObject("vms"));

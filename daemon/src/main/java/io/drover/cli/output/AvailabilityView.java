@@ -33,14 +33,11 @@ public record AvailabilityView(GetAvailabilityResponse answer, ZoneId zone) {
                 .column("ON")
                 .column("WHY");
         for (VmAvailability vm : answer.getVmsList()) {
-            vm.getMonthsList()
-                    .forEach(month -> months.row(
-                            vm.getVm() + (vm.getRemoved() ? " (removed)" : ""),
-                            month.getMonth(),
-                            month.hasShare() ? range(month) + " %" : "",
-                            length(month.getUnplanned()),
-                            length(month.getPlanned()),
-                            length(month.getUnknown())));
+            String name = vm.getVm() + (vm.getRemoved() ? " (removed)" : "");
+            vm.getMonthsList().forEach(month -> addRow(months, name, month.getMonth(), month));
+            if (vm.getMonthsCount() > 1) {
+                addRow(months, name, "total", vm.getAll());
+            }
             vm.getOutagesList()
                     .forEach(outage -> outages.row(
                             vm.getVm(),
@@ -50,6 +47,9 @@ public record AvailabilityView(GetAvailabilityResponse answer, ZoneId zone) {
                             outage.getHost(),
                             outage.getWhy()));
         }
+        if (answer.hasAll() && answer.getVmsCount() > 1) {
+            addRow(months, "all " + answer.getVmsCount() + " VMs", "total", answer.getAll());
+        }
         List<String> lines = new ArrayList<>(List.of(
                 "from " + Quantities.date(answer.getSince(), zone) + " to " + Quantities.date(answer.getUntil(), zone),
                 ""));
@@ -57,6 +57,16 @@ public record AvailabilityView(GetAvailabilityResponse answer, ZoneId zone) {
         lines.add("");
         lines.addAll(outages.isEmpty() ? List.of("no outages") : outages.lines(colours));
         return lines;
+    }
+
+    private static void addRow(Table months, String name, String period, Uptime sum) {
+        months.row(
+                name,
+                period,
+                sum.hasShare() ? range(sum) + " %" : "",
+                length(sum.getUnplanned()),
+                length(sum.getPlanned()),
+                length(sum.getUnknown()));
     }
 
     /** The lower end counts unknown time as downtime. */

@@ -3,9 +3,11 @@ package io.drover.cli.output;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.api.json.ProtoJson;
+import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.TurnReport;
 import io.drover.model.maintenance.UpdateQuestion;
 import io.drover.model.text.Printable;
+import io.drover.platform.messages.MaintenanceCodec;
 import io.drover.platform.messages.Times;
 import io.drover.platform.messages.TurnReportCodec;
 import io.drover.proto.v1.GetConfigResponse;
@@ -17,7 +19,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,7 +43,10 @@ public record MaintenanceView(GetConfigResponse config, Instant now, ZoneId zone
         MaintenanceRecord run = config.getMaintenance();
         Table table = new Table().column("NODE").column("STATE").column("MESSAGE");
         run.getDoneList().forEach(node -> table.row(node, "Done", ""));
-        new TreeMap<>(run.getFailedMap()).forEach((node, why) -> table.row(node, "Failed", why));
+        Maintenance read = MaintenanceCodec.fromProto(run);
+        read.failed()
+                .forEach((node, setback) ->
+                        table.row(node.value(), read.wasCancelledAt(node) ? "Cancelled" : "Failed", setback.why()));
         for (int i = 0; i < run.getPendingCount(); i++) {
             table.row(
                     run.getPending(i),

@@ -26,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "uptime",
         aliases = "availability",
         description = {
-            "Shows each VM's monthly uptime percentage and its outages. The history is kept for 400 days.",
+            "Shows each VM's monthly uptime percentage and its outages, with totals. The history is kept for 400 days.",
             "Planned downtime is excluded from the percentage."
                     + " If a VM's state is unknown for part of the period, the table shows a range."
         })

@@ -153,6 +153,7 @@ public final class OperationCodec {
         step.notBefore().ifPresent(at -> message.setNotBefore(Times.toProto(at)));
         step.shuttingDownAt().ifPresent(at -> message.setShuttingDownAt(Times.toProto(at)));
         step.safeUntil().ifPresent(at -> message.setSafeUntil(Times.toProto(at)));
+        message.addAllUnreplicatedDisks(step.unreplicatedDisks());
         step.startedAt().ifPresent(at -> message.setStartedAt(Times.toProto(at)));
         step.finishedAt().ifPresent(at -> message.setFinishedAt(Times.toProto(at)));
         step.result()
@@ -185,7 +186,8 @@ public final class OperationCodec {
                 message.hasShuttingDownAt()
                         ? Optional.of(Times.fromProto(message.getShuttingDownAt()))
                         : Optional.empty(),
-                message.hasSafeUntil() ? Optional.of(Times.fromProto(message.getSafeUntil())) : Optional.empty());
+                message.hasSafeUntil() ? Optional.of(Times.fromProto(message.getSafeUntil())) : Optional.empty(),
+                message.getUnreplicatedDisksList());
     }
 
     private static Optional<MigrationFigures> figuresOf(io.drover.proto.v1.OperationStep message) {

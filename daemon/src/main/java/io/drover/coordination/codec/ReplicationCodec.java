@@ -75,7 +75,8 @@ public final class ReplicationCodec {
         var message = io.drover.proto.v1.ReplicaRecord.newBuilder()
                 .setStartAction(replica.startAction().label())
                 .setFailoverPending(replica.isFailoverPending())
-                .setOldCopyMayStart(replica.mayOldCopyStart());
+                .setOldCopyMayStart(replica.mayOldCopyStart())
+                .addAllUnreplicatedDisks(replica.unreplicatedDisks());
         replica.lastTest().ifPresent(test -> message.setLastTest(toProto(test)));
         replica.planned().ifPresent(planned -> message.setPlanned(toProto(planned)));
         return message.build();
@@ -87,7 +88,8 @@ public final class ReplicationCodec {
                 message.getFailoverPending(),
                 message.hasLastTest() ? Optional.of(fromProto(message.getLastTest())) : Optional.empty(),
                 message.hasPlanned() ? Optional.of(fromProto(message.getPlanned())) : Optional.empty(),
-                message.getOldCopyMayStart());
+                message.getOldCopyMayStart(),
+                message.getUnreplicatedDisksList());
     }
 
     private static io.drover.proto.v1.PlannedFailover toProto(PlannedFailover planned) {

@@ -1,5 +1,7 @@
 package io.drover.coordination.codec;
 
+import com.google.common.collect.Maps;
+import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.windows.WindowsNotes;
 import io.drover.platform.messages.Times;
@@ -26,7 +28,8 @@ final class WindowsNotesCodec {
                         .setAt(Times.toProto(loss.at()))
                         .setNodeOut(loss.isNodeOut())
                         .addAllDown(toProto(loss.down()))
-                        .addAllBack(toProto(loss.back()))));
+                        .addAllBack(toProto(loss.back()))
+                        .putAllBackOn(Maps.transformValues(loss.backOn(), NodeId::value))));
         return message.build();
     }
 
@@ -52,7 +55,8 @@ final class WindowsNotesCodec {
                                 Times.fromProto(loss.getAt()),
                                 loss.getNodeOut(),
                                 fromProto(loss.getDownList()),
-                                fromProto(loss.getBackList())))
+                                fromProto(loss.getBackList()),
+                                Maps.transformValues(loss.getBackOnMap(), NodeId::new)))
                         : Optional.empty(),
                 message.getAwayList().stream()
                         .map(away -> new WindowsNotes.AwayRole(fromProto(away.getRole()), away.getNode()))

@@ -18,6 +18,7 @@ import io.drover.engine.coordinator.requests.MissedUpdates;
 import io.drover.engine.coordinator.requests.ProtectionUpgrades;
 import io.drover.engine.coordinator.requests.QuorumForcing;
 import io.drover.engine.coordinator.requests.TurnReports;
+import io.drover.engine.coordinator.requests.UpdateResults;
 import io.drover.engine.coordinator.requests.Upgrades;
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Proposal;
@@ -114,6 +115,7 @@ public final class Coordinator {
         QuorumForcing.advance(round);
         MissedUpdates.advance(round);
         TurnReports.advance(round);
+        UpdateResults.advance(round);
         ShutdownDrain.takeBack(round);
         // Last, so that they do not move the round's other node writes earlier.
         UnmanagedGuestNotes.advance(round);

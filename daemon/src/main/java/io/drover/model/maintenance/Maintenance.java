@@ -52,7 +52,9 @@ public record Maintenance(
         public enum Kind {
             FAILED,
             /** Somebody else had taken the node out of service, so the run did not touch it. */
-            LEFT_ALONE
+            LEFT_ALONE,
+            /** The run was cancelled after a command had begun on the node, whose result may still arrive. */
+            CANCELLED
         }
     }
 
@@ -127,6 +129,20 @@ public record Maintenance(
         return atNextNode().withFailed(all);
     }
 
+    /** Counts a node as done whose turn has ended without a result. */
+    public Maintenance afterLateSuccess(NodeId node) {
+        Map<NodeId, Setback> rest = new TreeMap<>(failed);
+        rest.remove(node);
+        return withFailed(rest)
+                .withDone(Stream.concat(done.stream(), Stream.of(node)).toList());
+    }
+
+    /** Returns whether the run was cancelled after a command had begun on this node. */
+    public boolean wasCancelledAt(NodeId node) {
+        Setback setback = failed.get(node);
+        return setback != null && setback.kind() == Setback.Kind.CANCELLED;
+    }
+
     private Maintenance atNextNode() {
         return withPending(pending.subList(1, pending.size())).waiting();
     }
@@ -140,6 +156,13 @@ public record Maintenance(
 
     /** Returns how far it has got, such as "2 done, 0 failed, 1 left". */
     public String counts() {
-        return done.size() + " done, " + failed.size() + " failed, " + pending.size() + " left";
+        return done.size() + " done, " + unfinished();
+    }
+
+    /** Counts the nodes that are not done, such as "0 failed, 1 cancelled, 1 left". */
+    public String unfinished() {
+        long cancelled = failed.keySet().stream().filter(this::wasCancelledAt).count();
+        return (failed.size() - cancelled) + " failed, " + (cancelled == 0 ? "" : cancelled + " cancelled, ")
+                + pending.size() + " left";
     }
 }

@@ -22,6 +22,8 @@ import java.util.Optional;
  * @param after its start after the commands
  * @param testedAs the host's incarnation at that second start
  * @param isDone whether the turn has succeeded, or a person has dismissed its failure
+ * @param isApplied whether the update command has succeeded, also if that was after the turn had ended
+ * @param rebootPendingIn while the update needs a reboot, the host's boot id at its installation
  */
 @RecordBuilder
 public record TurnReport(
@@ -36,7 +38,9 @@ public record TurnReport(
         Optional<TestStart> before,
         Optional<TestStart> after,
         long testedAs,
-        boolean isDone)
+        boolean isDone,
+        boolean isApplied,
+        Optional<String> rebootPendingIn)
         implements TurnReportBuilder.With {
 
     public static TurnReport begun(NodeId node, long run, Instant at) {
@@ -52,7 +56,9 @@ public record TurnReport(
                 Optional.empty(),
                 Optional.empty(),
                 0,
-                false);
+                false,
+                false,
+                Optional.empty());
     }
 
     TurnReport ended(Instant at, boolean hasSucceeded) {
@@ -118,6 +124,7 @@ public record TurnReport(
             return node + " had no pending updates, and was not drained";
         }
         return node + " took " + DurationText.format(took().orElse(Duration.ZERO)) + ", installed: " + installedText()
+                + (rebootPendingIn.isPresent() && !isDone ? ", reboot pending" : "")
                 + (isTouched ? ", test VM: " + testText() : "");
     }
 }

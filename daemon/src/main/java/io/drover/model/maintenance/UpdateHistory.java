@@ -33,6 +33,19 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
             return missed.filter(miss -> !miss.isDismissed());
         }
 
+        /** Whether the host has an update that only its reboot will complete. */
+        public boolean needsReboot() {
+            return turn.filter(last -> !last.isDone())
+                    .flatMap(TurnReport::rebootPendingIn)
+                    .isPresent();
+        }
+
+        /** Whether the update command has succeeded in the turn that ended with this miss. */
+        public boolean wasAppliedIn(Miss miss) {
+            return turn.filter(last -> last.isApplied() && last.endedAt().equals(Optional.of(miss.at())))
+                    .isPresent();
+        }
+
         /** Whether an update succeeded or was missed at this time or later. */
         public boolean hasResultSince(Instant time) {
             return missed.map(Miss::at)
@@ -125,6 +138,12 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
     /** A missed window does not replace the evidence of a bad patch. */
     public UpdateHistory withMiss(NodeId host, Instant at, String why) {
         return isSuspect(host) ? this : with(host, new Miss(at, Summaries.cut(why, REASON_MAX), false, false));
+    }
+
+    /** Notes an update that has succeeded after its turn. Nobody has checked the host since, so a suspect stays one. */
+    public UpdateHistory withLateSuccess(NodeId host, Instant at) {
+        Entry entry = of(host);
+        return with(host, new Entry(Optional.of(at), entry.missed().filter(miss -> isSuspect(host)), entry.turn()));
     }
 
     /** Notes that the host has the update that it has just failed in. */

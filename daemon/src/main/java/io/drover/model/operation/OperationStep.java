@@ -33,6 +33,7 @@ import java.util.Optional;
  * @param storage where the files move, with or without the VM
  * @param shuttingDownAt when the guest was last seen shutting down; empty unless that takes long
  * @param safeUntil in a Replica failover, the time after which the guest's writes may be lost; empty if unknown
+ * @param unreplicatedDisks in a Replica failover, those that were left out of the replication
  */
 @RecordBuilder
 public record OperationStep(
@@ -54,10 +55,12 @@ public record OperationStep(
         boolean cancelRequested,
         StoragePlan storage,
         Optional<Instant> shuttingDownAt,
-        Optional<Instant> safeUntil) {
+        Optional<Instant> safeUntil,
+        List<String> unreplicatedDisks) {
 
     public OperationStep {
         refusedBy = List.copyOf(refusedBy);
+        unreplicatedDisks = List.copyOf(unreplicatedDisks);
     }
 
     /** A step that has not begun. */
@@ -68,6 +71,7 @@ public record OperationStep(
                 .source(source)
                 .state(StepState.WAITING)
                 .refusedBy(List.of())
+                .unreplicatedDisks(List.of())
                 .message(message)
                 .remedy(Remedy.NONE)
                 .storage(StoragePlan.NONE)
@@ -130,8 +134,11 @@ public record OperationStep(
         return OperationStepBuilder.builder(this).shuttingDownAt(at).build();
     }
 
-    public OperationStep withSafeUntil(Optional<Instant> time) {
-        return OperationStepBuilder.builder(this).safeUntil(time).build();
+    public OperationStep withLoss(Optional<Instant> time, List<String> disks) {
+        return OperationStepBuilder.builder(this)
+                .safeUntil(time)
+                .unreplicatedDisks(disks)
+                .build();
     }
 
     /** Returns a copy with a new attempt started. */

@@ -102,6 +102,12 @@ public enum Cause implements Labelled {
     /** A host has failed in a rolling update, or the rolling update has stopped early. */
     UPDATE_FAILED,
 
+    /** A host has its update, and still needs the reboot that completes it. */
+    REBOOT_PENDING,
+
+    /** A host's turn in a rolling update has ended early, although its update command has not failed. */
+    TURN_UNFINISHED,
+
     /** A failover is still starting VMs. */
     IN_PROGRESS,
 

@@ -452,10 +452,7 @@ public final class FaultCatalog {
         String text = "the rolling update has " + (run.pending().isEmpty() ? "ended" : "stopped") + " at " + second
                 + " with " + Summaries.count(run.done().size() - (int) skipped, "host") + " updated"
                 + (skipped == 0 ? "" : ", " + skipped + " already up to date")
-                + (isComplete
-                        ? ""
-                        : ", " + run.failed().size() + " failed, "
-                                + run.pending().size() + " left")
+                + (isComplete ? "" : ", " + run.unfinished())
                 + turns.stream().map(turn -> "; " + turn.text()).collect(Collectors.joining())
                 + "; see: drover rolling-update status";
         return Fault.of(FaultKind.MAINTENANCE_ENDED, second, text)

@@ -68,13 +68,8 @@ public final class FaultTitles {
             case REPLICATION_FAILING -> are + "not being replicated";
             case REPLICATION_UNKNOWN -> "The replication of " + vms + " cannot be checked";
             case MAINTENANCE_STOPPED -> "The rolling update has stopped";
-            case MAINTENANCE_FAILED -> "The update of " + subject + " has failed";
-            case UPDATE_MISSED ->
-                lead.cause() == Cause.UPDATE_FAILED
-                        ? "The update of " + subject + " has failed"
-                        : Summaries.names(group.all().map(Fault::subject).toList()) + (count == 1 ? " was" : " were")
-                                + " not updated";
             case ALERTS_UNDELIVERED -> "Alerts do not reach " + subject;
+            case MAINTENANCE_FAILED, UPDATE_MISSED -> ofUpdate(group);
             case CREDENTIALS_EXPIRING -> "The credentials of " + subject + " must be renewed";
             case WINDOWS_CLUSTER -> "The Windows cluster of " + subject + " needs attention";
             case WINDOWS_CLUSTER_DEGRADED -> WindowsFaults.title(lead, count);
@@ -144,5 +139,18 @@ public final class FaultTitles {
             return List.of();
         }
         return FaultGroup.of(group.others()).stream().map(FaultTitles::of).toList();
+    }
+
+    private static String ofUpdate(FaultGroup group) {
+        Fault lead = group.lead();
+        List<String> hosts = group.all().map(Fault::subject).toList();
+        if (lead.cause() == Cause.REBOOT_PENDING) {
+            return Summaries.names(hosts) + " must reboot to complete an update";
+        } else if (lead.cause() == Cause.TURN_UNFINISHED) {
+            return "The update of " + Summaries.names(hosts.stream().distinct().toList()) + " has not finished";
+        } else if (lead.kind() == FaultKind.MAINTENANCE_FAILED || lead.cause() == Cause.UPDATE_FAILED) {
+            return "The update of " + lead.subject() + " has failed";
+        }
+        return Summaries.names(hosts) + (hosts.size() == 1 ? " was" : " were") + " not updated";
     }
 }

@@ -9,6 +9,7 @@ import io.drover.model.maintenance.Maintenance;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,7 +25,10 @@ public final class LegacyMessages {
     /** The evidence, in reports, of a probe without a result. Older coordinators go by these words. */
     private static final String UNCHECKED = "not checked yet";
 
-    private static final String LEFT_ALONE = "it was left alone";
+    private static final Map<Maintenance.Setback.Kind, String> SETBACKS = Map.of(
+            Maintenance.Setback.Kind.LEFT_ALONE, "it was left alone",
+            Maintenance.Setback.Kind.CANCELLED, "the rolling update was cancelled",
+            Maintenance.Setback.Kind.FAILED, "it failed");
     private static final String SAFE_MODE = "safe mode: the records are older than ";
 
     /** The first that fits counts. A group in a pattern is the subject. */
@@ -167,7 +171,11 @@ public final class LegacyMessages {
     /** Returns what a text in the record of a maintenance run means. That record still has the format of those releases. */
     public static Maintenance.Setback setback(String stored) {
         return new Maintenance.Setback(
-                stored.startsWith(LEFT_ALONE) ? Maintenance.Setback.Kind.LEFT_ALONE : Maintenance.Setback.Kind.FAILED,
+                SETBACKS.entrySet().stream()
+                        .filter(kind -> stored.startsWith(kind.getValue()))
+                        .map(Map.Entry::getKey)
+                        .findFirst()
+                        .orElse(Maintenance.Setback.Kind.FAILED),
                 stored);
     }
 
@@ -176,8 +184,7 @@ public final class LegacyMessages {
         if (setback(setback.why()).equals(setback)) {
             return setback.why();
         }
-        return (setback.kind() == Maintenance.Setback.Kind.LEFT_ALONE ? LEFT_ALONE : "it failed") + ": "
-                + setback.why();
+        return SETBACKS.get(setback.kind()) + ": " + setback.why();
     }
 
     private static Optional<NodeId> node(String name) {

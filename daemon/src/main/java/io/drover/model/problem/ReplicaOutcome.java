@@ -4,6 +4,7 @@ import io.drover.model.VmId;
 import io.drover.model.text.Summaries;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,15 @@ import java.util.Optional;
  * @param isInProgress whether such a failover has yet to end
  */
 public record ReplicaOutcome(List<VmId> undecided, List<Loss> losses, boolean isInProgress) {
+    /** An unknown loss may be of any size. */
+    public static final Comparator<Loss> EARLIEST_FIRST =
+            Comparator.comparing(loss -> loss.safeUntil.orElse(Instant.MIN));
+
+    private static final Comparator<Loss> LARGEST_FIRST = Comparator.comparing(
+                    (Loss loss) -> loss.unreplicatedDisks.isEmpty())
+            .thenComparing(EARLIEST_FIRST)
+            .thenComparing(Loss::vm);
+
     public static final ReplicaOutcome NONE = new ReplicaOutcome(List.of(), List.of(), false);
 
     private static final int LOSSES_LISTED = 30;
@@ -24,16 +34,24 @@ public record ReplicaOutcome(List<VmId> undecided, List<Loss> losses, boolean is
      * What a VM may have lost.
      *
      * @param safeUntil the time after which its writes may be missing; empty if unknown
+     * @param unreplicatedDisks those that were left out of its replication
      */
-    public record Loss(VmId vm, Optional<Instant> safeUntil) {}
+    public record Loss(VmId vm, Optional<Instant> safeUntil, List<String> unreplicatedDisks) {
+        public Loss {
+            unreplicatedDisks = List.copyOf(unreplicatedDisks);
+        }
 
-    /** Puts the largest loss first. An unknown one may be of any size. */
+        /** Names the unreplicated disks in words that follow the rest of the loss; empty if there are none. */
+        public String disksText() {
+            return unreplicatedDisks.isEmpty()
+                    ? ""
+                    : ", and the data on " + Summaries.names(unreplicatedDisks) + " (not replicated)";
+        }
+    }
+
     public ReplicaOutcome {
         undecided = List.copyOf(undecided);
-        losses = losses.stream()
-                .sorted(Comparator.comparing((Loss loss) -> loss.safeUntil.orElse(Instant.MIN))
-                        .thenComparing(Loss::vm))
-                .toList();
+        losses = losses.stream().sorted(LARGEST_FIRST).toList();
     }
 
     boolean hasFailedOver(VmId vm) {
@@ -43,9 +61,13 @@ public record ReplicaOutcome(List<VmId> undecided, List<Loss> losses, boolean is
     /** Returns a clause for each loss. The last may stand for many, and gives the largest of theirs. */
     List<String> lossClauses() {
         List<String> clauses = new ArrayList<>();
-        losses.stream().limit(LOSSES_LISTED).forEach(loss -> clauses.add(clause(loss.vm.value(), loss)));
+        losses.stream()
+                .limit(LOSSES_LISTED)
+                .forEach(loss -> clauses.add(clause(loss.vm.value(), loss) + loss.disksText()));
         if (losses.size() > LOSSES_LISTED) {
-            clauses.add(clause(Summaries.count(losses.size() - LOSSES_LISTED, "more VM"), losses.get(LOSSES_LISTED)));
+            clauses.add(clause(
+                    Summaries.count(losses.size() - LOSSES_LISTED, "more VM"),
+                    Collections.min(losses.subList(LOSSES_LISTED, losses.size()), EARLIEST_FIRST)));
         }
         return clauses;
     }

@@ -1,5 +1,6 @@
 package io.drover.model.report;
 
+import io.drover.model.maintenance.AppliedUpdate;
 import io.drover.model.maintenance.Installation;
 import io.drover.model.maintenance.PendingUpdates;
 import io.drover.model.maintenance.TestStart;
@@ -12,11 +13,13 @@ import java.util.Optional;
  * @param hasCheck whether it has a command that lists pending updates
  * @param pending the latest check, unless the update command has begun since
  * @param installed what the latest update command has reported, also before a reboot
+ * @param applied the latest update command, if it has succeeded
  * @param answered the last question that this agent has answered, by {@code pending} or by {@code test}
  */
 public record UpdateFacts(
         boolean hasCheck,
         Optional<PendingUpdates> pending,
         Optional<Installation> installed,
+        Optional<AppliedUpdate> applied,
         Optional<UpdateQuestion> answered,
         Optional<TestStart> test) {}

@@ -5,6 +5,7 @@ import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.Month;
 import java.time.MonthDay;
+import java.time.YearMonth;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,39 @@ final class DateText {
     private static final List<Pattern> WITH_MONTH_NAME =
             List.of(Pattern.compile(DAY + "[ -]" + MONTH + YEAR), Pattern.compile(MONTH + " " + DAY + YEAR));
 
+    private static final Map<String, Integer> MONTHS_AGO =
+            Map.of("this month", 0, "current month", 0, "last month", 1, "previous month", 1);
+    private static final List<Pattern> WHOLE_MONTH = List.of(
+            Pattern.compile("(?<year>\\d{4})[-/. ](?<month>\\d\\d?|[a-z]+)"),
+            Pattern.compile("(?<month>\\d\\d?)[-/.](?<year>\\d{4})"),
+            Pattern.compile(MONTH + "(?:[ /-](?<year>\\d{4}))?"));
+
     private DateText() {}
+
+    /**
+     * Returns the month that a text names, or empty if it names none. Without a year, it is the latest one that has begun.
+     *
+     * @param text in lower case, with single spaces
+     * @throws DateTimeException if the month does not exist
+     */
+    static Optional<YearMonth> month(String text, YearMonth current) {
+        return Optional.ofNullable(MONTHS_AGO.get(text))
+                .map(months -> current.minusMonths(months))
+                .or(() -> WHOLE_MONTH.stream()
+                        .map(form -> form.matcher(text))
+                        .filter(Matcher::matches)
+                        .findFirst()
+                        .flatMap(parts -> month(parts, current)));
+    }
+
+    private static Optional<YearMonth> month(Matcher parts, YearMonth current) {
+        String name = parts.group("month");
+        Optional<Month> month =
+                name.matches("\\d+") ? Optional.of(Month.of(Integer.parseInt(name))) : CalendarText.month(name);
+        return month.map(found -> parts.group("year") != null
+                ? YearMonth.of(Integer.parseInt(parts.group("year")), found)
+                : current.with(found).minusYears(found.compareTo(current.getMonth()) > 0 ? 1 : 0));
+    }
 
     /**
      * Returns the date, or empty if the text has no known form.

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -30,7 +31,10 @@ public final class TimeText {
 
     /** Advice for a mistake in a past time. */
     public static final String PAST_FORMS =
-            "write a time such as 14:30, 'yesterday 10pm' or '2026-03-01 14:30', or an age such as 2h";
+            "write a time such as 14:30, 'yesterday 10pm' or '2026-03-01 14:30', a month, or an age such as 2h";
+
+    /** Advice for a mistake in a month. */
+    public static final String MONTH_FORMS = "write a month such as 2027-01, January, 'Jan 2027' or 'last month'";
 
     private static final Pattern CLOCK = Pattern.compile("(?:^| |(?<=\\d)t)(" + CalendarText.CLOCK + ")(?!\\d)");
     private static final Pattern UTC_IN_SENTENCE = Pattern.compile("(?<= )\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:[\\d.]+Z");
@@ -51,13 +55,31 @@ public final class TimeText {
     }
 
     /**
-     * Parses a time for a search. A time of day is today's, a day of the week is the latest one, and a duration is an age.
+     * Parses a time for a search. A time of day is today's, a day of the week is the latest one, a month stands for its beginning, and a duration is an age.
      *
      * @param now in the user's time zone
      * @throws IllegalArgumentException if the text is malformed or ambiguous
      */
     public static Instant past(String text, ZonedDateTime now) {
         return new TimeText(now, now.toInstant(), false).parse(text);
+    }
+
+    /**
+     * Parses a whole month. Without a year, it is the latest one that has begun.
+     *
+     * @throws IllegalArgumentException if the text names no month
+     */
+    public static YearMonth month(String text, ZonedDateTime now) {
+        return monthOf(text, now).orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a month"));
+    }
+
+    private static Optional<YearMonth> monthOf(String text, ZonedDateTime now) {
+        String plain = CalendarText.normalize(text.replace(',', ' ')).toLowerCase(Locale.ROOT);
+        try {
+            return DateText.month(plain, YearMonth.from(now));
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException("'" + text + "' is not a month: " + e.getMessage(), e);
+        }
     }
 
     /**
@@ -103,6 +125,12 @@ public final class TimeText {
         try {
             return onCalendar(text)
                     .or(() -> relative(text))
+                    .or(() -> isFuture
+                            ? Optional.empty()
+                            : monthOf(typed, now)
+                                    .map(month -> month.atDay(1)
+                                            .atStartOfDay(now.getZone())
+                                            .toInstant()))
                     .orElseThrow(() -> new IllegalArgumentException("'" + typed + "' is not a time"));
         } catch (DateTimeException e) {
             throw new IllegalArgumentException("'" + typed + "' is not a time: " + e.getMessage(), e);

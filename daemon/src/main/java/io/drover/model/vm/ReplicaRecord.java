@@ -3,6 +3,7 @@ package io.drover.model.vm;
 import io.drover.model.OperationId;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  *     {@linkplain Phase.Stopped stopped} on the replica's host meanwhile
  * @param planned the current or last planned failover; a failover that was not planned ends it
  * @param mayOldCopyStart whether Hyper-V may start the copy that the last failover left behind as soon as its host boots
+ * @param unreplicatedDisks those of the primary copy that are left out of the replication. The replica does not know them
  */
 @RecordBuilder
 public record ReplicaRecord(
@@ -20,10 +22,15 @@ public record ReplicaRecord(
         boolean isFailoverPending,
         Optional<TestResult> lastTest,
         Optional<PlannedFailover> planned,
-        boolean mayOldCopyStart)
+        boolean mayOldCopyStart,
+        List<String> unreplicatedDisks)
         implements ReplicaRecordBuilder.With {
     public static final ReplicaRecord NONE =
-            new ReplicaRecord(StartAction.UNKNOWN, false, Optional.empty(), Optional.empty(), false);
+            new ReplicaRecord(StartAction.UNKNOWN, false, Optional.empty(), Optional.empty(), false, List.of());
+
+    public ReplicaRecord {
+        unreplicatedDisks = List.copyOf(unreplicatedDisks);
+    }
 
     /** How a test failover ended, and when by the coordinator's clock. */
     public record TestResult(OperationId operation, Instant at, boolean hasPassed) {}
@@ -35,7 +42,8 @@ public record ReplicaRecord(
                 true,
                 Optional.empty(),
                 Optional.empty(),
-                startAction.isImmediate() || startAction == StartAction.UNKNOWN);
+                startAction.isImmediate() || startAction == StartAction.UNKNOWN,
+                List.of());
     }
 
     /** Returns the planned failover that has not ended yet. */

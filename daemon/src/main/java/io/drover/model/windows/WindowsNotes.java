@@ -1,9 +1,13 @@
 package io.drover.model.windows;
 
+import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -43,11 +47,14 @@ public record WindowsNotes(
      * @param isNodeOut whether the node has been out ever since
      * @param down those that have not been seen online since
      * @param back the others
+     * @param backOn where each of those came back, by its group; release 0.7.0 did not store that
      */
-    public record RoleLoss(Instant at, boolean isNodeOut, List<NotedRole> down, List<NotedRole> back) {
+    public record RoleLoss(
+            Instant at, boolean isNodeOut, List<NotedRole> down, List<NotedRole> back, Map<String, NodeId> backOn) {
         public RoleLoss {
             down = List.copyOf(down);
             back = List.copyOf(back);
+            backOn = Collections.unmodifiableSortedMap(new TreeMap<>(backOn));
         }
 
         public Stream<NotedRole> all() {

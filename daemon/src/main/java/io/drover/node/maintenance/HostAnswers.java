@@ -1,6 +1,7 @@
 package io.drover.node.maintenance;
 
 import io.drover.model.NodeId;
+import io.drover.model.maintenance.AppliedUpdate;
 import io.drover.model.maintenance.Installation;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.PendingUpdates;
@@ -50,11 +51,13 @@ public final class HostAnswers {
      * @param check runs the check command, if there is one
      * @param testVm starts a small VM, and removes it
      * @param installed does not block
+     * @param applied does not block
      */
     public record Ports(
             Optional<Supplier<CompletionStage<PendingUpdates>>> check,
             Supplier<CompletionStage<TestStart>> testVm,
-            Supplier<Optional<Installation>> installed) {}
+            Supplier<Optional<Installation>> installed,
+            Supplier<Optional<AppliedUpdate>> applied) {}
 
     public HostAnswers(NodeId self, Loop loop, Ports ports) {
         this.self = self;
@@ -64,7 +67,12 @@ public final class HostAnswers {
 
     public UpdateFacts facts() {
         return new UpdateFacts(
-                ports.check().isPresent(), pending, ports.installed().get(), answered, test);
+                ports.check().isPresent(),
+                pending,
+                ports.installed().get(),
+                ports.applied().get(),
+                answered,
+                test);
     }
 
     public void settingsAre(ClusterSettings settings) {

@@ -6,6 +6,7 @@ import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.maintenance.AppliedUpdate;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.MaintenanceOrder;
 import io.drover.model.problem.ErrorKind;
@@ -108,6 +109,16 @@ public final class HostTasks {
             report(task, outcome);
         });
         return new StepResult.Running();
+    }
+
+    /** Returns the update that has succeeded, whether or not its rolling update still waits for that. */
+    public Optional<AppliedUpdate> applied() {
+        return last.getNow(Optional.empty()).flatMap(result -> {
+            boolean needsReboot = result.task() == MaintenanceTask.REBOOT_COMMAND
+                    || result.exit().asksForReboot();
+            return Optional.of(new AppliedUpdate(result.run(), needsReboot))
+                    .filter(update -> needsReboot || result.exit().code() == 0);
+        });
     }
 
     private static RequestException refusal(MaintenanceTask task, String why) {

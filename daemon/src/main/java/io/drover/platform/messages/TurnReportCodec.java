@@ -1,6 +1,7 @@
 package io.drover.platform.messages;
 
 import io.drover.model.NodeId;
+import io.drover.model.maintenance.AppliedUpdate;
 import io.drover.model.maintenance.Installation;
 import io.drover.model.maintenance.PendingUpdates;
 import io.drover.model.maintenance.TestStart;
@@ -37,7 +38,9 @@ public final class TurnReportCodec {
                 .setBegunAt(Times.toProto(report.begunAt()))
                 .setTouched(report.isTouched())
                 .setTestedAs(report.testedAs())
-                .setDone(report.isDone());
+                .setDone(report.isDone())
+                .setApplied(report.isApplied());
+        report.rebootPendingIn().ifPresent(message::setRebootPendingIn);
         report.endedAt().map(Times::toProto).ifPresent(message::setEndedAt);
         report.question().map(TurnReportCodec::toProto).ifPresent(message::setQuestion);
         report.check().map(TurnReportCodec::toProto).ifPresent(message::setCheck);
@@ -65,7 +68,9 @@ public final class TurnReportCodec {
                 given(message.hasTestBefore(), message.getTestBefore()).map(TurnReportCodec::fromProto),
                 given(message.hasTestAfter(), message.getTestAfter()).map(TurnReportCodec::fromProto),
                 message.getTestedAs(),
-                message.getDone());
+                message.getDone(),
+                message.getApplied(),
+                given(message.hasRebootPendingIn(), message.getRebootPendingIn()));
     }
 
     public static UpdateFactsReport toProto(UpdateFacts facts) {
@@ -74,6 +79,8 @@ public final class TurnReportCodec {
         facts.installed()
                 .ifPresent(installed ->
                         message.setInstalledRun(installed.run()).setInstalled(toProto(installed.updates())));
+        facts.applied()
+                .ifPresent(applied -> message.setAppliedRun(applied.run()).setNeedsReboot(applied.needsReboot()));
         facts.answered().map(TurnReportCodec::toProto).ifPresent(message::setAnswered);
         facts.test().map(TurnReportCodec::toProto).ifPresent(message::setTest);
         return message.build();
@@ -85,6 +92,9 @@ public final class TurnReportCodec {
                 given(message.hasPending(), message.getPending()).map(TurnReportCodec::fromProto),
                 given(message.hasInstalled(), message.getInstalled())
                         .map(updates -> new Installation(message.getInstalledRun(), fromProto(updates))),
+                given(
+                        message.getAppliedRun() != 0,
+                        new AppliedUpdate(message.getAppliedRun(), message.getNeedsReboot())),
                 fromProto(message.getAnswered()),
                 given(message.hasTest(), message.getTest()).map(TurnReportCodec::fromProto));
     }

@@ -62,7 +62,8 @@ public final class AgentMaintenance extends ChoreServiceGrpc.ChoreServiceImplBas
                 new HostAnswers.Ports(
                         commands.flatMap(own -> own.check(loop)),
                         testVm,
-                        () -> commands.flatMap(TaskCommands::installed))));
+                        () -> commands.flatMap(TaskCommands::installed),
+                        () -> tasks.flatMap(HostTasks::applied))));
         AgentMaintenance own = new AgentMaintenance(loop, cluster, tasks);
         node.tellSettingsTo(new MaintenanceLeader(loop, node.seat(), own, log)::settingsAre);
         return own;

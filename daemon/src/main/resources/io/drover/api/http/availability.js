@@ -159,7 +159,7 @@ export function availability({ status }, place) {
     ${exportNews}
     ${whenLoaded(
       load("GetAvailability", { ...query, skip: page * ROWS }, { key: address(place), reloadMillis: RELOAD_MILLIS }),
-      ({ since, vms, total, silentNodes }) =>
+      ({ since, vms, all, total, silentNodes }) =>
         vms.length === 0
           ? html`<p class="card muted">No uptime was recorded in this period.</p>`
           : html`
@@ -169,7 +169,10 @@ export function availability({ status }, place) {
         ${table(
           "Uptime of each VM",
           ["VM", "Uptime", "By month", ...DOWN],
-          vms.map((vm) => [nameOf(vm), up(vm.all), strip(vm.months), ...down(vm.all)]),
+          [
+            ...(all && total > 1 ? [[html`<strong>All ${total} VMs</strong>`, up(all), "", ...down(all)]] : []),
+            ...vms.map((vm) => [nameOf(vm), up(vm.all), strip(vm.months), ...down(vm.all)]),
+          ],
         )}
       </div>
       ${pager({ page, pages: Math.ceil(total / ROWS) }, place)} ${section("outages", "Recent outages", nothing, outageTable(vms, true))}`,

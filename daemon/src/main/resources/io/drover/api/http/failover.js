@@ -6,20 +6,22 @@ import { redraw } from "./live.js";
 /** @import * as api from "./api.js" */
 /** @import {Cause, Failover, Snapshot} from "./live.js" */
 /** @typedef {{node: string, at: string, down: number, text: string, cause: string}} News */
-/** @typedef {Failover & {isToReplicas?: boolean, safeUntil?: string}} OwnFailover */
 
 const SEEN = "drover.seenFailover";
 
-/**
- * A host's VMs that are not protected are no part of its failover.
- * @param {Failover} failover
- */
+/** @param {Failover} failover */
 const outcome = ({ vms, down }) =>
   down
     ? `${down} of ${counted(vms, "VM")} ${down === 1 ? "is" : "are"} still down`
     : `${counted(vms, "VM")} ${vms === 1 ? "is" : "are"} running again`;
 
-/** @param {{at?: string}} failover */
+/** @param {Failover} failover */
+function others({ otherVms, othersDown }) {
+  if (othersDown) return `${counted(othersDown, "VM")} without failover ${othersDown === 1 ? "is" : "are"} still down.`;
+  return otherVms ? `${counted(otherVms, "VM")} without failover went down too, and came back.` : nothing;
+}
+
+/** @param {{at: string}} failover */
 export const story = ({ at }) => html`<a href=${address({ view: "incident", at })}>View incident</a>`;
 
 /** @param {{at: string}} failover */
@@ -50,11 +52,11 @@ function lastInWindows({ news, newsDetails, windowsClusters }) {
 
 /**
  * The news of a host covers Drover's own VMs too.
- * @type {(snapshot: Snapshot) => News | OwnFailover | undefined}
+ * @type {(snapshot: Snapshot) => News | Failover | undefined}
  */
 function latest({ failovers: [automatic], replicaFailover, status }) {
-  const isLater = replicaFailover && (!automatic || Date.parse(replicaFailover.at) > Date.parse(automatic.at));
-  const own = isLater ? { ...replicaFailover, isToReplicas: true } : automatic;
+  const isLater = replicaFailover && (!automatic || Date.parse(replicaFailover.at) >= Date.parse(automatic.at));
+  const own = isLater ? replicaFailover : automatic;
   const news = lastInWindows(status);
   return news && (!own || own.node === news.node || Date.parse(own.at) < Date.parse(news.at)) ? news : own;
 }
@@ -70,19 +72,20 @@ function newsText({ at, text, cause }) {
     <span class="advice">${names.map(sentence).join(". ")}.${wait}</span></p>`;
 }
 
-/** @param {OwnFailover} failover */
-function recoveryText({ node, at, vms, down, safeUntil }) {
+/** @param {Failover} failover */
+function recoveryText({ node, at, vms, down, safeUntil, unreplicatedDisks }) {
   const recovered = `${down ? `${vms - down} of ` : ""}${counted(vms, "VM")} of ${node} ${vms === 1 ? "was recovered from its replica" : "were recovered from replicas"}`;
-  return html`<p><strong>Replica failover:</strong> ${recovered} on ${time(at)}.
-    ${safeUntil ? html`Writes after ${time(safeUntil)} may be lost.` : "It is unknown how much data is lost."}</p>`;
+  return html`<p><strong>Replica failover:</strong> ${recovered}, in an outage that began on ${time(at)}.
+    ${safeUntil ? html`Writes after ${time(safeUntil)} may be lost.` : "It is unknown how much data is lost."}
+    ${unreplicatedDisks.length ? `These disks were not replicated: ${unreplicatedDisks.join(", ")}.` : nothing}</p>`;
 }
 
-/** @param {News | OwnFailover} last */
+/** @param {News | Failover} last */
 function text(last) {
   if ("text" in last) return newsText(last);
-  return last.isToReplicas
+  return last.toReplicas
     ? recoveryText(last)
-    : html`<p><strong>Failover:</strong> ${last.node} failed on ${time(last.at)}, and ${outcome(last)}.</p>`;
+    : html`<p><strong>Failover:</strong> ${last.node} failed on ${time(last.at)}, and ${outcome(last)}. ${others(last)}</p>`;
 }
 
 /** @param {Snapshot} snapshot */
@@ -90,11 +93,10 @@ export function banner(snapshot) {
   const last = latest(snapshot);
   const isTold = snapshot.causes.some((cause) => openFailover(snapshot, cause) === last);
   if (!last || isTold || localStorage.getItem(SEEN) === last.at) return nothing;
-  // A Replica failover may be ordered long after its incident began, so its link opens the latest incident.
   return html`
     <section class="verdict failover ${last.down ? "bad" : "warn"}" aria-label="Failover">
       ${text(last)}
-      <div class="buttons">${story("isToReplicas" in last ? {} : last)} <button @click=${() => dismiss(last)}>Dismiss</button></div>
+      <div class="buttons">${story(last)} <button @click=${() => dismiss(last)}>Dismiss</button></div>
     </section>`;
 }
 

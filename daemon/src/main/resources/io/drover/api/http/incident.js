@@ -21,7 +21,7 @@ const outageTable = (outages) =>
     [...outages]
       .sort((one, other) => byName(one.vm, other.vm))
       .slice(0, OUTAGES_MAX)
-      .map(({ vm, since, source, length, target }) => [vmLink(vm), time(since), source, target ? duration(length) : "still down", target]),
+      .map(({ vm, since, source, length, target }) => [vmLink(vm), time(since), source, length ? duration(length) : "still down", target]),
   );
 
 /** @type {(incident: api.Incident, silentNodes: string[], others: unknown) => unknown} */

@@ -11,7 +11,7 @@
  * @property {boolean} hasLogin
  * @property {string[]} others the origins of other agents' pages
  * @property {Failover[]} failovers
- * @property {(Failover & {safeUntil?: string}) | null} replicaFailover
+ * @property {Failover | null} replicaFailover
  * @property {Cause[]} causes the first of all `problems`
  * @property {number} problems
  * @property {number} guarded
@@ -39,7 +39,7 @@
  */
 
 /**
- * @typedef {{node: string, at: string, vms: number, down: number}} Failover
+ * @typedef {api.FailoverSummary} Failover
  * @typedef {Record<string, number>} Counts
  * @typedef {{view: string} & Record<string, string>} Place a view and its parameters, as the address names them
  * @typedef {api.ClusterService & api.AccessService} Answers by method

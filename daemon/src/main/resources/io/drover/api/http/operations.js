@@ -46,8 +46,10 @@ function summary(snapshot, operation) {
 const ifLossy = ({ kind }, cell) => (kind === "ReplicaFailover" ? [cell] : []);
 
 /** @param {api.OperationStep} step */
-const loss = ({ attempts, attemptsPutOff = 0, safeUntil }) =>
-  attempts > attemptsPutOff ? (safeUntil ? html`writes after ${time(safeUntil)}` : "unknown") : "";
+const loss = ({ attempts, attemptsPutOff = 0, safeUntil, unreplicatedDisks }) =>
+  attempts > attemptsPutOff
+    ? html`${safeUntil ? html`writes after ${time(safeUntil)}` : "unknown"}${unreplicatedDisks.map((disk) => `, and ${disk}`)}`
+    : "";
 
 /** @param {api.OperationRecord} operation */
 const steps = (operation) =>

@@ -60,7 +60,8 @@ class GatheredWatchesTest {
                         default -> throw new UnsupportedOperationException(method.getName());
                     }),
             node -> false,
-            () -> START);
+            () -> START,
+            Optional.empty());
 
     private static Instant hour(int number) {
         return START.plus(Duration.ofHours(number));
@@ -102,7 +103,7 @@ class GatheredWatchesTest {
 
     private static List<Instant> outages(WatchIndex index, int limit) {
         return new Uptimes(index, Set.of(), START, index.end().orElseThrow(), ZoneOffset.UTC)
-                .hostOutages(limit).stream()
+                .outages().ofLostHosts(limit).stream()
                         .map(lapse -> Times.fromProto(lapse.getSince()))
                         .sorted()
                         .toList();

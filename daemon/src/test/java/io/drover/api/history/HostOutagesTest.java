@@ -3,12 +3,14 @@ package io.drover.api.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.platform.messages.Times;
+import io.drover.proto.v1.GuestRun;
 import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.Watch;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,8 +39,50 @@ class HostOutagesTest {
                 .build();
         Uptimes uptimes = new Uptimes(List.of(watch), Set.of("db"), START, end, ZoneOffset.UTC);
 
-        assertThat(uptimes.hostOutages(10))
+        assertThat(uptimes.outages().ofLostHosts(10))
                 .containsExactly(lapse("host_lost", 200, 520).build());
         assertThat(uptimes.of("db", 10).getOutagesList()).hasSize(1);
+    }
+
+    private static GuestRun.Builder run(String host, double fromSecond, double toSecond) {
+        return GuestRun.newBuilder()
+                .setVm("db")
+                .setHost(host)
+                .setSince(Times.toProto(START.plusMillis(Math.round(fromSecond * 1000))))
+                .setUntil(Times.toProto(START.plusMillis(Math.round(toSecond * 1000))));
+    }
+
+    private static List<Lapse> outages(Watch.Builder watch) {
+        Instant end = START.plusSeconds(900);
+        watch.setSince(Times.toProto(START)).setUntil(Times.toProto(end));
+        return new Uptimes(List.of(watch.build()), Set.of("db"), START, end, ZoneOffset.UTC)
+                .outages()
+                .unplanned(10);
+    }
+
+    @Test
+    void aHostThatOutlivesItsAgentDoesNotFailWithItsLastReport() {
+        Watch.Builder watch = Watch.newBuilder()
+                .addLapses(lapse("unseen", 200, 280)
+                        .setPresumedDown(true)
+                        .setHostAliveUntil(Times.toProto(START.plusSeconds(260))))
+                .addRuns(run("hv2", 0, 200).setEnd("host_lost"));
+
+        assertThat(outages(watch)).containsExactly(lapse("host_lost", 260, 280).build());
+    }
+
+    @Test
+    void laterCopiesOfTheHostsLogsDoNotMoveAnOutage() {
+        Watch.Builder watch = Watch.newBuilder()
+                .addLapses(lapse("unseen", 200, 500).setPresumedDown(true))
+                .addRuns(run("hv3", 230, 510));
+        List<Lapse> told = outages(watch);
+        assertThat(told)
+                .containsExactly(lapse("host_lost", 200, 230).setBackOn("hv3").build());
+
+        // The dead host had polled once more after its last report, and the other's clock has drifted.
+        watch.addRuns(run("hv2", 0, 200.8).setEnd("host_lost")).addRuns(run("hv3", 226, 880));
+
+        assertThat(outages(watch)).isEqualTo(told);
     }
 }

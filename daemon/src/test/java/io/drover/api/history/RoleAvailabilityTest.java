@@ -2,19 +2,22 @@ package io.drover.api.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.Timestamp;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.WindowsModel;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.report.GuestPoll;
 import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsNodeState;
+import io.drover.proto.v1.GuestRuns;
 import io.drover.proto.v1.VmAvailability;
-import io.drover.proto.v1.Watch;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.HashMap;
+import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,24 +28,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RoleAvailabilityTest {
     private final WindowsModel windows = new WindowsModel(3);
     private final ClusterModel cluster = windows.cluster;
-    private final Map<Timestamp, Watch> watches = new HashMap<>();
-    private final Watcher watcher = new Watcher();
+    private final WatchedCluster watched = new WatchedCluster(cluster);
 
     @BeforeEach
     void monitor() {
         windows.monitorAll();
-        pass(10);
-    }
-
-    private void pass(int seconds) {
-        for (int i = 0; i < seconds; i++) {
-            cluster.tick();
-            watcher.poll(cluster.view(), cluster.now()).ifPresent(watch -> watches.put(watch.getSince(), watch));
-        }
+        watched.pass(10);
     }
 
     private VmAvailability ofTheRole() {
-        return new Uptimes(watches.values(), Set.of("r2"), Instant.EPOCH, cluster.now(), ZoneOffset.UTC).of("r2", 10);
+        return watched.uptimes().of("r2", 10);
     }
 
     private void assertOneOutage(String cause, int least, int most) {
@@ -59,9 +54,9 @@ class RoleAvailabilityTest {
     void aLiveMigrationIsNoOutage() {
         cluster.host("hv2").forget("r2");
         cluster.put(cluster.vm("r2").takenAwayFrom(new NodeId("hv2"), false));
-        pass(2);
+        watched.pass(2);
         windows.role("r2", "HV3", RoleState.ONLINE);
-        pass(30);
+        watched.pass(30);
 
         assertThat(ofTheRole().getOutagesList()).isEmpty();
         assertThat(ofTheRole().getAll().getUnknown().getSeconds()).isZero();
@@ -71,24 +66,58 @@ class RoleAvailabilityTest {
     @CsvSource({"0, 0", "2, 0", "12, 240"})
     void aFailoverIsAnOutageThatItsHostHasCaused(int missedAfter, int restartedAfter) {
         cluster.host("hv2").powerOff();
-        pass(missedAfter);
+        watched.pass(missedAfter);
         windows.node("HV2", WindowsNodeState.DOWN);
-        pass(restartedAfter);
+        watched.pass(restartedAfter);
         windows.role("r2", "HV3", RoleState.ONLINE);
-        pass(60);
+        watched.pass(60);
 
         assertOneOutage("host_lost", Math.max(1, missedAfter + restartedAfter), missedAfter + restartedAfter + 3);
+    }
+
+    /** Without a coordinator, no record gives the role to the survivor, which may know it by another name. */
+    @Test
+    void aFailoverWithoutACoordinatorEndsWhenTheSurvivorRunsTheRole() {
+        cluster.put(cluster.vm("r2").withSpec(cluster.vm("r2").spec().knownAs("5a17", "")));
+        GuestStatus role = new GuestStatus(new VmId("renamed"), GuestState.RUNNING, 0, false, "")
+                .withHypervisorId(cluster.vm("r2").spec().hypervisorId().toUpperCase(Locale.ROOT));
+        GuestStatus namesake = role.withVm(new VmId("r2")).withHypervisorId("another");
+        GuestLog survivor = new GuestLog(GuestRuns.getDefaultInstance(), "");
+        GuestLog lost = new GuestLog(GuestRuns.getDefaultInstance(), "first boot");
+        for (int second = 0; second < 80; second++) {
+            if (second < 2) {
+                lost.add(
+                        new GuestPoll(cluster.now(), Map.of(namesake.vm(), role), Set.of(namesake.vm())),
+                        Optional.empty());
+            }
+            Map<VmId, GuestStatus> guests = second < 6 ? Map.of(namesake.vm(), namesake) : Map.of(role.vm(), role);
+            survivor.add(new GuestPoll(cluster.now(), guests, Set.of()), Optional.empty());
+            cluster.skip(Duration.ofSeconds(1));
+        }
+        windows.role("r2", "HV3", RoleState.ONLINE);
+        cluster.newCoordinator();
+        for (int tick = 0; tick < 20; tick++) {
+            watched.pass(1);
+            survivor.add(new GuestPoll(cluster.now(), Map.of(role.vm(), role), Set.of()), Optional.empty());
+        }
+        GuestLog returned = new GuestLog(lost.runs(), "second boot");
+        returned.add(new GuestPoll(cluster.now(), Map.of(), Set.of()), Optional.empty());
+        watched.fetch("hv2", returned);
+        watched.fetch("hv3", survivor);
+        watched.pass(1);
+
+        assertOneOutage("host_lost", 5, 7);
     }
 
     @Test
     void aStoppedClusterServiceCausesAnOutageThatIsNotPlanned() {
         windows.role("r2", "HV2", RoleState.PENDING);
         cluster.put(cluster.vm("r2").withDesired(DesiredState.OFF).stopped(new NodeId("hv2")));
-        pass(1);
+        watched.pass(1);
         windows.node("HV2", WindowsNodeState.DOWN);
-        pass(20);
+        watched.pass(20);
         windows.role("r2", "HV3", RoleState.ONLINE);
-        pass(30);
+        watched.pass(30);
 
         assertOneOutage("host_lost", 21, 24);
     }
@@ -98,9 +127,9 @@ class RoleAvailabilityTest {
     void windowsSaysWhetherAStopWasPlanned(RoleState state, String cause) {
         windows.role("r2", "HV2", state);
         cluster.put(cluster.vm("r2").withDesired(DesiredState.OFF).stopped(new NodeId("hv2")));
-        pass(60);
+        watched.pass(60);
         windows.role("r2", "HV2", RoleState.ONLINE);
-        pass(10);
+        watched.pass(10);
 
         assertOneOutage(cause, 60, 62);
     }

@@ -93,6 +93,7 @@ class WatchReplicationTest {
                         case "agent" -> channelTo((NodeId) arguments[0]);
                         case "coordinates" -> name.equals(coordinator);
                         case "coordinator" -> channelTo(coordinator);
+                        case "lastKnownView" -> CompletableFuture.completedFuture(cluster.view());
                         case "withView" ->
                             CompletableFuture.completedFuture(
                                     ((Function<ClusterView, ?>) arguments[0]).apply(cluster.view()));

@@ -2,7 +2,6 @@ package io.drover.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.engine.coordinator.ReplicaPairModel;
 import io.drover.engine.coordinator.Requests;
@@ -28,7 +27,7 @@ class HeadlineTest {
     }
 
     @Test
-    void aDeadHostWithReplicatedVmsLeadsWithTheDecisionAndIsNoRunningFailover() {
+    void aDeadHostWithReplicatedVmsLeadsWithTheDecision() {
         ReplicaPairModel pair = new ReplicaPairModel(3);
         ObjectNode sound = Headline.of(pair.status());
         assertThat(Stream.of("guarded", "recoverable", "unguarded", "problems")
@@ -40,15 +39,6 @@ class HeadlineTest {
         ObjectNode page = new Selection("hosts", "", "name", 0).of(statusAfterAWhile(pair));
         assertThat(page.at("/causes/0/title").asText()).isEqualTo("hv1 is down: a decision is needed for 2 VMs");
         assertThat(page.at("/hosted/hv1").asInt()).isEqualTo(2);
-        assertThat(page.get("failovers")).isEmpty();
-
-        pair.failOver("app", "db");
-        pair.cluster.ticks(2);
-        pair.promote("app", "db");
-        JsonNode recovery = Failovers.toReplicas(statusAfterAWhile(pair));
-        assertThat(Stream.of("node", "vms", "down").map(key -> recovery.get(key).asText()))
-                .containsExactly("hv1", "2", "0");
-        assertThat(recovery.has("safeUntil")).isTrue();
     }
 
     private static GetStatusResponse statusAfterAWhile(ReplicaPairModel pair) {

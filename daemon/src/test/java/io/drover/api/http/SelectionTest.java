@@ -3,13 +3,11 @@ package io.drover.api.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.protobuf.Timestamp;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
-import io.drover.model.vm.VmFailure;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
@@ -92,29 +90,15 @@ class SelectionTest {
     }
 
     @Test
-    void theVmsOfOneLostHostAreOneFailoverForADay() {
-        GetStatusResponse.Builder status =
-                cluster(2, 3).setAt(Timestamp.newBuilder().setSeconds(100_000));
-        int[] lostAt = {99_000, 99_002, 50_000, 1_000};
-        for (int i = 0; i < lostAt.length; i++) {
-            status.getVmsBuilder(i)
-                    .addFailuresBuilder()
-                    .setNode("hv9")
-                    .setReason(VmFailure.NODE_LOST)
-                    .getAtBuilder()
-                    .setSeconds(lostAt[i]);
-        }
-        status.getVmsBuilder(1).setState(VmState.VM_STATE_STARTING);
-        status.getVmsBuilder(5)
-                .addFailuresBuilder()
-                .setNode("hv1")
-                .setReason("it crashed")
-                .getAtBuilder()
-                .setSeconds(99_000);
+    void failoversToReplicasAreToldApart() {
+        GetStatusResponse.Builder status = cluster(2, 3);
+        status.addFailoversBuilder().setNode("hv1").setVms(2).setToReplicas(true);
+        status.addFailoversBuilder().setNode("hv2").setVms(3);
 
-        JsonNode failovers = new Selection("", "", "", 0).of(status.build()).path("failovers");
+        JsonNode page = new Selection("", "", "", 0).of(status.build());
 
-        assertThat(failovers.findValuesAsText("vms")).containsExactly("2", "1");
-        assertThat(failovers.findValuesAsText("down")).containsExactly("1", "0");
+        assertThat(page.path("failovers").findValuesAsText("node")).containsExactly("hv2");
+        assertThat(page.at("/failovers/0/down").asText()).isEqualTo("0");
+        assertThat(page.at("/replicaFailover/node").asText()).isEqualTo("hv1");
     }
 }

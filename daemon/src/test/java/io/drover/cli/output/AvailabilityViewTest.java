@@ -36,6 +36,24 @@ class AvailabilityViewTest {
     }
 
     @Test
+    void severalMonthsAndSeveralVmsHaveTotals() {
+        GetAvailabilityResponse.Builder answer = view("web").answer().toBuilder();
+        Uptime month = answer.getVms(0).getMonths(0);
+        answer.addVmsBuilder()
+                .setVm("db")
+                .addMonths(month)
+                .addMonths(month)
+                .getAllBuilder()
+                .setShare(0.5);
+        answer.getAllBuilder().setShare(0.25);
+
+        assertThat(new AvailabilityView(answer.build(), ZoneOffset.UTC).lines(false))
+                .filteredOn(line -> line.contains("total"))
+                .map(line -> line.replaceAll("[ -]+", " ").strip())
+                .containsExactly("db total 50.000 %", "all 2 VMs total 25.000 %");
+    }
+
+    @Test
     void unknownTimeMakesTheShareARange() {
         assertThat(view("web").lines(false)).anyMatch(line -> line.contains("75.000 to 100.000 %"));
     }

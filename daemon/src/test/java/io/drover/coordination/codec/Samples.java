@@ -197,7 +197,8 @@ final class Samples {
                                 100,
                                 "refused",
                                 OptionalLong.of(4))),
-                        true),
+                        true,
+                        List.of("D:\\logs.vhdx")),
                 Set.of("HV2", "HV3"));
     }
 
@@ -304,7 +305,8 @@ final class Samples {
                         "HV1",
                         4,
                         List.of(role("sql1")),
-                        Optional.of(new WindowsNotes.RoleLoss(AT, true, List.of(role("sql2")), List.of(role("sql3")))),
+                        Optional.of(new WindowsNotes.RoleLoss(
+                                AT, true, List.of(role("sql2")), List.of(role("sql3")), Map.of("sql3", HV2))),
                         List.of(new WindowsNotes.AwayRole(role("sql3"), "HV2")),
                         true));
     }
@@ -402,7 +404,9 @@ final class Samples {
                                                 Optional.of(TestStart.notChecked("full")),
                                                 Optional.of(TestStart.failed("no worker")),
                                                 4,
-                                                true)))),
+                                                true,
+                                                true,
+                                                Optional.of("b007"))))),
                         Optional.of(AT)))
                 .build()
                 .withPlacement(new PlacementPolicy(
@@ -535,6 +539,7 @@ final class Samples {
                 true,
                 PLACES,
                 Optional.of(AT.plusSeconds(4)),
-                Optional.of(AT.minusSeconds(5)));
+                Optional.of(AT.minusSeconds(5)),
+                List.of("D:\\logs.vhdx"));
     }
 }

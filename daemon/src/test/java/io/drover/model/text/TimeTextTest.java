@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,31 @@ class TimeTextTest {
 
         assertThat(local(time)).isEqualTo(confirmed);
         assertThat(TimeText.future(confirmed, NOW, NOW.toInstant())).isEqualTo(time);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2027-01        | 2027-01
+            2026/3         | 2026-03
+            12/2026        | 2026-12
+            03.2026        | 2026-03
+            January        | 2027-01
+            feb            | 2026-02
+            Sept. 2026     | 2026-09
+            December, 2026 | 2026-12
+            2026 Nov       | 2026-11
+            This Month     | 2027-01
+            last month     | 2026-12
+            """)
+    void aMonthIsReadAsPeopleWriteItAndBeginsAtLocalMidnight(String text, YearMonth month) {
+        assertThat(TimeText.month(text, NOW)).isEqualTo(month);
+        assertThat(local(TimeText.past(text, NOW))).contains(month + "-01 00:00");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2027-13", "2027", "1/27", "ju", "2027-01-05", "last week"})
+    void otherTextIsNoMonth(String text) {
+        assertThatThrownBy(() -> TimeText.month(text, NOW)).hasMessageContaining("is not a month");
     }
 
     @ParameterizedTest

@@ -23,7 +23,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -145,21 +147,24 @@ public final class RoleNotes {
                 .on(host.id())));
         RoleLoss soFar = before.loss()
                 .filter(RoleLoss::isNodeOut)
-                .orElseGet(() -> new RoleLoss(view.now(), true, List.of(), List.of()));
+                .orElseGet(() -> new RoleLoss(view.now(), true, List.of(), List.of(), Map.of()));
         return new RoleLoss(
                 soFar.at(),
                 true,
                 Stream.concat(soFar.down().stream(), lost.stream()).toList(),
-                soFar.back());
+                soFar.back(),
+                soFar.backOn());
     }
 
     private RoleLoss followed(RoleLoss loss, boolean isNodeOut) {
         List<NotedRole> down = new ArrayList<>();
         List<NotedRole> back = new ArrayList<>(loss.back());
+        Map<String, NodeId> backOn = new TreeMap<>(loss.backOn());
         for (NotedRole role : loss.down()) {
             Optional<NodeId> target =
                     windows.role(role, host).flatMap(windows::runsOn).map(NodeView::id);
             (target.isPresent() ? back : down).add(role);
+            target.ifPresent(node -> backOn.put(role.group(), node));
             target.ifPresent(node -> events.add(Reason.of(
                             Severity.INFO,
                             EventKind.VM_WORKS_AGAIN,
@@ -167,7 +172,7 @@ public final class RoleNotes {
                             "was restarted on " + node + " by its Windows cluster")
                     .on(node)));
         }
-        return new RoleLoss(loss.at(), isNodeOut, down, back);
+        return new RoleLoss(loss.at(), isNodeOut, down, back, backOn);
     }
 
     private boolean isRunningHere(NotedRole role) {

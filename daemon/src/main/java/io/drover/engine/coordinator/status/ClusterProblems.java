@@ -16,6 +16,7 @@ import io.drover.model.node.NodeState;
 import io.drover.model.problem.Doubt;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.UpdateFaults;
 import io.drover.model.report.NodeReport;
 import io.drover.model.vm.VmRecord;
 import java.time.Instant;
@@ -103,7 +104,8 @@ final class ClusterProblems {
         List<Fault> problems = new ArrayList<>();
         run.failed().forEach((node, setback) -> {
             if (failed.contains(node)) {
-                problems.add(FaultCatalog.maintenanceFailed(node, setback.why()));
+                problems.add(UpdateFaults.leftDrained(
+                        node, setback, view.settings().updateHistory().of(node)));
             }
         });
         if (state.isRunnerSilent()) {
@@ -119,7 +121,7 @@ final class ClusterProblems {
                 .hosts()
                 .forEach((host, entry) -> entry.unresolved()
                         .filter(miss -> !failed.contains(host))
-                        .ifPresent(miss -> problems.add(FaultCatalog.updateMissed(host, miss))));
+                        .ifPresent(miss -> problems.add(UpdateFaults.missed(host, miss, entry))));
         return problems;
     }
 

@@ -7,6 +7,7 @@ import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.RecordedFailover;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmState;
 import java.time.Duration;
@@ -32,13 +33,23 @@ public record Diagnosis(
     private static final Duration RECENT = Duration.ofMinutes(10);
     private static final int CRASHES_MAX = 50;
 
+    /** Examines a view without the history, which only the news needs. */
+    public static Diagnosis of(ClusterView view, Validation validation, Function<VmId, Optional<Instant>> since) {
+        return of(view, validation, since, List.of());
+    }
+
     /**
      * Examines a view. Pure.
      *
      * @param validation may be a little older than the view
      * @param since when a VM entered its state; empty if that was before this coordinator
+     * @param failovers the recent ones of the history, which may be a little older than the view
      */
-    public static Diagnosis of(ClusterView view, Validation validation, Function<VmId, Optional<Instant>> since) {
+    public static Diagnosis of(
+            ClusterView view,
+            Validation validation,
+            Function<VmId, Optional<Instant>> since,
+            List<RecordedFailover> failovers) {
         QuorumView quorum = QuorumView.of(view);
         List<Fault> problems = new ArrayList<>(ClusterProblems.ofControl(view, quorum));
         problems.addAll(ClusterProblems.ofPlacement(view));
@@ -67,7 +78,7 @@ public record Diagnosis(
         problems.addAll(VmProblems.ofUnsafeVms(view, validation));
         WindowsClusters windows = new WindowsClusters(view);
         problems.addAll(WindowsProblems.of(view, windows));
-        news.addAll(FailoverNews.after(view.now().minus(RECENT), view, windows, conditions));
+        news.addAll(FailoverNews.after(view.now().minus(RECENT), view, windows, conditions, failovers));
         view.settings()
                 .maintenanceRun()
                 .flatMap(run -> recentEnd(run, view.settings().updateHistory(), view.now()))

@@ -13,17 +13,15 @@ import io.drover.model.problem.FailedHost;
 import io.drover.model.problem.FailoverOutcome;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.RecordedFailover;
 import io.drover.model.problem.WindowsFaults;
 import io.drover.model.vm.DesiredState;
-import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmState;
 import io.drover.model.windows.WindowsNotes.RoleLoss;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,40 +29,47 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Sums up the last failover of each host. It goes by the records, so a new coordinator says the same. Pure. */
+/**
+ * Sums up the last failover of each host. The history says how each outage has ended, so what becomes of a VM later
+ * changes nothing. A VM's present state counts only until then. Pure.
+ */
 final class FailoverNews {
     /** What a VM waits for in the normal course of a failover. */
     private static final Set<Cause> PASSING = EnumSet.of(
             Cause.NONE, Cause.HOST_DOWN, Cause.NO_SLOT, Cause.DEPENDENCY, Cause.WHEREABOUTS_UNKNOWN, Cause.HELD_UP);
 
-    private record Loss(VmRecord vm, Instant at) {}
+    private record Loss(VmId vm, NodeId host, Instant at, boolean isProtected) {}
 
     private final ClusterView view;
     private final WindowsClusters windows;
     private final Map<VmId, VmStates.Condition> conditions;
+    private final Map<VmId, List<RecordedFailover>> history;
 
-    private FailoverNews(ClusterView view, WindowsClusters windows, Map<VmId, VmStates.Condition> conditions) {
+    private FailoverNews(
+            ClusterView view,
+            WindowsClusters windows,
+            Map<VmId, VmStates.Condition> conditions,
+            List<RecordedFailover> history) {
         this.view = view;
         this.windows = windows;
         this.conditions = conditions;
+        this.history = history.stream().collect(Collectors.groupingBy(RecordedFailover::vm));
     }
 
     /** Returns one piece of news for each host that has lost VMs or roles after a time. */
     static List<Fault> after(
-            Instant time, ClusterView view, WindowsClusters windows, Map<VmId, VmStates.Condition> conditions) {
-        Map<NodeId, List<Loss>> byHost = new HashMap<>();
-        for (VmRecord vm : view.vms().values()) {
-            for (VmFailure failure : vm.failures()) {
-                if (failure.isFailover() && failure.at().isAfter(time)) {
-                    byHost.computeIfAbsent(failure.node(), unused -> new ArrayList<>())
-                            .add(new Loss(vm, failure.at()));
-                }
-            }
-        }
+            Instant time,
+            ClusterView view,
+            WindowsClusters windows,
+            Map<VmId, VmStates.Condition> conditions,
+            List<RecordedFailover> history) {
+        Map<NodeId, List<Loss>> byHost =
+                losses(view, history).filter(loss -> loss.at.isAfter(time)).collect(Collectors.groupingBy(Loss::host));
         Map<NodeId, ReplicaFailovers> toReplicas = ReplicaFailovers.after(time, view);
-        FailoverNews writer = new FailoverNews(view, windows, conditions);
+        FailoverNews writer = new FailoverNews(view, windows, conditions, history);
         List<Fault> news = new ArrayList<>();
         for (NodeView host : view.nodes().values()) {
             List<Loss> losses = byHost.getOrDefault(host.id(), List.of());
@@ -77,11 +82,29 @@ final class FailoverNews {
         return news;
     }
 
+    /** The records have a failover a moment before the history, and a notification must not go out without it. */
+    private static Stream<Loss> losses(ClusterView view, List<RecordedFailover> history) {
+        return Stream.concat(
+                history.stream()
+                        .filter(failover -> !failover.isToReplica())
+                        .map(failover -> new Loss(
+                                failover.vm(), failover.host(), failover.decidedAt(), failover.wasHighlyAvailable())),
+                view.vms().values().stream()
+                        .flatMap(vm -> vm.failovers().stream()
+                                .map(failure -> new Loss(
+                                        vm.id(),
+                                        failure.node(),
+                                        failure.at(),
+                                        vm.spec().isProtected()))));
+    }
+
     /** While a decision is needed and no VM fails over by itself, the host's problem says all there is to say. */
     private boolean isNews(List<Loss> losses) {
-        return losses.stream().anyMatch(loss -> loss.vm.spec().isProtected())
+        return losses.stream().anyMatch(Loss::isProtected)
                 || (!losses.isEmpty()
-                        && losses.stream().noneMatch(loss -> condition(loss.vm).cause() == Cause.DECISION_NEEDED));
+                        && losses.stream()
+                                .flatMap(loss -> Stream.ofNullable(conditions.get(loss.vm)))
+                                .noneMatch(condition -> condition.cause() == Cause.DECISION_NEEDED));
     }
 
     private Fault of(NodeView node, List<Loss> losses, Optional<RoleLoss> ofRoles, ReplicaFailovers toReplicas) {
@@ -89,18 +112,21 @@ final class FailoverNews {
         Instant last = losses.stream().map(Loss::at).reduce(Instant.MIN, TimeOrder::later);
         Instant fencedAt =
                 host.departures().stream().filter(at -> !at.isAfter(last)).reduce(Instant.MIN, TimeOrder::later);
-        Set<VmRecord> vms = new TreeSet<>(Comparator.comparing(VmRecord::id));
-        losses.stream().filter(loss -> !loss.at.isBefore(fencedAt)).forEach(loss -> vms.add(loss.vm));
-        toReplicas.steps().keySet().forEach(name -> view.vm(name).ifPresent(vms::add));
+        SortedMap<VmId, Instant> decidedAt = new TreeMap<>();
+        losses.stream()
+                .filter(loss -> !loss.at.isBefore(fencedAt))
+                .forEach(loss -> decidedAt.merge(loss.vm, loss.at, TimeOrder::later));
+        toReplicas
+                .steps()
+                .forEach((vm, step) -> decidedAt.put(vm, step.startedAt().orElse(Instant.MAX)));
         boolean isDown = NodeStates.isGone(host);
         if (isDown) {
-            vms.addAll(view.vms().placedOn(host.id()));
-            // A Replica failover may be ordered long after these were given up.
-            view.vms().unsettled().stream()
-                    .filter(vm -> NodeProblems.wentDownWith(host.id(), vm))
-                    .forEach(vms::add);
+            // A Replica failover may be ordered long after the unsettled ones were given up.
+            Stream.concat(
+                            view.vms().placedOn(host.id()).stream(),
+                            view.vms().unsettled().stream().filter(vm -> NodeProblems.wentDownWith(host.id(), vm)))
+                    .forEach(vm -> decidedAt.putIfAbsent(vm.id(), Instant.MAX));
         }
-        vms.removeIf(vm -> vm.desired() == DesiredState.OFF || vm.spec().isRole());
         FailedHost ifUp = ofRoles.map(loss -> standing(node, loss, view))
                 .orElse(losses.isEmpty() ? FailedHost.REPLACED_BY_REPLICAS : FailedHost.BACK);
         Fault news = FaultCatalog.failover(
@@ -109,7 +135,7 @@ final class FailoverNews {
                 TimeOrder.later(
                         TimeOrder.later(last, toReplicas.orderedAt()),
                         ofRoles.map(RoleLoss::at).orElse(last)),
-                outcome(vms, toReplicas),
+                outcome(decidedAt, toReplicas),
                 ofRoles.map(loss -> RoleStates.outcome(node, loss, view, windows))
                         .orElse(FailoverOutcome.NONE));
         return isDown
@@ -122,8 +148,11 @@ final class FailoverNews {
                         .orElse(news);
     }
 
-    private VmStates.Condition condition(VmRecord vm) {
-        return Objects.requireNonNull(conditions.get(vm.id()));
+    /** Returns the history's failover that was decided at this time, once its outage has ended. */
+    private Optional<RecordedFailover> finished(VmId vm, Instant decidedAt) {
+        return history.getOrDefault(vm, List.of()).stream()
+                .filter(failover -> failover.decidedAt().equals(decidedAt) && failover.isOver())
+                .findFirst();
     }
 
     /** Windows may miss a host before Drover has fenced it, or without its agent falling silent at all. */
@@ -136,14 +165,27 @@ final class FailoverNews {
         return hasDeparted ? FailedHost.BACK : FailedHost.BACK_IN_WINDOWS;
     }
 
-    private FailoverOutcome outcome(Set<VmRecord> vms, ReplicaFailovers toReplicas) {
+    /** Takes when each VM's failover was decided; {@link Instant#MAX} if it has not been. */
+    private FailoverOutcome outcome(SortedMap<VmId, Instant> decidedAt, ReplicaFailovers toReplicas) {
         SortedMap<NodeId, List<VmId>> restarted = new TreeMap<>();
         List<VmId> starting = new ArrayList<>();
         List<VmId> down = new ArrayList<>();
         List<VmId> unknown = new ArrayList<>();
         List<VmId> undecided = new ArrayList<>();
-        for (VmRecord vm : vms) {
-            VmStates.Condition condition = condition(vm);
+        for (Map.Entry<VmId, Instant> entry : decidedAt.entrySet()) {
+            Optional<RecordedFailover> finished = finished(entry.getKey(), entry.getValue());
+            finished.flatMap(RecordedFailover::backOn)
+                    .ifPresent(host -> restarted
+                            .computeIfAbsent(host, unused -> new ArrayList<>())
+                            .add(entry.getKey()));
+            VmRecord vm = view.vms().get(entry.getKey());
+            if (finished.isPresent()
+                    || vm == null
+                    || vm.desired() == DesiredState.OFF
+                    || vm.spec().isRole()) {
+                continue;
+            }
+            VmStates.Condition condition = Objects.requireNonNull(conditions.get(vm.id()));
             List<VmId> list = switch (condition.state()) {
                 case RUNNING, MIGRATING, STOPPING ->
                     restarted.computeIfAbsent(vm.phase().node().orElseThrow(), unused -> new ArrayList<>());

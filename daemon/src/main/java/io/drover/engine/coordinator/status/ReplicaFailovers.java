@@ -61,7 +61,7 @@ record ReplicaFailovers(Instant orderedAt, Map<VmId, OperationStep> steps) {
     ReplicaOutcome outcome(List<VmId> undecided, ClusterView view) {
         List<ReplicaOutcome.Loss> losses = steps.values().stream()
                 .filter(ReplicaFailovers::hasFailedOver)
-                .map(step -> new ReplicaOutcome.Loss(step.vm(), step.safeUntil()))
+                .map(step -> new ReplicaOutcome.Loss(step.vm(), step.safeUntil(), step.unreplicatedDisks()))
                 .toList();
         return new ReplicaOutcome(
                 undecided, losses, steps.values().stream().anyMatch(step -> isInProgress(step, view)));

@@ -25,7 +25,7 @@ final class RoleStates {
 
     private RoleStates() {}
 
-    /** Returns what has become of the roles that went down with a host. */
+    /** Returns what has become of the roles that went down with a host. One that has come back stays so, whatever happens to it later. */
     static FailoverOutcome outcome(NodeView host, RoleLoss loss, ClusterView view, WindowsClusters windows) {
         SortedMap<NodeId, List<VmId>> restarted = new TreeMap<>();
         List<VmId> starting = new ArrayList<>();
@@ -36,13 +36,14 @@ final class RoleStates {
         for (NotedRole noted :
                 loss.all().sorted(Comparator.comparing(NotedRole::vm)).toList()) {
             Optional<WindowsCluster.Role> role = windows.role(noted, host);
-            Optional<NodeView> target = role.flatMap(windows::runsOn);
+            Optional<NodeId> target = Optional.ofNullable(loss.backOn().get(noted.group()))
+                    .or(() -> role.flatMap(windows::runsOn).map(NodeView::id));
             boolean isGivenUp = role.filter(
                             found -> found.state() == RoleState.FAILED || windows.isStoppedOnPurpose(found))
                     .isPresent();
             List<VmId> list;
             if (target.isPresent()) {
-                list = restarted.computeIfAbsent(target.get().id(), unused -> new ArrayList<>());
+                list = restarted.computeIfAbsent(target.get(), unused -> new ArrayList<>());
             } else if (isGivenUp) {
                 list = down;
             } else if (loss.back().contains(noted) || windows.of(host).isEmpty()) {

@@ -89,7 +89,7 @@ public record MaintenanceState(ClusterView view) {
     /** Returns the same for the last run, whoever has led it. */
     public List<NodeId> failedAndDrained() {
         return run().failed().entrySet().stream()
-                .filter(failed -> failed.getValue().kind() == Maintenance.Setback.Kind.FAILED)
+                .filter(failed -> failed.getValue().kind() != Maintenance.Setback.Kind.LEFT_ALONE)
                 .map(Map.Entry::getKey)
                 .filter(this::isStillDrained)
                 .toList();

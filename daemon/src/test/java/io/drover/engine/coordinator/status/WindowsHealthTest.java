@@ -180,6 +180,11 @@ class WindowsHealthTest {
         cluster.ticks(2);
         assertThat(keys()).isEmpty();
         assertThat(news()).singleElement().asString().startsWith("hv2 was out of its Windows cluster");
+
+        List<String> told = news();
+        windows.role("r2", "HV1", RoleState.OFFLINE);
+        cluster.ticks(2);
+        assertThat(news()).isEqualTo(told);
     }
 
     @Test

@@ -9,7 +9,9 @@ import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.PlannedFailover;
+import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationState;
 import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 import java.util.Optional;
@@ -36,10 +38,9 @@ public final class ReplicaRecords {
         if (!vm.replica().isFailoverPending()) {
             host.abilities()
                     .replicationOf(vm.spec())
-                    .map(Replication::startAction)
-                    .filter(action -> action != StartAction.UNKNOWN
-                            && action != vm.replica().startAction())
-                    .ifPresent(action -> round.put(vm.withReplica(vm.replica().withStartAction(action))));
+                    .map(copy -> withFactsOf(copy, vm.replica()))
+                    .filter(next -> !next.equals(vm.replica()))
+                    .ifPresent(next -> round.put(vm.withReplica(next)));
         } else if (hasFailedOver(vm, host)) {
             // The time for a planned failover's reversal begins now.
             Optional<PlannedFailover> planned = vm.replica()
@@ -50,6 +51,13 @@ public final class ReplicaRecords {
                     Reason.of(Severity.INFO, EventKind.VM, vm.id(), "has failed over to its replica on " + host.id())
                             .on(host.id()));
         }
+    }
+
+    /** What the host could not read stays as it was. */
+    private static ReplicaRecord withFactsOf(Replication copy, ReplicaRecord known) {
+        ReplicaRecord next =
+                copy.startAction() == StartAction.UNKNOWN ? known : known.withStartAction(copy.startAction());
+        return copy.state() == ReplicationState.UNKNOWN ? next : next.withUnreplicatedDisks(copy.excludedDisks());
     }
 
     /** An agent reports a replica as the VM's guest only once Hyper-V has failed over to it, and it has read the record. */

@@ -20,6 +20,7 @@ import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.problem.ReplicaObstacles;
+import io.drover.model.problem.ReplicaOutcome;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.report.ReplicaOrder;
@@ -30,6 +31,7 @@ import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -110,9 +112,11 @@ final class ReplicaFailoverSteps {
         NodeId source = step.source().orElseThrow();
         NodeId target = replica.host().id();
         Optional<Instant> safeUntil = replica.safeUntil().map(time -> time.truncatedTo(ChronoUnit.SECONDS));
+        List<String> disks = vm.replica().unreplicatedDisks();
         String loss = safeUntil
-                .map(time -> "what it wrote after " + time + " may be lost")
-                .orElse("it is unknown how much data is lost");
+                        .map(time -> "what it wrote after " + time + " may be lost")
+                        .orElse("it is unknown how much data is lost")
+                + new ReplicaOutcome.Loss(vm.id(), safeUntil, disks).disksText();
         round.put(
                 CopyChoices.failedOverTo(view, vm, replica),
                 Set.of(source, target),
@@ -123,7 +127,7 @@ final class ReplicaFailoverSteps {
                                 "fails over from " + source + " to its replica on " + target + "; " + loss)
                         .in(operation.id())
                         .by(operation.actor()));
-        return step.withSafeUntil(safeUntil);
+        return step.withLoss(safeUntil, disks);
     }
 
     /** Goes by the stored record, because a write of this round may still fail. */

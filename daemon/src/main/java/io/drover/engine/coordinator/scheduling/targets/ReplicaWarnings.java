@@ -9,6 +9,7 @@ import io.drover.model.VmId;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.ReplicaOrder;
+import io.drover.model.text.Summaries;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.ReplicationState;
@@ -71,7 +72,10 @@ final class ReplicaWarnings {
                     + replica.host().id() + " with Connect-VMNetworkAdapter");
         }
         int disks = replica.replication().diskSizes().size();
-        if (disks > 0 && disks < vm.spec().disks().size()) {
+        if (!vm.replica().unreplicatedDisks().isEmpty()) {
+            warnings.add("it loses the data on " + Summaries.names(vm.replica().unreplicatedDisks())
+                    + ", which its replication leaves out; a copy on the replica is outdated");
+        } else if (disks > 0 && disks < vm.spec().disks().size()) {
             warnings.add("its replica has only " + disks + " of its "
                     + vm.spec().disks().size() + " disks");
         }

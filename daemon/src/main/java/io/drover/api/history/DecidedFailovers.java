@@ -1,0 +1,72 @@
+package io.drover.api.history;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.DecidedFailover;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Copies each failover from the records into the history. A VM's record forgets its failures, and operations are deleted.
+ * Not thread-safe.
+ */
+final class DecidedFailovers {
+    /** An earlier one was copied by the coordinator of its time. */
+    private static final Duration RECENT = Duration.ofMinutes(10);
+
+    private final Set<Key> copied = new HashSet<>();
+
+    private record Key(VmId vm, Instant at, boolean isToReplica) {}
+
+    /** Returns the failovers that no earlier call has returned. */
+    List<DecidedFailover> newIn(ClusterView view) {
+        Instant since = view.now().minus(RECENT);
+        copied.removeIf(key -> !key.at.isAfter(since));
+        List<DecidedFailover> found = new ArrayList<>();
+        for (VmRecord vm : view.vms().values()) {
+            for (VmFailure failure : vm.failures()) {
+                if (failure.isFailover() && isNew(new Key(vm.id(), failure.at(), false), since)) {
+                    found.add(failover(vm.id(), failure.node(), failure.at())
+                            .setHighlyAvailable(vm.spec().isProtected())
+                            .build());
+                }
+            }
+        }
+        view.operations().values().stream()
+                .filter(operation -> operation.kind() == OperationKind.REPLICA_FAILOVER)
+                .flatMap(operation -> operation.steps().stream())
+                .forEach(step -> step.startedAt()
+                        .filter(at -> isNew(new Key(step.vm(), at, true), since))
+                        .ifPresent(at -> found.add(toReplica(step, at))));
+        return found;
+    }
+
+    private boolean isNew(Key key, Instant since) {
+        return key.at.isAfter(since) && copied.add(key);
+    }
+
+    private static DecidedFailover toReplica(OperationStep step, Instant at) {
+        DecidedFailover.Builder failover = failover(step.vm(), step.source().orElseThrow(), at)
+                .setToReplica(true)
+                .addAllUnreplicatedDisks(step.unreplicatedDisks());
+        step.safeUntil().map(Times::toProto).ifPresent(failover::setSafeUntil);
+        return failover.build();
+    }
+
+    private static DecidedFailover.Builder failover(VmId vm, NodeId host, Instant at) {
+        return DecidedFailover.newBuilder()
+                .setVm(vm.value())
+                .setHost(host.value())
+                .setAt(Times.toProto(at));
+    }
+}

@@ -1,0 +1,69 @@
+package io.drover.api.history;
+
+import io.drover.api.ClusterAccess;
+import io.drover.model.NodeId;
+import io.drover.model.problem.RecordedFailover;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.Watch;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Keeps the latest failovers at hand for the coordinator's status, which must not wait for a disk or another node. It
+ * reads only recent watches, because a year of a large cluster takes many seconds. Thread-safe.
+ */
+final class RecentFailovers {
+    /** The status tells of one day, and an outage may begin long before its failover is ordered. */
+    private static final Duration HORIZON = Duration.ofDays(7);
+
+    /** Time alone ends the wait for a host's log, and a voter may return with a watch. */
+    private static final Duration READ_EVERY = Duration.ofSeconds(30);
+
+    private final GatheredWatches watches;
+    private volatile List<RecordedFailover> failovers = List.of();
+    private Watch lastRead = Watch.getDefaultInstance();
+    private boolean isReading;
+
+    RecentFailovers(ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock) {
+        this.watches = new GatheredWatches(cluster, isCopied, clock, Optional.of(HORIZON));
+    }
+
+    /** Takes the coordinator's current watch, once it is stored, and reads the history anew if that is due. */
+    synchronized void follow(Watch watch, Set<NodeId> voters) {
+        if (isReading || !hasChanged(watch)) {
+            return;
+        }
+        isReading = true;
+        lastRead = watch;
+        watches.read(
+                        voters,
+                        Instant.MAX,
+                        (index, silent) -> Uptimes.outagesOf(index, Instant.MAX)
+                                .map(Outages::failovers)
+                                .orElse(List.of()))
+                .whenComplete((found, failure) -> wasRead(Optional.ofNullable(found)));
+    }
+
+    private boolean hasChanged(Watch watch) {
+        return !watch.getSince().equals(lastRead.getSince())
+                || !watch.getLapsesList().equals(lastRead.getLapsesList())
+                || watch.getRunsCount() != lastRead.getRunsCount()
+                || watch.getFailoversCount() != lastRead.getFailoversCount()
+                || Times.fromProto(watch.getUntil())
+                        .isAfter(Times.fromProto(lastRead.getUntil()).plus(READ_EVERY));
+    }
+
+    private synchronized void wasRead(Optional<List<RecordedFailover>> found) {
+        failovers = found.orElse(failovers);
+        isReading = false;
+    }
+
+    List<RecordedFailover> get() {
+        return failovers;
+    }
+}

@@ -1,0 +1,104 @@
+package io.drover.api.history;
+
+import io.drover.model.event.OutageCause;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.DecidedFailover;
+import io.drover.proto.v1.GuestRun;
+import io.drover.proto.v1.Lapse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** When one VM was down, where it came back, and which failovers were decided for it. Not changed once it is built. */
+final class VmTimeline {
+    /** A host polls its guests, and reports on them, about once a second. */
+    private static final Duration UNREPORTED = Duration.ofSeconds(2);
+
+    private final PeriodMap<DownReason> down = new PeriodMap<>();
+
+    /** The hosts on which it began to work. */
+    private final NavigableMap<Instant, String> returns = new TreeMap<>();
+
+    private final Set<DecidedFailover> failovers = new LinkedHashSet<>();
+
+    /** Takes the VM's entries in order, and the times without a watch. */
+    VmTimeline(List<VmHistory.Entry> entries, List<PeriodMap.Part<DownReason>> gaps) {
+        PeriodMap<DownReason> presumed = new PeriodMap<>();
+        NavigableSet<Instant> signsOfLife = new TreeSet<>();
+        ReportedRuns runs = new ReportedRuns();
+        gaps.forEach(gap -> down.put(gap.from(), gap.to(), gap.value()));
+        for (int i = 0; i < entries.size(); i++) {
+            VmHistory.Entry entry = entries.get(i);
+            boolean isContinued = i + 1 < entries.size() && entries.get(i + 1).continues(entry);
+            if (entry.fact() instanceof GuestRun run) {
+                runs.add(run, entry.since(), entry.until());
+            } else if (entry.fact() instanceof DecidedFailover failover) {
+                failovers.add(
+                        failover.toBuilder().setAt(Times.toProto(entry.since())).build());
+            } else if (entry.fact() instanceof Lapse lapse && !isContinued) {
+                down.put(entry.since(), entry.until(), DownReason.of(lapse.getCause(), lapse.getHost()));
+                if (lapse.getPresumedDown()) {
+                    presumed.put(entry.since(), entry.until(), new DownReason(OutageCause.HOST_LOST, lapse.getHost()));
+                }
+                if (lapse.hasHostAliveUntil()) {
+                    signsOfLife.add(Times.fromProto(lapse.getHostAliveUntil()));
+                }
+                if (!lapse.getBackOn().isEmpty()) {
+                    returns.put(entry.until(), lapse.getBackOn());
+                }
+            }
+        }
+        List<GuestRun> aligned = runs.all().stream().map(this::aligned).toList();
+        aligned.forEach(run -> returns.putIfAbsent(Times.fromProto(run.getSince()), run.getHost()));
+        new UnseenTime(down, presumed, signsOfLife, aligned).resolve();
+    }
+
+    /**
+     * A host's log may come much later than the coordinator's own record of a start or a stop. It corrects that record if
+     * the guest had run unseen, but not for the moment between a poll and its report.
+     */
+    private GuestRun aligned(GuestRun run) {
+        Instant since = Times.fromProto(run.getSince());
+        Instant until = Times.fromProto(run.getUntil());
+        GuestRun.Builder aligned = run.toBuilder();
+        Instant confirmed = knownAgainAt(since);
+        if (confirmed.isBefore(since.plus(UNREPORTED)) && down.at(confirmed).isEmpty()) {
+            aligned.setSince(Times.toProto(confirmed));
+        }
+        down.parts(until.minus(UNREPORTED), until).stream()
+                .filter(part -> part.value().isUnknown() && !run.getEnd().isEmpty())
+                .map(PeriodMap.Part::from)
+                .filter(until.minus(UNREPORTED)::isBefore)
+                .findFirst()
+                .ifPresent(lost -> aligned.setUntil(Times.toProto(lost)));
+        return aligned.build();
+    }
+
+    /** Returns a timeline that has no value where the VM was up. Do not change it. */
+    PeriodMap<DownReason> down() {
+        return down;
+    }
+
+    /** Returns the failovers without the VM's name, oldest first. */
+    List<DecidedFailover> failovers() {
+        return List.copyOf(failovers);
+    }
+
+    /** Returns the end of the unknown time that follows a moment, or that moment if none does. */
+    Instant knownAgainAt(Instant time) {
+        return down.at(time).filter(DownReason::isUnknown).isPresent() ? down.nextChange(time) : time;
+    }
+
+    /** Returns where the VM worked after an outage with this end; empty if it was stopped or removed instead. */
+    Optional<String> backOn(Instant end) {
+        return returns.subMap(end, true, knownAgainAt(end), true).values().stream()
+                .findFirst();
+    }
+}

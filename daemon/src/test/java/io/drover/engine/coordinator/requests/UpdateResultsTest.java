@@ -1,0 +1,140 @@
+package io.drover.engine.coordinator.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.api.maintenance.Interruption;
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.FakeHost;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.status.Diagnosis;
+import io.drover.engine.coordinator.status.Validation;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.MaintenanceState;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.NodeId;
+import io.drover.model.maintenance.AppliedUpdate;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.node.LiveNode;
+import io.drover.model.problem.Fault;
+import io.drover.model.report.NodeReport;
+import io.drover.model.report.NodeReportBuilder;
+import io.drover.model.report.UpdateFacts;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.platform.messages.MaintenanceCodec;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What becomes of an update command's result that arrives after its host's turn has ended. */
+class UpdateResultsTest {
+    private static final NodeId HV1 = new NodeId("hv1");
+
+    private final ClusterModel cluster = ClusterModel.of(3);
+    private long order;
+
+    @BeforeEach
+    void theCommandRunsOnTheFirstHost() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.hosts().values().forEach(FakeHost::updatesItself);
+        cluster.ticks(2);
+        cluster.ask(new Request.StartMaintenance(
+                Requests.ADMIN,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                Optional.empty()));
+        store(run().withStage(Maintenance.Stage.WORKING));
+        order = cluster.settings().openOrder().orElseThrow().id();
+    }
+
+    private Maintenance run() {
+        return new MaintenanceState(cluster.view()).run();
+    }
+
+    private void store(Maintenance next) {
+        cluster.ask(new Request.SetMaintenance(Requests.ADMIN, next.revised()));
+        cluster.ticks(2);
+    }
+
+    private void cancel() {
+        store(MaintenanceCodec.fromProto(
+                Interruption.cancel(MaintenanceCodec.toProto(run())).next()));
+    }
+
+    private void hostReports(String bootId, Optional<AppliedUpdate> applied) {
+        ClusterView view = cluster.view();
+        NodeView host = view.node(HV1).orElseThrow();
+        NodeReport report = NodeReportBuilder.builder(host.report().orElseThrow())
+                .updates(new UpdateFacts(
+                        false, Optional.empty(), Optional.empty(), applied, Optional.empty(), Optional.empty()))
+                .build();
+        TreeMap<NodeId, NodeView> nodes = new TreeMap<>(view.nodes());
+        nodes.put(
+                HV1,
+                new NodeView(
+                        host.record(),
+                        Optional.of(new LiveNode(HV1, host.record().incarnation(), "", "", "", "", bootId)),
+                        Optional.of(new NodeView.Heard(report, view.now()))));
+        Round round = new Round(view.with().nodes(nodes).build());
+        UpdateResults.advance(round);
+        round.proposals()
+                .forEach(proposal -> cluster.settings(proposal.appliedTo(view).settings()));
+    }
+
+    private Diagnosis diagnosis() {
+        return Diagnosis.of(cluster.view(), Validation.NONE, vm -> Optional.empty());
+    }
+
+    private void assertIsUpdated() {
+        assertThat(diagnosis().problems()).isEmpty();
+        assertThat(run().done()).containsExactly(HV1);
+        assertThat(cluster.settings().updateHistory().of(HV1).updatedAt()).isPresent();
+        assertThat(diagnosis().news())
+                .map(Fault::text)
+                .singleElement()
+                .asString()
+                .contains("with 1 host updated");
+    }
+
+    @Test
+    void aCommandThatSucceedsAfterACancellationHasUpdatedItsHost() {
+        cancel();
+        assertThat(run().counts()).isEqualTo("0 done, 0 failed, 1 cancelled, 0 left");
+
+        hostReports("first", Optional.of(new AppliedUpdate(order - 1, false)));
+        assertThat(run().done()).isEmpty();
+
+        hostReports("first", Optional.of(new AppliedUpdate(order, false)));
+        assertIsUpdated();
+    }
+
+    @Test
+    void anUpdateThatNeedsARebootIsCompleteAfterIt() {
+        cancel();
+        hostReports("first", Optional.of(new AppliedUpdate(order, true)));
+        hostReports("first", Optional.empty());
+        assertThat(diagnosis().problems())
+                .map(Fault::text)
+                .containsExactly("hv1 has its update, and still needs its reboot");
+
+        hostReports("second", Optional.empty());
+        assertIsUpdated();
+    }
+
+    @Test
+    void aTurnThatHasFailedStaysAProblemButItsHostHasTheUpdate() {
+        store(run().after(new Maintenance.Setback(Maintenance.Setback.Kind.FAILED, "its agent does not answer")));
+        hostReports("first", Optional.of(new AppliedUpdate(order, false)));
+
+        assertThat(run().done()).isEmpty();
+        assertThat(diagnosis().problems())
+                .map(Fault::text)
+                .containsExactly("hv1 has its update, but its turn ended early: its agent does not answer");
+    }
+}
