@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.MaintenanceStage;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.Severity;
 import java.io.IOException;
@@ -35,6 +37,29 @@ class OutputTest {
     @AfterEach
     void stop() {
         cluster.close();
+    }
+
+    @Test
+    void theStatusTellsARollingUpdate() {
+        GetStatusResponse.Builder status = Samples.status().toBuilder();
+        status.getSettingsBuilder()
+                .getMaintenanceBuilder()
+                .setRunner("the cluster")
+                .addDone("node1")
+                .addPending("node2")
+                .setStage(MaintenanceStage.MAINTENANCE_STAGE_DRAINING);
+        cluster.status(status.build());
+
+        assertThat(run("status").out()).contains("update       at node2 (Draining), 1 of 2 done");
+    }
+
+    @Test
+    void aRoleHasNoneOfDroversSettings() {
+        GetStatusResponse.Builder status = Samples.status().toBuilder();
+        status.getVmsBuilderList().forEach(vm -> vm.setWindowsRole(true));
+        cluster.status(status.build());
+
+        assertThat(run("vm show sql1").out()).contains("by Windows").doesNotContain("settings", "restarts");
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.FailOverReplicasRequest;
 import io.drover.proto.v1.GetQuorumRequest;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.HostScript;
 import io.drover.proto.v1.MoveKind;
 import io.drover.proto.v1.Obstacle;
 import io.drover.proto.v1.OperationKind;
@@ -111,6 +112,67 @@ class ReplicaCommandTest {
                 "replica-failover.txt",
                 drover(3, "replica failover --node hv1 --dry-run").out());
         assertThat(failovers()).isEmpty();
+    }
+
+    private void loseQuorum() {
+        cluster.status(status.setHealth(ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR)
+                .setKnownAt(ago(50))
+                .addProblems("hv2 has no contact with hv1")
+                .build());
+    }
+
+    @Test
+    void withoutQuorumThePreviewStillShowsTheLoss() {
+        loseQuorum();
+
+        Run.Result result = drover(4, "replica failover dc1 --dry-run");
+
+        assertThat(result.err())
+                .contains("dc1", "(1 min 35 s ago)", "drover quorum force")
+                .doesNotContain("web1");
+    }
+
+    @Test
+    void withoutQuorumAListSaysHowOldItIs() {
+        loseQuorum();
+
+        Run.Result result = drover(0, "vm list");
+
+        assertThat(result.out()).contains("dc1", "web1", "sql1");
+        assertThat(result.err()).contains("of 50 s ago");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "vm list",
+                "node list",
+                "vm show dc1",
+                "replica reversal",
+                "node confirm-dead hv1 --reason off -y"
+            })
+    void anAgentThatKnowsNothingDoesNotAnswerThatThereIsNothing(String command) {
+        cluster.status(GetStatusResponse.newBuilder()
+                .setHealth(ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR)
+                .build());
+
+        assertThat(drover(4, command).out()).isEmpty();
+    }
+
+    @Test
+    void theReversalPrintsEachHostsScriptInOrder() {
+        assertThat(drover(0, "replica reversal").out()).contains("no VM waits");
+        status.getVmsBuilder(0).getReplicationBuilder().addFindingsBuilder().setKind("not_reversed");
+        cluster.status(status.build());
+        assertThat(drover(3, "replica reversal").err()).contains("there is no script for dc1");
+
+        status.addNodesBuilder()
+                .addReversal(HostScript.newBuilder().setHost("hv1").addLines("first"))
+                .addReversal(HostScript.newBuilder().setHost("hv2").addLines("second"));
+        cluster.status(status.build());
+
+        assertThat(drover(0, "replica reversal").out().lines())
+                .containsSubsequence("# On hv1:", "first", "# On hv2:", "second");
     }
 
     @ParameterizedTest

@@ -261,7 +261,7 @@ public final class StatusView {
         int all = run.getDoneCount() + run.getFailedCount() + run.getPendingCount();
         String host = run.getRunner().isEmpty()
                 ? "paused before " + run.getPending(0)
-                : run.getPending(0) + " is " + StateLabels.of(run.getStage());
+                : "at " + run.getPending(0) + " (" + StateLabels.of(run.getStage()) + ")";
         return Optional.of(host + ", " + run.getDoneCount() + " of " + all + " done");
     }
 

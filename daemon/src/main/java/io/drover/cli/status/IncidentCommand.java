@@ -6,8 +6,10 @@ import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.PeriodOptions;
 import io.drover.cli.output.IncidentView;
 import io.drover.cli.output.Printer;
+import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
+import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.GetIncidentRequest;
 import io.drover.proto.v1.GetIncidentResponse;
 import picocli.CommandLine.Command;
@@ -33,6 +35,15 @@ public final class IncidentCommand extends BaseCommand.Client {
         GetIncidentRequest.Builder request = GetIncidentRequest.newBuilder();
         period.read(here.clock().instant().atZone(here.zone()), request::setSince, request::setUntil);
         GetIncidentResponse answer = client.read(stub -> stub.getIncident(request.build()));
+        if (!answer.hasIncident()
+                && !request.hasUntil()
+                && client.status().getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR) {
+            throw CommandException.of(
+                    ExitCode.NO_COORDINATOR,
+                    "it is not known whether something has failed",
+                    "the cluster has no coordinator, and the events so far show no failure",
+                    "see why with: drover status");
+        }
         Printer printer = program().printer();
         printer.print(
                 () -> ProtoJson.tree(answer),
