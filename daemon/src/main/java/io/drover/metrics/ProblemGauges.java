@@ -23,8 +23,8 @@ final class ProblemGauges {
     /** Registers the gauges, which read the current scrape's snapshot. */
     static void register(PrometheusRegistry registry, Supplier<GetStatusResponse> picture) {
         // Only a coordinator has these figures, so it can never count its own absence.
-        Set<FaultKind> kinds =
-                EnumSet.complementOf(EnumSet.of(FaultKind.NO_COORDINATOR, FaultKind.FAILOVER, FaultKind.VM_RESTARTED));
+        Set<FaultKind> kinds = EnumSet.complementOf(EnumSet.of(
+                FaultKind.NO_COORDINATOR, FaultKind.FAILOVER, FaultKind.VM_RESTARTED, FaultKind.OLD_COPY_SAVED));
         GaugeWithCallback.builder()
                 .name("drover_problems")
                 .help("Problems that the status lists: "

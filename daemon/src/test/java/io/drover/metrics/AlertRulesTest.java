@@ -41,6 +41,7 @@ class AlertRulesTest {
                                         FaultKind.NO_COORDINATOR,
                                         FaultKind.FAILOVER,
                                         FaultKind.VM_RESTARTED,
+                                        FaultKind.OLD_COPY_SAVED,
                                         FaultKind.MAINTENANCE_ENDED)
                                 .contains(kind))
                         .map(FaultKind::label)

@@ -121,6 +121,7 @@ public record FaultGroup(Fault lead, List<Fault> others) {
         return OF_A_VM.contains(problem.kind())
                 || problem.cause() == Cause.ROLE_FAILED
                 || problem.kind() == FaultKind.STALE_REGISTRATION
+                || problem.kind() == FaultKind.OLD_COPY_SAVED
                 || (problem.kind() == FaultKind.UPDATE_MISSED && !isFailedUpdate(problem))
                 || problem.kind() == FaultKind.PATH_BROKEN;
     }

@@ -118,6 +118,9 @@ public enum FaultKind implements Labelled {
     /** News: a VM runs again after a crash. */
     VM_RESTARTED(Severity.INFO, FaultRemedy.NONE),
 
+    /** News: the old copy of a VM has run beside the one that was recovered from its replica, and is now saved. */
+    OLD_COPY_SAVED(Severity.WARNING, FaultRemedy.NONE),
+
     /** News: a rolling update has ended or stopped. */
     MAINTENANCE_ENDED(Severity.INFO, FaultRemedy.NONE),
 
@@ -150,6 +153,6 @@ public enum FaultKind implements Labelled {
 
     /** Whether a notification says when it is over. */
     public boolean hasEnd() {
-        return this != MAINTENANCE_ENDED && this != FAILOVER;
+        return this != MAINTENANCE_ENDED && this != FAILOVER && this != OLD_COPY_SAVED;
     }
 }

@@ -74,6 +74,7 @@ public final class FaultTitles {
             case WINDOWS_CLUSTER -> "The Windows cluster of " + subject + " needs attention";
             case WINDOWS_CLUSTER_DEGRADED -> WindowsFaults.title(lead, count);
             case UNREADABLE_RECORD -> "A record in the cluster database cannot be read";
+            case OLD_COPY_SAVED -> "The old copy of " + vms + " has run, and is now saved";
             case VM_RESTARTED -> subject + " failed and was restarted";
             case FAILOVER, MAINTENANCE_ENDED, OTHER -> clauses(lead).get(0);
         };

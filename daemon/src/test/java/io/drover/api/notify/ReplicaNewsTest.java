@@ -14,6 +14,7 @@ import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
 import java.time.Instant;
@@ -145,6 +146,22 @@ class ReplicaNewsTest {
         loseOneOfTwoAndForceQuorum();
 
         assertThat(pass(1200)).singleElement().asString().contains("a decision is needed", "The quorum is forced");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOldCopyThatIsSavedIsNewsOnlyIfItHasRun(boolean hasRun) {
+        loseHostAndConfirm();
+        recover("app", "db");
+        pair.leaveOldCopy("app");
+        pair.leaveOldCopy("db", hasRun ? GuestState.RUNNING : GuestState.SAVED);
+        cluster.host(HV1).powerOn();
+        pass(8);
+        pair.leaveOldCopy("db", GuestState.SAVED);
+
+        assertThat(pass(1400))
+                .filteredOn(text -> text.contains("The old copy of db has run, and is now saved"))
+                .hasSize(hasRun ? 1 : 0);
     }
 
     @Test

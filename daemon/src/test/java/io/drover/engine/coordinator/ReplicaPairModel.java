@@ -154,8 +154,12 @@ public final class ReplicaPairModel {
 
     /** After a failover, hv1 lists its primary of a VM as a copy that is off. */
     public void leaveOldCopy(String vm) {
+        leaveOldCopy(vm, GuestState.OFF);
+    }
+
+    public void leaveOldCopy(String vm, GuestState state) {
         cluster.host("hv1").forget(vm);
-        oldCopies.put(new VmId(vm), new CopyReport(GuestState.OFF, "D:\\" + vm + ".vmcx", ReplicationRole.PRIMARY));
+        oldCopies.put(new VmId(vm), new CopyReport(state, "D:\\" + vm + ".vmcx", ReplicationRole.PRIMARY));
         report();
     }
 

@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.OldCopies;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.Maintenance;
@@ -8,6 +9,7 @@ import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.RecordedFailover;
+import io.drover.model.problem.ReplicaFaults;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmState;
 import java.time.Duration;
@@ -69,6 +71,8 @@ public record Diagnosis(
             VmProblems.ofCopies(vm, view).ifPresent(problems::add);
             VmProblems.of(vm, condition, since.apply(vm.id()).orElse(view.since()), view)
                     .ifPresent(problems::add);
+            OldCopies.savedAfter(view.now().minus(RECENT), vm, view)
+                    .ifPresent(host -> news.add(ReplicaFaults.oldCopySaved(vm.id(), host)));
             if (condition.state() == VmState.RUNNING && news.size() < CRASHES_MAX) {
                 recentCrash(vm, view.now()).ifPresent(news::add);
             }

@@ -1,15 +1,19 @@
 package io.drover.engine.coordinator.view;
 
+import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.report.CopyReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.vm.BootChange;
+import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -57,6 +61,23 @@ public final class OldCopies {
                         && UnheardReplicas.areMostVotersSilent(view)
                 ? StartAction.UNKNOWN
                 : action;
+    }
+
+    /** Returns the host on which the VM's old copy has run since that host returned, and was saved after a given time. */
+    public static Optional<NodeId> savedAfter(Instant time, VmRecord vm, ClusterView view) {
+        return vm.otherCopies().stream()
+                .filter(copy ->
+                        copy.state() == OtherCopy.State.OUTDATED && copy.since().isAfter(time))
+                .filter(copy -> copy.isToBeSavedIfRunning() || vm.spec().prepareReplica())
+                .filter(copy -> CopyStates.report(view, vm, copy.node())
+                        .filter(report -> report.state() == GuestState.SAVED)
+                        .isPresent())
+                // Its state changes only when it starts or stops, and the failover was before the return.
+                .filter(copy -> copy.since()
+                        .isAfter(CopyStates.reportingSince(
+                                view, view.node(copy.node()).orElseThrow())))
+                .map(OtherCopy::node)
+                .findFirst();
     }
 
     /** Microsoft does not say whether a changed action calls off a start that is already waiting. Drover adds to shorter delays. */
