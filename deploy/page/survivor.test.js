@@ -12,6 +12,7 @@ after(cleanUp);
 
 test("the survivor names the lost host, and shows both hosts with the time of its knowledge", async () => {
   await open("Hosts");
+  await shows("#verdict", "10 VMs recoverable from replicas");
   await killNode("node1");
   killZooKeeper("node1");
   await emulate("power-off", { host: "hv1" });

@@ -53,12 +53,15 @@ class ReplicaNewsLabTest {
 
         cluster.crash("node1");
         assertThat(inbox.onlyMessage())
-                .contains("CRITICAL", "a decision is needed", "node2 has replicas of dc1, sql1", "drover quorum force");
+                .contains("CRITICAL", "a decision is needed", "has replicas of dc1, sql1", "drover quorum force");
         assertThat(cluster.status()).contains("a decision is needed");
+        assertThat(cluster.tryRun("replica failover --node node1 --dry-run").all())
+                .contains("dc1", "writes after");
+        inbox.clear();
 
         cluster.until(Duration.ofMinutes(3), () -> cluster.run("quorum force --reason unplugged --yes --timeout=2m"));
         cluster.awaitStatus("node1 is down: a decision is needed for 2 VMs");
-        inbox.drain();
+        assertThat(inbox.drain()).as("messages about forcing quorum").isEmpty();
         cluster.until(() -> cluster.run("replica failover --node node1 --yes --wait"));
         assertThat(inbox.onlyMessage()).contains("node1 is down: 2 VMs recovered from replicas\n", "dc1 may have lost");
     }
