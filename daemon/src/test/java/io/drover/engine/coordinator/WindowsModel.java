@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator;
 
+import java.time.Instant;
+
 import io.drover.api.StatusResponses;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.model.NodeId;
@@ -157,5 +159,11 @@ public final class WindowsModel {
 
     public GetStatusResponse status() {
         return StatusResponses.of(cluster.view(), key -> Optional.empty()).build();
+    }
+
+    /** Waits until the coordinator has heard the hosts for long enough to say how a role has left one. */
+    public void awaitSettledCoordinator() {
+        Instant end = cluster.view().now().plusSeconds(10);
+        cluster.until(() -> cluster.view().now().isAfter(end), Duration.ofMinutes(1));
     }
 }

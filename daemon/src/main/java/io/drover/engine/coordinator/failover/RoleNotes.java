@@ -37,6 +37,9 @@ public final class RoleNotes {
     /** A new agent reports no Windows cluster until it has asked. */
     private static final Duration FIRST_ANSWER = Duration.ofMinutes(1);
 
+    /** A new coordinator waits for the reports of all hosts before it notes anything. */
+    private static final Duration FIRST_ROUNDS = Duration.ofSeconds(10);
+
     private final Round round;
     private final ClusterView view;
     private final WindowsClusters windows;
@@ -75,9 +78,8 @@ public final class RoleNotes {
     }
 
     private boolean hasLeftForGood() {
-        Instant since = view.findings().reportingSince().getOrDefault(host.id(), view.now());
         return host.report().filter(report -> report.windows().isEmpty()).isPresent()
-                && host.heard().orElseThrow().at().isAfter(since.plus(FIRST_ANSWER));
+                && host.heard().orElseThrow().at().isAfter(reportingSince().plus(FIRST_ANSWER));
     }
 
     private WindowsNotes whileIn(WindowsNodeState state) {
@@ -106,7 +108,7 @@ public final class RoleNotes {
                 .filter(role -> (isRunningHere(role) || isLeavingLive(role, state)) && !isElsewhere(role))
                 .toList();
         List<NotedRole> lost = had.stream()
-                .filter(role -> !kept.contains(role) && !isLeavingLive(role, state) && !hasLeftInItsDrain(role))
+                .filter(role -> !kept.contains(role) && !isLeavingLive(role, state) && !hasLeftUnseen(role))
                 .toList();
         Optional<RoleLoss> loss = lost.isEmpty() ? before.loss() : Optional.of(lose(lost));
         return new WindowsNotes(
@@ -132,13 +134,21 @@ public final class RoleNotes {
                         .isEmpty();
     }
 
-    /** A host may shut down just after its last role has left, and before a poll has shown where that went. */
-    private boolean hasLeftInItsDrain(NotedRole role) {
+    /**
+     * A host may shut down just after its last role has left, and before a poll has shown where that went. And a role that
+     * was gone when this coordinator first heard its host may have been live migrated while there was none.
+     */
+    private boolean hasLeftUnseen(NotedRole role) {
         return host.guest(role.vm()).isEmpty()
                 && host.report()
                         .flatMap(NodeReport::windows)
-                        .filter(said -> said.cluster().ownState().isPaused())
+                        .filter(said -> said.cluster().ownState().isPaused()
+                                || view.now().isBefore(reportingSince().plus(FIRST_ROUNDS)))
                         .isPresent();
+    }
+
+    private Instant reportingSince() {
+        return view.findings().reportingSince().getOrDefault(host.id(), view.now());
     }
 
     private RoleLoss lose(List<NotedRole> lost) {

@@ -130,6 +130,7 @@ class RoleStepsTest {
 
     @Test
     void aRoleThatGoesDownWithItsHostDoesNotCountAsMoved() {
+        windows.awaitSettledCoordinator();
         OperationId drain = beginDrain();
 
         windows.node("HV1", WindowsNodeState.DOWN);

@@ -165,6 +165,7 @@ class WindowsHealthTest {
 
     @Test
     void aStoppedClusterServiceIsOneProblem() {
+        windows.awaitSettledCoordinator();
         windows.node("HV2", WindowsNodeState.DOWN);
         cluster.ticks(2);
 
