@@ -49,9 +49,10 @@ final class NodeProblems {
                 .map(VmRecord::id);
         Stream<VmId> roles = view.node(node).stream()
                 .filter(unused -> kind == FaultKind.NODE_DOWN)
-                .flatMap(host -> host.record().windows().awaitingFailover())
-                .map(WindowsNotes.NotedRole::vm);
-        return Stream.concat(own, roles).toList();
+                .flatMap(host -> Stream.concat(
+                        host.record().windows().awaitingFailover().map(WindowsNotes.NotedRole::vm),
+                        WindowsProblems.idleRoles(node, view).stream()));
+        return Stream.concat(own, roles).distinct().toList();
     }
 
     static boolean wentDownWith(NodeId node, VmRecord vm) {

@@ -4,7 +4,9 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.NodeRecord;
@@ -15,7 +17,9 @@ import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.SignalFaults;
 import io.drover.model.problem.WindowsFaults;
 import io.drover.model.report.NodeReport;
+import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmRecord;
 import io.drover.model.windows.ClusterConcerns;
 import io.drover.model.windows.Concern;
 import io.drover.model.windows.WindowsCluster;
@@ -55,7 +59,7 @@ public final class WindowsProblems {
                     .filter(unused -> windows.stateOf(host)
                             .filter(WindowsNodeState::isOut)
                             .isEmpty())
-                    .flatMap(membership -> ofMembership(host.record(), membership))
+                    .flatMap(membership -> ofMembership(host.record(), membership, view))
                     .ifPresent(problems::add);
         }
         return problems;
@@ -107,10 +111,24 @@ public final class WindowsProblems {
         return Optional.of(failsOver ? ofHost.because(Cause.WINDOWS_FAILOVER) : ofHost);
     }
 
-    private static Optional<Fault> ofMembership(NodeRecord node, WindowsMembership windows) {
+    /**
+     * Returns the monitored roles that last ran on a host, and that no host runs now. Windows says nothing of them while it
+     * has no quorum.
+     */
+    static List<VmId> idleRoles(NodeId host, ClusterView view) {
+        return view.vms().values().stream()
+                .filter(vm -> vm.spec().isRole() && vm.desired() == DesiredState.RUNNING)
+                .filter(vm -> vm.phase().node().equals(Optional.of(host)))
+                .map(VmRecord::id)
+                .filter(vm -> Reports.runsOn(view, vm, Optional.empty()).isEmpty())
+                .toList();
+    }
+
+    private static Optional<Fault> ofMembership(NodeRecord node, WindowsMembership windows, ClusterView view) {
         WindowsCluster cluster = windows.cluster();
         if (!cluster.trouble().isEmpty()) {
-            return Optional.of(FaultCatalog.windowsClusterSilent(node.id(), cluster.trouble()));
+            return Optional.of(FaultCatalog.windowsClusterSilent(node.id(), cluster.trouble())
+                    .affecting(List.of(), idleRoles(node.id(), view)));
         }
         return windows.obeyed()
                 .filter(order ->
