@@ -81,7 +81,7 @@ final class WindowsHazards {
             case READ_ONLY_POOL -> storage.pool() == WindowsStorage.Pool.READ_ONLY;
             case NO_REDUNDANCY -> storage.lacksRedundancy();
             case LOST_DISK -> storage.has(WindowsStorage.Disk.LOST);
-            case DISK_IN_MAINTENANCE -> storage.has(WindowsStorage.Disk.IN_MAINTENANCE) && !isAnyPaused();
+            case DISK_IN_MAINTENANCE -> storage.hasDiskInMaintenance() && !isAnyPaused();
             case POOL_WARNING ->
                 storage.pool() == WindowsStorage.Pool.WARNING || storage.has(WindowsStorage.Disk.WARNING);
             case FAILED_WITNESS -> windows.hasWitness() && !windows.isWitnessOnline();

@@ -132,6 +132,11 @@ public final class WindowsStorage {
         return disks.entrySet().stream().anyMatch(disk -> disk.getValue() == state && !away.contains(disk.getKey()));
     }
 
+    /** Returns whether a disk is in maintenance mode for another reason than its node's pause. */
+    public boolean hasDiskInMaintenance() {
+        return has(Disk.IN_MAINTENANCE) || !inMaintenance.isEmpty();
+    }
+
     public Pool pool() {
         return pool;
     }

@@ -35,7 +35,6 @@ class PlantedWindowsMistakesTest {
                 drainAllowed("DISKS_LEFT_IN_MAINTENANCE", WindowsRule.DISK_LEFT_IN_MAINTENANCE),
                 rebootAllowed("STORAGE_INACCESSIBLE(BLOCKS, ", WindowsRule.INACCESSIBLE_DISK),
                 rebootAllowed("REDUNDANCY_REDUCED(BLOCKS, ", WindowsRule.REPAIR),
-                rebootAllowed("REDUNDANCY_LOST(BLOCKS, ", WindowsRule.UNANNOUNCED_REPAIR),
                 rebootAllowed("POOL_DISK_LOST(WARNS, ", WindowsRule.LOST_DISK),
                 rebootAllowed("DISKS_LEFT_IN_MAINTENANCE(BLOCKS, ", WindowsRule.DISK_LEFT_IN_MAINTENANCE),
                 rebootAllowed("NEEDED_WITNESS_FAILED(WARNS, ", WindowsRule.WITNESS_OF_TWO),
@@ -44,6 +43,14 @@ class PlantedWindowsMistakesTest {
                 rebootAllowed("NETWORK_FAULT(WARNS, ", WindowsRule.PARTITIONED_NETWORK),
                 rebootAllowed("NODE_PAUSED(WARNS, ", WindowsRule.PAUSED_NODE),
                 rebootAllowed("NODE_OUT(WARNS, ", WindowsRule.QUARANTINED_NODE),
+                Arguments.of(
+                        new PlantedMistake(
+                                "a repair beside healthy virtual disks passes for routine",
+                                "model.windows.PartState",
+                                "VIRTUAL_DISK_DEGRADED || this == REPAIR_RUNNING || this == REPAIR_WAITING",
+                                "VIRTUAL_DISK_DEGRADED"),
+                        "update " + WindowsRule.UNANNOUNCED_REPAIR,
+                        TRUTH),
                 Arguments.of(
                         new PlantedMistake(
                                 "unknown storage passes for good",

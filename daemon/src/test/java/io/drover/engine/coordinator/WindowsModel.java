@@ -1,7 +1,5 @@
 package io.drover.engine.coordinator;
 
-import java.time.Instant;
-
 import io.drover.api.StatusResponses;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.model.NodeId;
@@ -22,6 +20,7 @@ import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
 import io.drover.proto.v1.GetStatusResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
