@@ -13,6 +13,7 @@ import io.drover.engine.coordinator.status.Explanation;
 import io.drover.engine.coordinator.status.FailoverAdvice;
 import io.drover.engine.coordinator.status.HostAfterUpdate;
 import io.drover.engine.coordinator.status.NodeMessages;
+import io.drover.engine.coordinator.status.PausedHosts;
 import io.drover.engine.coordinator.status.QuorumView;
 import io.drover.engine.coordinator.status.Replications;
 import io.drover.engine.coordinator.status.Validation;
@@ -247,6 +248,7 @@ public final class StatusResponses {
                 .filter(vm -> vm.phase().node().equals(Optional.of(node.id())))
                 .forEach(vm -> status.addVms(vm.id().value()));
         OtherVms.lastKnown(view, node).forEach(vm -> status.addOtherVms(vm.value()));
+        PausedHosts.stillRunning(node, view).forEach(vm -> status.addStillRunning(vm.value()));
         long moving = view.vms().on(node.id()).stream()
                 .filter(vm -> vm.phase() instanceof Phase.Migrating)
                 .count();

@@ -17,6 +17,7 @@ import io.drover.model.windows.Clearance;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.VmProtection;
 import io.drover.proto.v1.DesiredState;
+import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.VmStatus;
@@ -36,7 +37,8 @@ final class Headline {
     /**
      * Returns the numbers {@code guarded}, {@code recoverable} and {@code unguarded} of the VMs that should run, the number that should be
      * {@code off}, and the first {@code causes} of {@code problems} in all. The {@code roles} of Windows clusters are counted
-     * apart, whether or not they are monitored; the {@code guardedRoles} are known to fail over.
+     * apart, whether or not they are monitored; the {@code guardedRoles} are known to fail over. An {@code occupied} host is paused,
+     * and still runs VMs.
      */
     static ObjectNode of(GetStatusResponse status) {
         List<VmStatus> own =
@@ -73,6 +75,13 @@ final class Headline {
                                 .filter(role -> role.getFailOver().getAnswer().equals(Clearance.Grade.YES.text()))
                                 .count())
                 .put("problems", groups.size());
+        status.getNodesList().stream()
+                .filter(node -> node.getStillRunningCount() > 0)
+                .findFirst()
+                .ifPresent(node -> tree.putObject("occupied")
+                        .put("name", node.getName())
+                        .put("vms", node.getStillRunningCount())
+                        .put("isDraining", node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS));
         ArrayNode causes = tree.putArray("causes");
         groups.stream().limit(CAUSES_MAX).forEach(group -> describe(group, causes.addObject()));
         return tree;

@@ -16,6 +16,7 @@ import io.drover.model.text.DurationText;
 import io.drover.model.text.Summaries;
 import io.drover.model.text.Words;
 import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
@@ -345,6 +346,16 @@ public final class FaultCatalog {
                 .because(Cause.NO_CAPACITY);
     }
 
+    public static Fault replicaRefuses(VmId vm, String why, String remedy) {
+        return vmUnrecoverable(vm, why + "; " + remedy).because(Cause.NONE).withRemedy(FaultRemedy.NONE);
+    }
+
+    public static Fault replicaTestFailed(VmId vm, ReplicaRecord.TestResult test) {
+        return vmUnrecoverable(vm, "its last test, " + test.operation() + ", has failed")
+                .because(Cause.NONE)
+                .withRemedy(FaultRemedy.TEST_REPLICA);
+    }
+
     public static Fault vmUnrecoverable(VmId vm, String why) {
         return Fault.of(FaultKind.VM_UNSAFE, vm, "VM " + vm + " could not fail over to its replica: " + why)
                 .because(Cause.NO_CAPACITY);
@@ -559,6 +570,8 @@ public final class FaultCatalog {
                         + " then: drover certs revoke SERIAL";
             case CHECK_TARGET ->
                 "repair its server, or correct the target's settings; Drover tries again every five minutes";
+            case TEST_REPLICA ->
+                "fix what its events name, and test it again: drover replica test " + argument(subject);
             case UPDATE_HOST ->
                 fault.cause() == Cause.UPDATE_FAILED
                         ? "fix the host or remove the patch; to allow rolling updates again: drover rolling-update"

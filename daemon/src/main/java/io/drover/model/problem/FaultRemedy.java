@@ -125,6 +125,9 @@ public enum FaultRemedy implements Labelled {
     /** Issue new credentials if they are still needed, and revoke the old ones. */
     RENEW_CREDENTIALS,
 
+    /** Fix what has made the test of a VM's replica fail, and repeat the test. */
+    TEST_REPLICA,
+
     /** Repair a notification target's server, or correct its settings. */
     CHECK_TARGET,
 

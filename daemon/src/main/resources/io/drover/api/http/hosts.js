@@ -169,7 +169,7 @@ const gauge = (label, share, text) => html`
  * Returns a host's states, the worst first, each with its mood.
  * @type {(snapshot: Snapshot, node: api.NodeStatus) => State[]}
  */
-export function states(snapshot, { name, state, health, faults, drainStatus, windows }) {
+export function states(snapshot, { name, state, health, faults, drainStatus, stillRunning, windows }) {
   const inWindows = windows && (windows.stateInCluster || windows.state);
   /** @param {string} kind */
   const calm = (kind) => (isUpdating(snapshot, name) ? "busy" : kind);
@@ -177,6 +177,8 @@ export function states(snapshot, { name, state, health, faults, drainStatus, win
   const all = [
     faults.length ? ["hardware fault", "bad"] : health && health !== "Healthy" && [words(health), calm(mood(health))],
     drainStatus === "Failed" && ["drain failed", "warn"],
+    stillRunning.length > 0 &&
+      drainStatus !== "Failed" && [drainStatus === "InProgress" ? "being drained" : "still runs VMs", calm("warn")],
     [state, calm(mood(state))],
     inWindows &&
       inWindows !== "up" &&

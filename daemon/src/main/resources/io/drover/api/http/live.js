@@ -21,6 +21,7 @@
  * @property {number} outside
  * @property {number} roles
  * @property {number} guardedRoles
+ * @property {{name: string, vms: number, isDraining: boolean}} [occupied] a paused host that still runs VMs
  * @property {number} openNodes
  * @property {Counts} nodes by state
  * @property {Counts} vms by state

@@ -183,7 +183,7 @@ function protection({ guarded, recoverable, unguarded, off, roles, guardedRoles 
  * @type {(snapshot: Snapshot) => [mood: string, text: string, headline?: Cause]}
  */
 function verdict(snapshot) {
-  const { status, problems, guarded, recoverable, unguarded, roles, causes } = snapshot;
+  const { status, problems, guarded, recoverable, unguarded, roles, causes, occupied } = snapshot;
   const unplanned = causes.filter(({ isPlanned }) => !isPlanned);
   const count = problems - causes.length + unplanned.length;
   const [worst] = unplanned;
@@ -199,6 +199,12 @@ function verdict(snapshot) {
     ];
   }
   if (count) return [worst?.isCritical ? "bad" : "warn", `${counted(count, "problem")}. ${protection(snapshot)}`, worst];
+  if (occupied && !progress(status)) {
+    const runs = `still runs ${counted(occupied.vms, "VM")}`;
+    return occupied.isDraining
+      ? ["busy", `${occupied.name} is being drained, and ${runs}. Do not reboot it yet.`]
+      : ["warn", `${occupied.name} is paused, but ${runs}. Drain it before you reboot it.`];
+  }
   if (unguarded && !guarded && !recoverable && !roles)
     return ["warn", `No problems, but ${counted(unguarded, "VM")} ${unguarded === 1 ? "is" : "are"} not highly available.`];
   return ["good", `No problems. ${protection(snapshot)}`];

@@ -30,7 +30,7 @@ public final class Advice {
 
     public static List<String> of(ClusterView view) {
         boolean needsQuorum = !QuorumView.isUnneeded(view);
-        return Stream.of(
+        Stream<String> general = Stream.of(
                         onWitness(view).filter(unused -> needsQuorum),
                         onLease(view.settings().lease()).filter(unused -> needsQuorum),
                         onRoles(view),
@@ -40,8 +40,8 @@ public final class Advice {
                         onSpareRoom(view),
                         onWindow(view),
                         new MaintenanceState(view).windowConflict())
-                .flatMap(Optional::stream)
-                .toList();
+                .flatMap(Optional::stream);
+        return Stream.concat(PausedHosts.advice(view), general).toList();
     }
 
     private static Optional<String> onWitness(ClusterView view) {

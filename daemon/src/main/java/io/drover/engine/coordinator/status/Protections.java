@@ -28,7 +28,7 @@ public final class Protections {
         return new Protections(new Replications(view).recoveries());
     }
 
-    /** A VM is recoverable only if its replica fits together with those of its host's other VMs. */
+    /** A VM is recoverable only if its replica fits together with those of its host's other VMs, and has not failed its test. */
     public Protection of(VmRecord vm) {
         if (vm.spec().isRole()) {
             return Protection.WINDOWS;
@@ -36,7 +36,9 @@ public final class Protections {
             return Protection.HIGHLY_AVAILABLE;
         }
         ReplicaRecovery recovery = recoveries.get(vm.id());
-        return recovery != null && recovery.isPossible() ? Protection.REPLICA : Protection.NONE;
+        return recovery != null && recovery.isPossible() && !recovery.hasFailedTest()
+                ? Protection.REPLICA
+                : Protection.NONE;
     }
 
     /** Returns whether a VM's host has failed, and only that host or a failover to its replica can bring it back. */

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.PlannedFailovers;
+import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.ReplicationAssessment;
 import io.drover.engine.coordinator.view.ReplicationAssessment.Finding;
 import io.drover.engine.coordinator.view.ReplicationChecks;
@@ -110,16 +111,23 @@ public final class Replications {
 
     /** A missing report is no problem here: it is brief after a move, and a silent host is a problem of its own. */
     List<Fault> problems() {
-        List<Fault> problems = new ArrayList<>();
-        worstFindings().forEach((vm, worst) -> {
-            if (worst.kind().health() == ReplicationHealth.FAILING) {
-                problems.add(FaultCatalog.replicationFailing(vm, worst.text(), worst.remedy())
-                        .affecting(silentHostsOfCopies(vm), List.of()));
-            } else if (worst.kind() == ReplicationFindingKind.UNREADABLE) {
-                problems.add(FaultCatalog.replicationUnknown(vm, worst.text(), worst.remedy()));
+        return view.vms().values().stream()
+                .flatMap(vm -> of(vm).flatMap(found -> problem(vm, found.findings())).stream())
+                .toList();
+    }
+
+    private Optional<Fault> problem(VmRecord vm, List<Finding> findings) {
+        for (Finding finding : findings) {
+            if (finding.kind().health() == ReplicationHealth.FAILING) {
+                return Optional.of(FaultCatalog.replicationFailing(vm.id(), finding.text(), finding.remedy())
+                        .affecting(silentHostsOfCopies(vm.id()), List.of()));
+            } else if (finding.kind() == ReplicationFindingKind.UNREADABLE) {
+                return Optional.of(FaultCatalog.replicationUnknown(vm.id(), finding.text(), finding.remedy()));
+            } else if (finding.kind() == ReplicationFindingKind.TEST_FAILOVER) {
+                return Optional.of(FaultCatalog.replicaRefuses(vm.id(), finding.text(), finding.remedy()));
             }
-        });
-        return problems;
+        }
+        return Replicas.failedTest(view, vm).map(test -> FaultCatalog.replicaTestFailed(vm.id(), test));
     }
 
     /** While the host of the other copy is down, nothing can be replicated or reversed. */
@@ -133,7 +141,9 @@ public final class Replications {
     /** Warnings do not lower the cluster's health, because an excluded disk or a disconnected replica may be intended. */
     Optional<String> advice() {
         Map<VmId, Finding> warnings = worstFindings();
-        warnings.values().removeIf(worst -> worst.kind().health() != ReplicationHealth.WARNING);
+        warnings.values()
+                .removeIf(worst -> worst.kind().health() != ReplicationHealth.WARNING
+                        || worst.kind() == ReplicationFindingKind.TEST_FAILOVER);
         return warnings.values().stream()
                 .findFirst()
                 .map(first -> "the replication of " + Summaries.names(warnings.keySet()) + " has warnings, such as: "

@@ -236,10 +236,11 @@ final class VmProblems {
                 .toList();
     }
 
-    /** Whatever is wrong with the replica itself is a finding of its replication. */
+    /** Whatever is wrong with the replica itself is a problem of its replication. */
     private static boolean isRefusedByHost(ReplicaRecovery recovery, ClusterView view) {
         return !recovery.isPossible()
                 && recovery.replica().isPresent()
+                && !recovery.hasFailedTest()
                 && recovery.vm().spec().priority() != Priority.NO_AUTO_START
                 && !PlannedFailovers.mayOutdateSurveys(view, recovery.vm())
                 && ReplicaRules.ofVm(view, recovery.vm()).isEmpty();

@@ -1,14 +1,21 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.model.NodeId;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.ReplicaObstacles;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.report.ReplicaResult;
 import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.ReplicationState;
+import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -67,6 +74,30 @@ public final class Replicas {
                                                 .isEmpty()))
                         .map(OtherCopy::node)
                         .findFirst());
+    }
+
+    /** Returns what in a replica's own state rules out a failover to it. */
+    public static Optional<Obstacle> refusal(VmSpec vm, NodeId host, Replication replica) {
+        if (replica.hasTestCopy()) {
+            return Optional.of(ReplicaObstacles.testFailover(vm, host));
+        }
+        return replica.state() == ReplicationState.REPLICATING
+                        || replica.state().isInterrupted()
+                ? Optional.empty()
+                : Optional.of(ReplicaObstacles.notReady(vm, replica.state(), host));
+    }
+
+    /** Returns a VM's last test failover if it has failed. A guest that never sends a heartbeat fails every test, which proves nothing. */
+    public static Optional<ReplicaRecord.TestResult> failedTest(ClusterView view, VmRecord vm) {
+        return vm.replica().lastTest().filter(test -> !test.hasPassed() && !runsWithoutHeartbeat(view, vm));
+    }
+
+    private static boolean runsWithoutHeartbeat(ClusterView view, VmRecord vm) {
+        return vm.phase()
+                .node()
+                .flatMap(host -> Reports.guest(view, vm.id(), host))
+                .filter(guest -> guest.state() == GuestState.RUNNING && guest.vitals() == Vitals.UNKNOWN)
+                .isPresent();
     }
 
     /** Returns whether a node owns a VM, or was its last owner. */

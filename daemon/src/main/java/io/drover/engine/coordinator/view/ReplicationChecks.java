@@ -159,12 +159,10 @@ public record ReplicationChecks(VmSpec vm, boolean isRunning) {
         if (replica.state() == ReplicationState.SUSPENDED && primary.state() != ReplicationState.SUSPENDED) {
             stopped(side, "replication is paused on " + node, RESUME).ifPresent(findings::add);
         }
-        if (replica.hasTestCopy()) {
-            findings.add(new Finding(
-                    ReplicationFindingKind.TEST_FAILOVER,
-                    "the replica on " + node + " has a test failover, which keeps it from failing over",
-                    command(side, "Stop-VMFailover")));
-        }
+        Replicas.refusal(vm, node, replica)
+                .filter(refusal -> replica.hasTestCopy() || primary.state() != replica.state())
+                .ifPresent(refusal -> findings.add(new Finding(
+                        kindOf(replica), refusal.why(), refusal.remedy().withoutActions())));
         if (primary.diskSizes().size() == replica.diskSizes().size()
                 && !primary.diskSizes().equals(replica.diskSizes())) {
             findings.add(new Finding(
@@ -193,6 +191,16 @@ public record ReplicationChecks(VmSpec vm, boolean isRunning) {
                 .forEach(need -> findings.add(
                         new Finding(ReplicationFindingKind.UNMET_NEED, node + " " + need.lack(), need.remedy())));
         return findings;
+    }
+
+    /** Takes a replica that refuses a failover. */
+    private static ReplicationFindingKind kindOf(Replication replica) {
+        if (replica.hasTestCopy()) {
+            return ReplicationFindingKind.TEST_FAILOVER;
+        }
+        return replica.state() == ReplicationState.IN_TRANSITION
+                ? ReplicationFindingKind.IN_TRANSITION
+                : ReplicationFindingKind.NOT_REPLICATING;
     }
 
     private String command(Side side, String cmdlet) {

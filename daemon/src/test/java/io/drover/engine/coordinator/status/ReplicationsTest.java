@@ -9,16 +9,20 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.ReplicationAssessment;
 import io.drover.engine.coordinator.view.ReplicationChecks;
 import io.drover.model.NodeId;
+import io.drover.model.OperationId;
 import io.drover.model.problem.Fault;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.Need;
 import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationHealth;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
 import io.drover.model.vm.StartAction;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
 import java.time.Duration;
@@ -113,6 +117,38 @@ class ReplicationsTest {
     void aStateThatSendsNoChangesIsAProblemAtOnce(ReplicationState state) {
         reports("hv1", PRIMARY.withState(state));
         assertThat(problems()).containsExactly("replication_failing/db");
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"REPLICATING", "IN_TRANSITION", "UNKNOWN", "RESYNCHRONIZING"})
+    void aReplicaThatCannotFailOverIsAProblemAlthoughItsPrimaryReplicates(ReplicationState state) {
+        reports("hv1", PRIMARY);
+        reports("hv2", STANDBY.withState(state));
+        assertThat(assessment().health()).isEqualTo(ReplicationHealth.FAILING);
+        assertThat(problems()).containsExactly("replication_failing/db");
+    }
+
+    @Test
+    void aTestFailoverThatSomebodyHasLeftIsAProblem() {
+        reports("hv1", PRIMARY);
+        reports("hv2", STANDBY.withHasTestCopy(true));
+        assertThat(problems()).containsExactly("vm_unsafe/db");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, BEATING, 1", "false, UNKNOWN, 0", "true, BEATING, 0"})
+    void aFailedTestIsAProblemUnlessTheGuestCouldNeverPassOne(boolean hasPassed, Vitals vitals, int problems) {
+        reports("hv2", STANDBY);
+        cluster.host("hv1").vitals("db", vitals);
+        reports("hv1", PRIMARY);
+        VmRecord db = cluster.vm("db");
+        cluster.put(db.withReplica(db.replica()
+                .withLastTest(
+                        Optional.of(new ReplicaRecord.TestResult(new OperationId("op-1"), cluster.now(), hasPassed)))));
+
+        assertThat(problems()).hasSize(problems).allMatch("vm_unsafe/db"::equals);
     }
 
     @Test

@@ -151,11 +151,12 @@ public final class PlannedFailoverRules {
             case OVERDUE, IN_TRANSITION, UNREPORTED -> true;
             case NOT_REPLICATING ->
                 wasJustMoved(view, vm)
-                        || own(view, vm)
-                                .map(side -> side.copy().state())
-                                .filter(state ->
-                                        state == ReplicationState.ERROR || state == ReplicationState.RESYNCHRONIZING)
-                                .isPresent();
+                        || Stream.concat(
+                                        own(view, vm).map(Side::copy).stream(),
+                                        Replicas.of(view, vm).stream().map(Replicas.Standby::replication))
+                                .map(Replication::state)
+                                .anyMatch(state ->
+                                        state == ReplicationState.ERROR || state == ReplicationState.RESYNCHRONIZING);
             case NOT_REVERSED, UNREADABLE -> wasJustMoved(view, vm);
             case TEST_FAILOVER, DISK_EXCLUDED, DISK_SIZES_DIFFER, NO_SWITCH, NO_MEMORY, UNMET_NEED, NOT_REVERSIBLE ->
                 false;

@@ -89,15 +89,23 @@ public final class ReplicaPreview {
                 Replicas.hostOf(round.view(), vm),
                 obstacle.stream().toList(),
                 OldCopies.atBoot(round.view(), vm),
+                Replicas.failedTest(round.view(), vm).isPresent(),
                 List.of());
     }
 
     private ReplicaRecovery failover(VmRecord vm, Occasion occasion) {
         Optional<Replicas.Standby> replica = Replicas.of(view, vm).stream().findFirst();
         Optional<Obstacle> ofVm = ReplicaRules.ofVm(view, vm);
+        boolean hasFailedTest = Replicas.failedTest(view, vm).isPresent();
         if (ofVm.isPresent()) {
             return new ReplicaRecovery(
-                    vm, replica, Replicas.hostOf(view, vm), List.of(ofVm.get()), OldCopies.atBoot(view, vm), List.of());
+                    vm,
+                    replica,
+                    Replicas.hostOf(view, vm),
+                    List.of(ofVm.get()),
+                    OldCopies.atBoot(view, vm),
+                    hasFailedTest,
+                    List.of());
         }
         Replicas.Standby standby = replica.orElseThrow();
         Optional<Obstacle> ofPrimary = occasion == Occasion.HOST_LOSS
@@ -113,6 +121,7 @@ public final class ReplicaPreview {
                     Replicas.hostOf(view, vm),
                     List.of(ofPrimary.get()),
                     OldCopies.atBoot(view, vm),
+                    hasFailedTest,
                     List.of());
         }
         Optional<Obstacle> ofTarget = vm.desired() == DesiredState.RUNNING ? place(vm, standby) : Optional.empty();
@@ -122,6 +131,7 @@ public final class ReplicaPreview {
                 Replicas.hostOf(view, vm),
                 Stream.concat(ofPrimary.stream(), ofTarget.stream()).toList(),
                 isHostUp ? StartAction.NOTHING : OldCopies.atBoot(view, vm),
+                hasFailedTest,
                 ReplicaWarnings.of(view, vm, standby, recovered, isHostUp));
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param replica empty if no node reports one
  * @param target see {@link Replicas#hostOf}
  * @param oldCopy what the old copy does when its host boots
+ * @param hasFailedTest see {@link Replicas#failedTest}; it rules nothing out, because the replica may be all that is left
  * @param warnings what else the administrator should know, one sentence each
  */
 public record ReplicaRecovery(
@@ -22,6 +23,7 @@ public record ReplicaRecovery(
         Optional<NodeId> target,
         List<Obstacle> obstacles,
         StartAction oldCopy,
+        boolean hasFailedTest,
         List<String> warnings) {
     public ReplicaRecovery {
         obstacles =

@@ -24,7 +24,6 @@ import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
-import io.drover.model.vm.ReplicationState;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
@@ -62,17 +61,18 @@ public final class ReplicaRules {
     private static Optional<Obstacle> ofState(ClusterView view, VmSpec vm, Replicas.Standby replica) {
         Replication copy = replica.replication();
         NodeId host = replica.host().id();
-        // An earlier agent would refuse these cases only after the record has changed.
-        boolean isCurrent = view.settings().featureLevel() >= FeatureLevel.UNUSUAL_REPLICAS;
         if (copy.isExtendedReplica()) {
             return Optional.of(ReplicaObstacles.onlyExtendedReplica(vm, host));
-        } else if (copy.hasTestCopy()) {
-            return Optional.of(ReplicaObstacles.testFailover(vm, host));
-        } else if (copy.state() != ReplicationState.REPLICATING
-                && !(isCurrent && copy.state().isInterrupted())) {
+        }
+        Optional<Obstacle> refusal = Replicas.refusal(vm, host, copy);
+        if (refusal.isPresent() || view.settings().featureLevel() >= FeatureLevel.UNUSUAL_REPLICAS) {
+            return refusal;
+        }
+        // An earlier agent would refuse these cases only after the record has changed.
+        if (copy.state().isInterrupted()) {
             return Optional.of(ReplicaObstacles.notReady(vm, copy.state(), host));
         }
-        return copy.isExtended() && !isCurrent ? Optional.of(ReplicaObstacles.extended(vm, host)) : Optional.empty();
+        return copy.isExtended() ? Optional.of(ReplicaObstacles.extended(vm, host)) : Optional.empty();
     }
 
     /** Returns what rules out a test failover. */

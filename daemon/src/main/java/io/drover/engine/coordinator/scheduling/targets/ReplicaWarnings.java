@@ -53,6 +53,7 @@ final class ReplicaWarnings {
         if (vm.desired() == DesiredState.OFF) {
             warnings.add("it is meant to be off, so its replica is not started");
         }
+        Replicas.failedTest(view, vm).ifPresent(test -> warnings.add("its replica has failed its last test"));
         warnings.addAll(ofReplica(vm, replica));
         return warnings;
     }

@@ -1,0 +1,50 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.VmId;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.NodeState;
+import io.drover.model.report.GuestReport;
+import io.drover.model.text.Summaries;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the guests on hosts that are paused. Such a host looks ready for a reboot, which would stop them. Pure. */
+public final class PausedHosts {
+    private PausedHosts() {}
+
+    /** Returns the guests in the memory of a paused host, whoever manages them; none for any other host. */
+    public static List<VmId> stillRunning(NodeView host, ClusterView view) {
+        return NodeStates.of(host, view) == NodeState.PAUSED
+                ? host.report().stream()
+                        .flatMap(report -> report.guestsThat(GuestReport::isInMemory).stream())
+                        .sorted()
+                        .toList()
+                : List.of();
+    }
+
+    /** Leaves out the hosts of a rolling update, which minds their VMs, and failed drains, which are problems. */
+    static Stream<String> advice(ClusterView view) {
+        return view.nodes().values().stream()
+                .filter(host -> !host.record().isPausedByUpdate()
+                        && host.record().drainStatus() != DrainStatus.FAILED
+                        && view.clusterStop().isEmpty())
+                .flatMap(host -> advice(host.record(), stillRunning(host, view)).stream());
+    }
+
+    private static Optional<String> advice(NodeRecord host, List<VmId> guests) {
+        if (guests.isEmpty()) {
+            return Optional.empty();
+        }
+        String runs = " still runs " + Summaries.names(guests);
+        return Optional.of(
+                host.drainStatus() == DrainStatus.IN_PROGRESS
+                        ? host.id() + " is being drained, and" + runs + "; do not reboot it yet"
+                        : host.id() + " is paused, but" + runs + "; before you reboot it: drover node drain "
+                                + host.id());
+    }
+}
