@@ -95,7 +95,7 @@ public final class Outsider {
         }
     }
 
-    /** Moves a VM to another host in whatever state it is, as {@code Move-VM} does. */
+    /** Moves a VM to another host in whatever state it is, as {@code Move-VM} does without its storage. */
     public void move(VmId vm, NodeId to) {
         withIdleGuest(vm, (host, guest) -> {
             GuestState before = guest.state;
@@ -122,6 +122,7 @@ public final class Outsider {
         return target.isAwake()
                 && source.registrations().hasFiles(guest.spec)
                 && target.reachesStorage()
+                && target.hypervisor().localDisks().reachesAll(guest.spec)
                 && world.network().links(source.machine.number(), target.number())
                 && target.hypervisor().guest(vm) == null
                 && target.hypervisor().memoryFree() >= guest.spec.memory()
