@@ -44,6 +44,9 @@ final class CoreState {
 
     boolean isHostLeaving;
 
+    /** See {@link NodeEvent.Started}. */
+    boolean isFirstOfBoot;
+
     /** When the host has booted; {@link Instant#MIN} if its hypervisor does not say. */
     Instant bootedAt = Instant.MIN;
 

@@ -71,7 +71,7 @@ final class DesiredStates implements VmRule {
 
     /** A guest that goes off while its host shuts down was not turned off by a person. */
     private LocalGuest local(TrackedVm vm) {
-        LocalGuest guest = vm.local().lostWithHost(core.lease.isFirstOfBoot() && !vm.hasRun);
+        LocalGuest guest = vm.local().lostWithHost(core.isFirstOfBoot && !vm.hasRun);
         return core.isHostLeaving ? guest.shutDown(false) : guest;
     }
 }

@@ -92,11 +92,6 @@ final class LeaseHold {
                 .orElse(Duration.ZERO);
     }
 
-    /** Returns whether no earlier incarnation has had a lease since the host booted. */
-    boolean isFirstOfBoot() {
-        return inherited.isEmpty();
-    }
-
     /** Returns whether this host has had no lease, as far as it remembers. */
     boolean isYetToCome() {
         return !wasEverHeld && inherited.isEmpty();

@@ -268,6 +268,7 @@ public final class NodeCore {
 
     private void start(NodeEvent.Started started) {
         core.lease.start(started.isHoldMarkSet(), started.inherited(), core.in(Timeouts.CALL));
+        core.isFirstOfBoot = started.isFirstOfBoot();
         clustered.start(started.guests());
         started.lateStarts().forEach((vm, until) -> {
             TrackedVm tracked = core.tracked(vm);

@@ -150,7 +150,8 @@ public final class GuestKeeper {
         ProtectedGuests listed = lease.guests();
         // A renamed guest has to be found even if no record can be read.
         guests.learn(listed);
-        feed(new NodeEvent.Started(toldMark, lease.inherited(loop.instant()), listed, lateStarts));
+        feed(new NodeEvent.Started(
+                toldMark, lease.inherited(loop.instant()), lease.isFirstOfBoot(), listed, lateStarts));
         watch(assignments, WatchedRecord.ASSIGNMENTS);
         watch(RecordKey.CONFIG, WatchedRecord.SETTINGS);
         watch(node, WatchedRecord.NODE);

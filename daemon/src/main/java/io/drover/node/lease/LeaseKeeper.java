@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,9 @@ public final class LeaseKeeper {
     private boolean isEarlierOver;
 
     private boolean hasJoined;
+
+    /** The earliest incarnation that has joined and held a lease since the host booted; 0 if another process's did. */
+    private final AtomicLong firstOfBoot;
 
     /** How many guests the lease covers on this host. */
     private int guests;
@@ -129,6 +133,7 @@ public final class LeaseKeeper {
         this.toldHoldMark = page.isHeld();
         guard.terms(kept.terms());
         this.count = LeaseCount.inheriting(holder.incarnation(), guard.inherited(kept.terms()));
+        this.firstOfBoot = new AtomicLong(count.inherited().exists() ? 0 : Long.MAX_VALUE);
     }
 
     /** Starts renewing, for the agent with this folder and host. */
@@ -313,6 +318,11 @@ public final class LeaseKeeper {
         return currentCount().left(loop.nanos());
     }
 
+    /** Returns whether no incarnation before this one has joined and held a lease since the host booted. */
+    public boolean isFirstOfBoot(long incarnation) {
+        return incarnation <= firstOfBoot.get();
+    }
+
     /** Returns the remainder, if any, of the lease of the process or incarnation before the given one. */
     public Optional<InheritedTimes> inherited(long incarnation) {
         return currentCount().inherited(incarnation, loop.nanos());
@@ -451,6 +461,9 @@ public final class LeaseKeeper {
         LeaseMoments own = LeaseMoments.of(holder);
         // Promises to a cleanly stopped agent last a long time, so report when they are no longer relied on.
         isEarlierOver |= hasJoined && own.state(loop.nanos()) == LeaseState.HELD;
+        if (isEarlierOver) {
+            firstOfBoot.accumulateAndGet(holder.incarnation(), Math::min);
+        }
         LeaseMoments inherited = isEarlierOver ? own : count.inherited();
         LeaseMoments before = count.own();
         if (!guard.end(holder, own.orLater(inherited), loop::nanos)) {

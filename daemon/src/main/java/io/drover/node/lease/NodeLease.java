@@ -47,6 +47,11 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
                         now.plus(left.pausesIn()), now.plus(left.endsIn()), now.plus(left.givesUpIn())));
     }
 
+    /** Returns whether no earlier incarnation has held a lease as a member since the host booted. */
+    public boolean isFirstOfBoot() {
+        return keeper.isFirstOfBoot(incarnation);
+    }
+
     /** Returns whether paused guests were paused because of the lease rather than by an operator. */
     public boolean isHoldMarkSet() {
         return keeper.isHoldMarkSet();

@@ -69,6 +69,7 @@ final class ArbitraryEvents {
                 new NodeEvent.Started(
                         oneIn(4),
                         oneIn(2) ? Optional.of(lease) : Optional.empty(),
+                        oneIn(2),
                         oneIn(2) ? ProtectedGuests.named(VMS.toArray(VmId[]::new)) : ProtectedGuests.NONE,
                         Map.of()),
                 now));

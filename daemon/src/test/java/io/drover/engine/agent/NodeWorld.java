@@ -147,7 +147,7 @@ class NodeWorld {
         lastId = 0;
         lostAt = 0;
         core = new NodeCore(SELF, incarnation(), false, hasRegistrations, Optional.empty());
-        give(new NodeEvent.Started(isMarked, inherited, clustered, lateStarts));
+        give(new NodeEvent.Started(isMarked, inherited, inherited.isEmpty(), clustered, lateStarts));
     }
 
     /** The next incarnation begins; what the last one had asked for is not done any more. */
