@@ -20,6 +20,7 @@ import io.drover.model.vm.VmState;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.checks.Tally;
 import io.drover.sim.checks.Violation;
+import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.shell.Defects;
@@ -41,6 +42,8 @@ import java.util.stream.Collectors;
 public final class Play {
     /** This many failures means that every attempt fails. */
     private static final int ALWAYS = 99;
+
+    private static final int PREVIEWS_ONE_IN = Integer.getInteger("drover.previews.oneIn", 4);
 
     private static final long SECOND = 1_000_000_000L;
     private static final long ELECTION = 60 * SECOND;
@@ -97,9 +100,16 @@ public final class Play {
     }
 
     private List<Violation> finish() {
-        List<Violation> broken =
-                scenario.repairAt().isPresent() ? LastLoss.play(cluster, checks, scenario.seed()) : List.of();
+        List<Violation> broken = scenario.repairAt().isPresent() ? testForecasts() : List.of();
         return broken.isEmpty() ? checks.conclude() : broken;
+    }
+
+    /** Each test changes the cluster, so a history ends with only one. */
+    private List<Violation> testForecasts() {
+        Dice dice = new Dice(scenario.seed()).of("last requests");
+        return dice.below(PREVIEWS_ONE_IN) == 0
+                ? new LastRequests(cluster, checks, stage).play(dice)
+                : LastLoss.play(cluster, checks, scenario.seed());
     }
 
     private List<Violation> playTimeline() {

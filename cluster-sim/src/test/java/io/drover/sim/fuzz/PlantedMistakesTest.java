@@ -40,8 +40,19 @@ class PlantedMistakesTest {
                         mistakesInGuests(),
                         mistakesInLocalVms(),
                         mistakesInUpdates(),
-                        mistakesInPlannedFailovers())
+                        mistakesInPlannedFailovers(),
+                        mistakesInPreviews())
                 .flatMap(Function.identity());
+    }
+
+    private static Stream<Arguments> mistakesInPreviews() {
+        return Stream.of(mistake(
+                "a drain chooses its hosts anew instead of keeping to its preview",
+                "engine.coordinator.scheduling.automatic.JointPlan",
+                "if (previewed.isEmpty())",
+                "if (!hosts.isEmpty())",
+                Profile.MOVES,
+                200));
     }
 
     private static Stream<Arguments> mistakesInUpdates() {
@@ -554,6 +565,12 @@ class PlantedMistakesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mistakesInLocalVms")
     void aMistakeAboutLocalVmsIsFound(PlantedMistake mistake, String histories) throws Exception {
+        assertFound(mistake, histories);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mistakesInPreviews")
+    void aMistakeInPreviewsIsFound(PlantedMistake mistake, String histories) throws Exception {
         assertFound(mistake, histories);
     }
 

@@ -150,6 +150,7 @@ public final class OperationCodec {
         if (!step.storage().isEmpty()) {
             message.setStorage(StorageCodec.toProto(step.storage()));
         }
+        step.previewed().ifPresent(node -> message.setPreviewedTarget(node.value()));
         step.notBefore().ifPresent(at -> message.setNotBefore(Times.toProto(at)));
         step.shuttingDownAt().ifPresent(at -> message.setShuttingDownAt(Times.toProto(at)));
         step.safeUntil().ifPresent(at -> message.setSafeUntil(Times.toProto(at)));
@@ -187,7 +188,8 @@ public final class OperationCodec {
                         ? Optional.of(Times.fromProto(message.getShuttingDownAt()))
                         : Optional.empty(),
                 message.hasSafeUntil() ? Optional.of(Times.fromProto(message.getSafeUntil())) : Optional.empty(),
-                message.getUnreplicatedDisksList());
+                message.getUnreplicatedDisksList(),
+                IdCodec.node(message.getPreviewedTarget()));
     }
 
     private static Optional<MigrationFigures> figuresOf(io.drover.proto.v1.OperationStep message) {

@@ -54,6 +54,20 @@ public record Demand(PlacementGroup group, Set<NodeId> barred, Set<NodeId> only)
         return group.movers().get(0);
     }
 
+    /** Returns the demand for one of its hosts, or for a healthier one. It is unchanged if that host is out of the question. */
+    public Demand narrowedTo(NodeId node, List<Host> hosts) {
+        return hosts.stream()
+                .filter(host -> host.id().equals(node) && host.closed().isEmpty() && allows(host))
+                .findFirst()
+                .map(chosen -> hosts.stream()
+                        .filter(host -> host.id().equals(node)
+                                || (allows(host) && host.health().compareTo(chosen.health()) < 0))
+                        .map(Host::id)
+                        .collect(Collectors.toSet()))
+                .map(nodes -> new Demand(group, barred, nodes))
+                .orElse(this);
+    }
+
     Priority priority() {
         return first().priority();
     }

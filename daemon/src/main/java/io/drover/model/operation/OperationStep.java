@@ -34,6 +34,7 @@ import java.util.Optional;
  * @param shuttingDownAt when the guest was last seen shutting down; empty unless that takes long
  * @param safeUntil in a Replica failover, the time after which the guest's writes may be lost; empty if unknown
  * @param unreplicatedDisks in a Replica failover, those that were left out of the replication
+ * @param previewed the host that the operation's preview named; empty from the first attempt on
  */
 @RecordBuilder
 public record OperationStep(
@@ -56,7 +57,8 @@ public record OperationStep(
         StoragePlan storage,
         Optional<Instant> shuttingDownAt,
         Optional<Instant> safeUntil,
-        List<String> unreplicatedDisks) {
+        List<String> unreplicatedDisks,
+        Optional<NodeId> previewed) {
 
     public OperationStep {
         refusedBy = List.copyOf(refusedBy);
@@ -96,6 +98,10 @@ public record OperationStep(
     /** Returns a copy whose target is chosen in advance. */
     public OperationStep to(NodeId target) {
         return OperationStepBuilder.builder(this).target(target).build();
+    }
+
+    public OperationStep previewedFor(Optional<NodeId> host) {
+        return OperationStepBuilder.builder(this).previewed(host).build();
     }
 
     public OperationStep withoutTarget() {
@@ -145,6 +151,7 @@ public record OperationStep(
     public OperationStep begun(NodeId target, Instant at) {
         return OperationStepBuilder.builder(this)
                 .target(target)
+                .previewed(Optional.empty())
                 .state(StepState.RUNNING)
                 .attempts(attempts + 1)
                 .notBefore(Optional.empty())

@@ -5,6 +5,7 @@ import io.drover.model.text.Summaries;
 import io.drover.model.text.Words;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -46,6 +47,12 @@ public record AffinityRule(String name, Kind kind, List<VmId> vms, boolean enfor
 
     public AffinityRule withVms(List<VmId> others) {
         return new AffinityRule(name, kind, others, enforced, scope);
+    }
+
+    /** Returns the rule for its other VMs. Empty if only one is left. */
+    public Optional<AffinityRule> without(VmId vm) {
+        List<VmId> others = vms.stream().filter(other -> !other.equals(vm)).toList();
+        return others.size() < 2 ? Optional.empty() : Optional.of(withVms(others));
     }
 
     /** Describes what it asks for, such as "separate dc1, dc2 by rack, enforced". */

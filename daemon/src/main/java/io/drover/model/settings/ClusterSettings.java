@@ -27,7 +27,7 @@ public record ClusterSettings(
                 label = "Migrations per host",
                 byDefault = "2",
                 least = "1",
-                most = "100",
+                most = "" + ClusterSettings.MIGRATIONS_PER_NODE_MAX,
                 help = "maximum simultaneous migrations per host, incoming and outgoing combined")
         int migrationsPerNode,
 
@@ -35,7 +35,7 @@ public record ClusterSettings(
                 label = "Migrations in the cluster",
                 byDefault = "8",
                 least = "1",
-                most = "1000",
+                most = "" + ClusterSettings.MIGRATIONS_MAX,
                 help = "maximum simultaneous migrations in the cluster")
         int migrationsPerCluster,
 
@@ -96,6 +96,9 @@ public record ClusterSettings(
         MaintenanceLead maintenanceLead,
         UpdateHistory updateHistory,
         Integrations integrations) {
+
+    public static final int MIGRATIONS_PER_NODE_MAX = 100;
+    public static final int MIGRATIONS_MAX = 1000;
 
     public static final SettingTable<ClusterSettings> SETTINGS = new SettingTable<>(ClusterSettings.class, "");
 

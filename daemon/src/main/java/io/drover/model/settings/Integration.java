@@ -1,6 +1,7 @@
 package io.drover.model.settings;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,6 +27,19 @@ public record Integration(
     public Integration {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
         secretNames = Collections.unmodifiableSet(new TreeSet<>(secretNames));
+    }
+
+    /** Tells which of its values an integration of the same name replaces or drops. Secrets are only named. */
+    public List<String> lostTo(Integration next) {
+        Stream<String> lostValues = values.entrySet().stream()
+                .filter(value -> !value.getValue().equals(next.values.get(value.getKey())))
+                .map(value -> value.getKey().equals("ca") ? "its CA" : value.getKey() + "=" + value.getValue());
+        Stream<String> lostSecrets = secretNames.stream()
+                .filter(name -> !next.secretNames.contains(name))
+                .map(name -> "its " + name);
+        return Stream.concat(lostValues, lostSecrets)
+                .map(lost -> title() + " exists already, and loses " + lost)
+                .toList();
     }
 
     /** Returns its type and name, such as {@code bmc hv1}, which are unique in a cluster. */

@@ -154,6 +154,18 @@ public final class SettingTable<R extends Record> {
         return texts;
     }
 
+    /** Returns the values that are not the defaults, as text by name. */
+    public Map<String, String> chosen(R record) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        values(record).forEach((name, value) -> {
+            SettingDefinition setting = named(name);
+            if (!setting.isDerived() && !setting.byDefault().equals(Optional.of(value))) {
+                texts.put(name, setting.format(value));
+            }
+        });
+        return texts;
+    }
+
     /**
      * Returns a copy with other values, by name. All change at once, since they may have to fit each other.
      *

@@ -116,7 +116,9 @@ public record IntegrationChanges(AgentConfig config, ClusterAccess cluster, Inte
             answer.addEffects(
                     "agent.yaml on " + config.node() + " has such an entry too, which takes precedence there");
         }
-        return answer.addAllEffects(store(context, stored, next)).build();
+        answer.addAllEffects(store(context, stored, next));
+        stored.ifPresent(before -> answer.addAllEffects(before.lostTo(draft.integration())));
+        return answer.build();
     }
 
     private static IntegrationDraft draft(ClusterView view, IntegrationType type, String name) {

@@ -540,6 +540,7 @@ final class Samples {
                 PLACES,
                 Optional.of(AT.plusSeconds(4)),
                 Optional.of(AT.minusSeconds(5)),
-                List.of("D:\\logs.vhdx"));
+                List.of("D:\\logs.vhdx"),
+                Optional.of(HV2));
     }
 }

@@ -63,10 +63,10 @@ public final class AwaitedReports {
 
     /** Returns the view after a request's listing. A preview asks for none, because a guest under the lease can be paused. */
     static ClusterView asIfListed(ClusterView view, Request request) {
-        AssumedReports reports = new AssumedReports(view);
+        AssumedReports reports = new AssumedReports();
         listingHost(view, request)
                 .ifPresent(node -> reports.list(node, vm(request).orElseThrow()));
-        return reports.view();
+        return reports.appliedTo(view);
     }
 
     private static Optional<NodeId> listingHost(ClusterView view, Request request) {

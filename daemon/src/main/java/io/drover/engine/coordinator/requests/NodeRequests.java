@@ -79,6 +79,7 @@ final class NodeRequests {
         round.put(found.get().record().pausedFor(operation));
         Plan plan = WindowsNotices.addedTo(
                 RolePlans.preview(round, operation, MovePreview.of(round, operation)), view, found.get());
+        operation = MovePreview.following(round, operation, plan);
         if (request.asker() == Request.Drain.Asker.UPDATE) {
             HostTurns.recordDrain(round, operation);
         }
@@ -221,7 +222,7 @@ final class NodeRequests {
                 .roles(roles)
                 .build();
         Plan plan = RolePlans.preview(round, operation, MovePreview.of(round, operation))
-                .withNotes(notes);
+                .withFurtherNotes(notes);
         round.put(
                 operation,
                 reason(
@@ -322,6 +323,7 @@ final class NodeRequests {
                 .build();
         operation = RolePlans.withLeaving(view, new WindowsClusters(view), operation);
         Plan plan = RolePlans.preview(round, operation, MovePreview.of(round, operation));
+        operation = MovePreview.following(round, operation, plan);
         round.put(
                 operation,
                 reason(

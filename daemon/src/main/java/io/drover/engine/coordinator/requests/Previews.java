@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.automatic.RuleRepair;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.Losses;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
@@ -36,6 +37,7 @@ final class Previews {
         ClusterView after = accepted.proposal().appliedTo(before);
         Plan plan = accepted.plan();
         List<String> effects = new ArrayList<>(accepted.effects());
+        effects.addAll(Losses.between(before, after));
         if (request instanceof Request.StartMaintenance || request instanceof Request.ResumeMaintenance) {
             Verdict.Planned update = UpdatePreview.of(before, after.settings());
             plan = update.plan();

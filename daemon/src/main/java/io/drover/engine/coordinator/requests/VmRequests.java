@@ -35,6 +35,8 @@ import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
@@ -85,19 +87,31 @@ final class VmRequests {
         }
         List<Proposal.Put> puts = new ArrayList<>(List.of(new Proposal.Put.ForgetVm(request.vm())));
         ofOwner(view, found.get()).ifPresent(puts::add);
-        return new Verdict.Accepted(
-                new Proposal(
-                        Optional.empty(),
-                        puts,
-                        List.of(Reason.of(
-                                        Severity.INFO,
-                                        EventKind.VM_REMOVED,
-                                        request.vm(),
-                                        "is removed from the cluster; its guest is left as it is"
-                                                + Verdicts.because(request.context()))
-                                .by(request.context().actor()))),
-                Optional.empty(),
-                Plan.EMPTY);
+        List<Reason> reasons = new ArrayList<>(List.of(Reason.of(
+                Severity.INFO,
+                EventKind.VM_REMOVED,
+                request.vm(),
+                "is removed from the cluster; its guest is left as it is" + Verdicts.because(request.context()))));
+        leaveRules(view.settings(), request.vm(), puts, reasons);
+        reasons.replaceAll(reason -> reason.by(request.context().actor()));
+        return new Verdict.Accepted(new Proposal(Optional.empty(), puts, reasons), Optional.empty(), Plan.EMPTY);
+    }
+
+    /** Otherwise a later VM of the same name would inherit the rules. */
+    private static void leaveRules(ClusterSettings settings, VmId vm, List<Proposal.Put> puts, List<Reason> reasons) {
+        List<AffinityRule> rules = new ArrayList<>();
+        for (AffinityRule rule : settings.rules()) {
+            Optional<AffinityRule> rest = rule.without(vm);
+            rest.ifPresent(rules::add);
+            if (rule.vms().contains(vm)) {
+                String text = "leaves rule '" + rule.name() + "'"
+                        + (rest.isEmpty() ? " (" + rule.text() + "), which is removed with it" : "");
+                reasons.add(Reason.of(Severity.INFO, EventKind.SETTINGS_CHANGED, vm, text));
+            }
+        }
+        if (!rules.equals(settings.rules())) {
+            puts.add(new Proposal.Put.Settings(settings.withRules(rules)));
+        }
     }
 
     /**

@@ -53,6 +53,7 @@ public final class Round {
     private final Map<Object, Pending> pending = new LinkedHashMap<>();
     private final Map<VmId, NodeId> reserved = new HashMap<>();
     private final Map<OperationId, Map<VmId, Obstacle>> obstacles = new HashMap<>();
+    private final Map<VmId, String> choices = new HashMap<>();
     private @Nullable Affinity affinity;
 
     /** Cached running operations, in request order; null after any change. */
@@ -265,6 +266,11 @@ public final class Round {
         return new Proposal(operation, puts, reasons);
     }
 
+    /** Returns the view as it is once the round's decisions are stored. */
+    public ClusterView result() {
+        return pending.isEmpty() ? view : together(Optional.empty()).appliedTo(view);
+    }
+
     private void remember(Object key, Proposal.Put put, Reason... reasons) {
         Pending change = pending.computeIfAbsent(key, unused -> new Pending(put));
         change.put = put;
@@ -338,6 +344,16 @@ public final class Round {
     /** Returns what was given to {@link #holdUp} for a VM's step. */
     public Optional<Obstacle> obstacle(OperationId operation, VmId vm) {
         return Optional.ofNullable(obstacles.getOrDefault(operation, Map.of()).get(vm));
+    }
+
+    /** Notes why a VM's target was chosen, for a preview. */
+    public void explainChoice(VmId vm, String why) {
+        choices.put(vm, why);
+    }
+
+    /** Returns what was given to {@link #explainChoice}; empty if nothing. */
+    public String whyChosen(VmId vm) {
+        return choices.getOrDefault(vm, "");
     }
 
     /** Returns the node where memory is reserved for a VM. */

@@ -4,13 +4,11 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.automatic.AutoMoves;
 import io.drover.engine.coordinator.scheduling.automatic.RuleRepair;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.RuleBreaches;
 import io.drover.engine.placement.Affinity;
 import io.drover.engine.placement.Host;
 import io.drover.model.VmId;
 import io.drover.model.settings.AffinityRule;
-import io.drover.model.settings.RuleScope;
-import io.drover.model.vm.Phase;
-import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,10 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Reports which rules are broken, and why. */
 public final class RuleStates {
@@ -40,44 +34,9 @@ public final class RuleStates {
         List<Broken> broken = new ArrayList<>();
         Round round = new Round(view);
         for (AffinityRule rule : view.settings().rules()) {
-            Map<String, SortedSet<VmId>> places = places(rule, view);
-            if (!holds(rule, places)) {
-                String where = places.entrySet().stream()
-                        .map(place -> text(place.getValue())
-                                + (rule.scope() == RuleScope.HOST ? " on " : " in ")
-                                + place.getKey())
-                        .collect(Collectors.joining("; "));
-                broken.add(new Broken(rule, where, why(rule, round)));
-            }
+            RuleBreaches.of(view, rule).ifPresent(where -> broken.add(new Broken(rule, where, why(rule, round))));
         }
         return broken;
-    }
-
-    private static boolean holds(AffinityRule rule, Map<String, SortedSet<VmId>> places) {
-        return rule.kind() == AffinityRule.Kind.TOGETHER
-                ? places.size() <= 1
-                : places.values().stream().allMatch(vms -> vms.size() == 1);
-    }
-
-    private static Map<String, SortedSet<VmId>> places(AffinityRule rule, ClusterView view) {
-        Map<String, SortedSet<VmId>> places = new TreeMap<>();
-        for (VmId name : rule.vms()) {
-            VmRecord vm = view.vms().get(name);
-            if (vm != null && !(vm.phase() instanceof Phase.Stopped)) {
-                places.computeIfAbsent(
-                                view.settings()
-                                        .placement()
-                                        .racks()
-                                        .place(rule.scope(), vm.phase().node().orElseThrow()),
-                                unused -> new TreeSet<>())
-                        .add(name);
-            }
-        }
-        return places;
-    }
-
-    private static String text(Set<VmId> vms) {
-        return vms.stream().map(VmId::value).collect(Collectors.joining(", "));
     }
 
     private static String why(AffinityRule rule, Round round) {
@@ -113,7 +72,7 @@ public final class RuleStates {
     static Map<VmId, String> complaints(ClusterView view) {
         Map<VmId, String> found = new HashMap<>();
         for (AffinityRule rule : view.settings().rules()) {
-            if (rule.enforced() && !holds(rule, places(rule, view))) {
+            if (rule.enforced() && RuleBreaches.of(view, rule).isPresent()) {
                 String text = "rule '" + rule.name() + "' is violated: see drover rules list";
                 rule.vms().forEach(vm -> found.putIfAbsent(vm, text));
             }

@@ -1,8 +1,7 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.automatic.JointPlan;
-import io.drover.engine.coordinator.scheduling.operations.Operations;
+import io.drover.engine.coordinator.scheduling.automatic.Trial;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
@@ -35,10 +34,7 @@ public final class StepObstacles {
 
     private Round trial() {
         if (trial == null) {
-            trial = new Round(view);
-            Operations.advanceOthers(trial);
-            JointPlan.advance(trial);
-            Operations.advanceLeaving(trial);
+            trial = Trial.round(view);
         }
         return trial;
     }

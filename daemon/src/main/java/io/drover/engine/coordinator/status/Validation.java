@@ -346,7 +346,9 @@ public record Validation(
 
     private static Outlook drainOfVms(ClusterView view, NodeView node, WhatIf moves, Protections protections) {
         // A dry run asks every host about every VM, which is too slow for all hosts of a large cluster.
-        List<Obstacle> staying = moves.placesAllOf(node.id())
+        boolean mayFailOver =
+                view.vms().placedOn(node.id()).stream().anyMatch(vm -> vm.spec().plannedFailover());
+        List<Obstacle> staying = !mayFailOver && moves.placesAllOf(node.id())
                 ? immovable(view, node.id())
                 : MovePreview.ofDrain(view, node.record()).blocked();
         if (staying.isEmpty()) {

@@ -9,62 +9,82 @@ import io.drover.model.report.NodeReportBuilder;
 import io.drover.model.report.ResourceReport;
 import io.drover.model.report.ResourceReportBuilder;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmSpec;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The reports that hosts would send after doing as they are asked. Only previews assume them. Used by one thread. */
 public final class AssumedReports {
-    private final ClusterView view;
-    private final Map<NodeId, Map<VmId, GuestReport>> guests = new HashMap<>();
-    private final Map<NodeId, Long> freed = new HashMap<>();
+    private final Map<NodeId, List<Consumer<Map<VmId, GuestReport>>>> changes = new HashMap<>();
 
-    public AssumedReports(ClusterView view) {
-        this.view = view;
-    }
-
-    /** Assumes that a host has put a running guest under its lease. */
+    /** Assumes that a host has put a guest under its lease, if it runs. */
     public void list(NodeId node, VmId vm) {
-        guestsOf(node)
-                .computeIfPresent(
+        change(
+                node,
+                guests -> guests.computeIfPresent(
                         vm,
                         (id, guest) -> guest.state() == GuestState.RUNNING
                                 ? GuestReportBuilder.builder(guest)
                                         .isListed(true)
                                         .isExpected(true)
                                         .build()
-                                : guest);
+                                : guest));
     }
 
-    private Map<VmId, GuestReport> guestsOf(NodeId node) {
-        return guests.computeIfAbsent(
-                node, id -> new TreeMap<>(view.node(id).map(NodeView::guests).orElse(Map.of())));
+    /** Assumes that a host runs a guest, and is not busy with it. */
+    public void run(NodeId node, VmSpec vm) {
+        change(
+                node,
+                guests -> guests.put(
+                        vm.id(), new GuestReport(vm.id(), GuestState.RUNNING, vm.memory(), "", Optional.empty())));
     }
 
-    /** Returns the view with the assumed reports. A host that has not reported stays silent. */
-    public ClusterView view() {
-        if (guests.isEmpty()) {
+    /** Assumes that a guest has left a host. */
+    public void remove(NodeId node, VmId vm) {
+        change(node, guests -> guests.remove(vm));
+    }
+
+    private void change(NodeId node, Consumer<Map<VmId, GuestReport>> change) {
+        changes.computeIfAbsent(node, unused -> new ArrayList<>()).add(change);
+    }
+
+    /** Returns a view with the assumed reports. A host that has not reported stays silent. */
+    public ClusterView appliedTo(ClusterView view) {
+        if (changes.isEmpty()) {
             return view;
         }
         SortedMap<NodeId, NodeView> nodes = new TreeMap<>(view.nodes());
-        guests.keySet()
-                .forEach(id -> nodes.computeIfPresent(
-                        id,
-                        (unused, node) -> new NodeView(
-                                node.record(), node.live(), node.heard().map(heard -> assumed(id, heard)))));
+        changes.forEach((id, list) -> nodes.computeIfPresent(
+                id,
+                (unused, node) ->
+                        new NodeView(node.record(), node.live(), node.heard().map(heard -> assumed(heard, list)))));
         return view.reportedBy(nodes);
     }
 
-    private NodeView.Heard assumed(NodeId node, NodeView.Heard heard) {
+    private static NodeView.Heard assumed(NodeView.Heard heard, List<Consumer<Map<VmId, GuestReport>>> changes) {
+        Map<VmId, GuestReport> guests = new TreeMap<>(heard.guests());
+        changes.forEach(change -> change.accept(guests));
         ResourceReport resources = heard.report().resources();
+        long freed = memoryOf(heard.guests()) - memoryOf(guests);
         NodeReport report = NodeReportBuilder.builder(heard.report())
-                .guests(List.copyOf(guestsOf(node).values()))
+                .guests(List.copyOf(guests.values()))
                 .resources(ResourceReportBuilder.builder(resources)
-                        .memoryAvailable(resources.memoryAvailable() + freed.getOrDefault(node, 0L))
+                        .memoryAvailable(resources.memoryAvailable() + freed)
                         .build())
                 .build();
         return new NodeView.Heard(report, heard.at());
+    }
+
+    private static long memoryOf(Map<VmId, GuestReport> guests) {
+        return guests.values().stream()
+                .filter(GuestReport::isInMemory)
+                .mapToLong(GuestReport::memory)
+                .sum();
     }
 }

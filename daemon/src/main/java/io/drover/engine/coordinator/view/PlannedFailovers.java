@@ -112,6 +112,15 @@ public final class PlannedFailovers {
                 .isPresent();
     }
 
+    /** Returns whether a planned failover began so lately that the surveys may still show the one whose record it replaced. */
+    public static boolean hasJustBegun(ClusterView view, VmRecord vm) {
+        return vm.replica()
+                .underWay()
+                .filter(planned -> planned.stage() == PlannedFailover.Stage.CHECKING
+                        && view.now().isBefore(planned.since().plus(NEXT_SURVEY)))
+                .isPresent();
+    }
+
     /** Returns whether a planned failover needs a host to stay up. */
     public static boolean needs(ClusterView view, VmRecord vm, NodeId host) {
         return vm.replica()

@@ -156,7 +156,9 @@ class VmRequestsTest {
         Verdict verdict = cluster.ask(new Request.RemoveVm(Requests.DRY_RUN, new VmId("vm1")));
 
         assertThat(((Verdict.Planned) verdict).effects())
-                .containsExactly("vm1 is removed from the cluster; its guest is left as it is: maintenance");
+                .containsExactly(
+                        "vm1 is removed from the cluster; its guest is left as it is: maintenance",
+                        "vm1 is no longer highly available");
         assertThat(cluster.vms()).hasSize(2);
     }
 

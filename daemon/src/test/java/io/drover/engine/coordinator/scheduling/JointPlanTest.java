@@ -46,7 +46,9 @@ class JointPlanTest extends AffinityRulesFixture {
         Plan plan = ((Verdict.Planned) cluster.ask(Requests.as(Requests.DRY_RUN, Requests.drain("hv3")))).plan();
         assertThat(plan.moves())
                 .extracting(move -> move.vm() + " to " + move.target() + ": " + move.why())
-                .containsExactly("light to hv2: it makes room for wide", "wide to hv1: this way the most VMs fit");
+                .containsExactly(
+                        "light to hv2: it makes room for wide",
+                        "wide to hv1: the only host that fits, with 44 GiB free");
 
         OperationId drain = cluster.begin(Requests.drain("hv3"));
         assertThat(cluster.ticks(5).step(drain, "wide").message())

@@ -223,9 +223,13 @@ class RandomPlansTest {
         List<PlanChecker.Veto> vetoes = PlanChecker.check(hosts, made);
         require(vetoes.isEmpty(), vetoes);
         moves += made.size();
+        // Room is also kept for other operations, and for a VM that fits once a migration has ended.
+        boolean hasRivals = cluster.vms().values().stream().anyMatch(vm -> vm.phase() instanceof Phase.Migrating)
+                || cluster.operations().values().stream()
+                        .anyMatch(operation -> !operation.state().isFinal());
         for (Obstacle left : planned.plan().blocked()) {
             require(!RemedyText.of(left.remedy()).isEmpty() && left.kind() != ObstacleKind.UNSOUND_PLAN, left);
-            if (left.kind() != ObstacleKind.NOT_LIVE) {
+            if (left.kind() != ObstacleKind.NOT_LIVE && !hasRivals) {
                 fitsNowhere(cluster, hosts, made, left, wanted);
                 blocked++;
             }

@@ -40,8 +40,8 @@ import java.util.stream.Collectors;
 /**
  * Plans all VMs that wait to start or to leave a node together. While placing them one after the other finds room for
  * all, it does nothing. Otherwise it reserves each VM's place for this round, and moves or shuts down other VMs to make
- * room. Nothing of the plan is stored: every round plans anew, from the hosts as they will be when the current moves
- * end.
+ * room. Every round plans anew, from the hosts as they will be when the current moves end. A requested drain keeps to
+ * the hosts of its preview, unless that costs a VM its place or urgent VMs need room.
  */
 public final class JointPlan {
 
@@ -60,6 +60,10 @@ public final class JointPlan {
         List<Host> hosts = round.hosts();
         List<Demand> leaving = new ArrayList<>();
         emptying.forEach(operation -> leaving.addAll(leaving(round, hosts, operation)));
+        boolean isUrgent = !starting.isEmpty() || emptying.stream().anyMatch(Operation::isAutomatic);
+        if (!isUrgent && followsPreviews(round, hosts, emptying, leaving)) {
+            return;
+        }
         List<Demand> all = with(round, hosts, leaving, starting);
         List<Demand> sure = all.stream()
                 .map(demand -> Destinations.avoidingStale(round, demand))
@@ -73,6 +77,36 @@ public final class JointPlan {
         List<VmRecord> rest =
                 starting.stream().filter(vm -> Starts.isDue(round, vm)).toList();
         plan(round, leaving, rest, spread(round, round.hosts(), with(round, round.hosts(), leaving, rest)));
+    }
+
+    /**
+     * Reserves the hosts that the previews named, or healthier ones. Returns false if a new plan is needed, because it
+     * finds a place for a VM that would otherwise stay.
+     */
+    private static boolean followsPreviews(
+            Round round, List<Host> hosts, List<Operation> emptying, List<Demand> leaving) {
+        Map<VmId, NodeId> previewed = new HashMap<>();
+        emptying.stream()
+                .flatMap(operation -> operation.steps().stream())
+                .forEach(step -> step.previewed().ifPresent(node -> previewed.put(step.vm(), node)));
+        if (previewed.isEmpty()) {
+            return false;
+        }
+        List<Host> settled = settled(round, hosts);
+        Solution kept = spread(
+                round,
+                settled,
+                leaving.stream()
+                        .map(demand -> Optional.ofNullable(
+                                        previewed.get(demand.first().id()))
+                                .map(node -> demand.narrowedTo(node, hosts))
+                                .orElse(demand))
+                        .toList());
+        if (!kept.left().isEmpty() && !placed(kept).containsAll(placed(RoomMaking.plan(round, settled, leaving)))) {
+            return false;
+        }
+        kept.placed().forEach(placed -> reserve(round, placed));
+        return true;
     }
 
     private static List<VmRecord> starting(Round round) {
@@ -253,14 +287,6 @@ public final class JointPlan {
                 .map(vm -> round.vm(vm.id()).orElseThrow())
                 .allMatch(vm -> vm.phase() instanceof Phase.Stopped
                         && StartOrder.awaited(round, vm.spec()).isPresent());
-    }
-
-    /** Returns the plan for emptying one node, or empty if placing one VM after the other will do. */
-    static Optional<Solution> of(Round round, List<Host> hosts, Operation operation) {
-        List<Demand> demands = leaving(round, hosts, operation);
-        return spread(round, hosts, demands).left().isEmpty()
-                ? Optional.empty()
-                : Optional.of(RoomMaking.plan(round, hosts, demands));
     }
 
     /** Returns whether other VMs would move or shut down for a VM that is to start and fits nowhere now. */

@@ -78,6 +78,7 @@ final class PlannedFailoverSteps {
                 vm.withReplica(vm.replica().withPlanned(Optional.of(planned))),
                 Reason.of(Severity.INFO, EventKind.VM, vm.id(), planned.text()).in(operation.id()));
         round.keepMemory(vm.id(), chosen.node());
+        round.explainChoice(vm.id(), chosen.why());
         return begun;
     }
 

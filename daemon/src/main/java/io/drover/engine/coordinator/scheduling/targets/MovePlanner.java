@@ -46,9 +46,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides which VMs an operation moves, in what order, and where each one goes. A dry run and the operation
- * itself use the same steps and the same choice of target. Only the operation waits for migration slots and {@link
- * Links}.
+ * Decides which VMs an operation moves, in what order, and where each one goes.
  *
  * <p>The order is priority, then largest memory, then name. A group counts as one VM, and late arrivals come
  * last. Each round, the operation begins the steps in that order and skips those that are blocked or wait for a
@@ -69,13 +67,17 @@ public final class MovePlanner {
 
     /** Decides whether a waiting step can begin now, and with which target. */
     public static Decision next(Round round, Operation operation, OperationStep step, VmRecord vm, NodeId source) {
-        return heldByGroup(round, operation, vm, source)
+        Decision decision = heldByGroup(round, operation, vm, source)
                 .orElseGet(() -> step.kind() == MoveKind.LIVE
                         ? chooseWithSlot(round, operation, step, vm, source)
                         : choose(round, round.hosts(), operation, step, source, round.reserved(vm.id())));
+        if (decision instanceof Target target) {
+            round.explainChoice(vm.id(), target.why());
+        }
+        return decision;
     }
 
-    public static Optional<Decision> heldByGroup(Round round, Operation operation, VmRecord vm, NodeId source) {
+    private static Optional<Decision> heldByGroup(Round round, Operation operation, VmRecord vm, NodeId source) {
         return operation.emptiesNode()
                 ? Destinations.tied(round, vm, source, operation.policy().force())
                         .map(Blocked::new)
@@ -97,7 +99,7 @@ public final class MovePlanner {
     }
 
     /** Chooses a target. It is the reserved one, unless that has no room and none is being made. */
-    public static Decision choose(
+    private static Decision choose(
             Round round,
             List<Host> hosts,
             Operation operation,
@@ -116,7 +118,8 @@ public final class MovePlanner {
         VmRecord vm = stored.withSpec(moving(stored.spec(), step));
         if (reserved.isPresent()
                 && Destinations.toMove(round, hosts, vm, source, List.of(), reserved) instanceof Choice.Chosen there) {
-            return new Target(there.target(), operation.target().isPresent() ? there.why() : Destinations.RESERVED);
+            String why = reserved.equals(step.previewed()) ? "as previewed" : Destinations.RESERVED;
+            return new Target(there.target(), operation.target().isPresent() ? there.why() : why);
         }
         if (reserved.isPresent() && isRoomComing(round, vm.id())) {
             return new Blocked(Obstacles.roomComing(vm.id(), reserved.get()));

@@ -7,6 +7,7 @@ import io.drover.model.problem.Obstacle;
 import io.drover.model.vm.MoveKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What an operation is about to do.
@@ -45,6 +46,10 @@ public record Plan(
 
     public Plan withNotes(List<String> notes) {
         return new Plan(moves, blocked, notes, replicas, roles);
+    }
+
+    public Plan withFurtherNotes(List<String> further) {
+        return withNotes(Stream.concat(notes.stream(), further.stream()).toList());
     }
 
     public Plan withReplicas(List<ReplicaRecovery> replicas) {

@@ -165,6 +165,7 @@ public final class PlannedFailoverRules {
 
     private static boolean wasJustMoved(ClusterView view, VmRecord vm) {
         return PlannedFailovers.mayOutdateSurveys(view, vm)
+                || PlannedFailovers.hasJustBegun(view, vm)
                 || vm.replica()
                         .underWay()
                         .filter(planned -> PlannedFailovers.hasPassedCheck(view, vm, planned.source()))
