@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.status;
 
+import io.drover.model.vm.StopRequest;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.StatusResponses;
@@ -144,6 +146,9 @@ class ExplanationTest extends AffinityRulesFixture {
         Verdict.Accepted accepted = (Verdict.Accepted) cluster.ask(Requests.migrateTo("vm1", "hv2", MoveKind.QUICK));
 
         assertThat(accepted.plan().moves().get(0).why()).contains("it restarts");
+        assertThat(cluster.vm("vm1").stopRequest().map(StopRequest::way))
+                .as("a save whose memory is then discarded would be a power cut")
+                .contains(StopRequest.Way.SHUT_DOWN);
         assertThat(cluster.end(accepted.operation().orElseThrow())
                         .steps()
                         .get(0)

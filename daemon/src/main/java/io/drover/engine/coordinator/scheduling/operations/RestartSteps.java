@@ -69,7 +69,7 @@ public final class RestartSteps {
         VmRecord afresh =
                 vm.savedState().isLost() ? vm.withSavedState(vm.savedState().unkept()) : vm;
         round.put(
-                afresh.withStopRequest(new StopRequest(operation.id(), way(operation, step, lost.isPresent())))
+                afresh.withStopRequest(new StopRequest(operation.id(), way(operation, isSaved, lost.isPresent())))
                         .withDrainedFrom(MovePlanner.home(round, operation, vm, owner)),
                 Reason.of(
                                 Severity.WARNING,
@@ -91,8 +91,8 @@ public final class RestartSteps {
         return operation.kind() == OperationKind.MIGRATE && operation.purpose() == Purpose.FAILING_HOST;
     }
 
-    private static StopRequest.Way way(Operation operation, OperationStep step, boolean standsStill) {
-        if (step.kind() == MoveKind.QUICK) {
+    private static StopRequest.Way way(Operation operation, boolean isSaved, boolean standsStill) {
+        if (isSaved) {
             return StopRequest.Way.SAVE;
         }
         if (operation.isForShutdown()) {
@@ -233,7 +233,7 @@ public final class RestartSteps {
                     StepState.CANCELLED, now, "cancelled; the VM keeps running", Remedy.NONE, Optional.empty());
         }
         // The request was not stored, the save failed, the target gave the VM back, or an operator restarted it here.
-        String what = step.kind() == MoveKind.QUICK
+        String what = isSaved(round, step)
                 ? "it was not saved, or not restored on its target"
                 : "it was not stopped";
         return Retries.again(round, operation, step, what, Remedy.of(ActionKind.SHOW_VM, vm.id()), true);
@@ -247,7 +247,7 @@ public final class RestartSteps {
         if (node.filter(owner -> !Reports.isHeard(round.view(), owner)).isPresent()) {
             return false;
         }
-        Duration stopping = step.kind() == MoveKind.QUICK || vm.isParked()
+        Duration stopping = isSaved(round, step) || vm.isParked()
                 ? CopyTime.limit(2 * vm.spec().memory(), SAVING)
                 : round.view().settings().shutdownTimeout();
         Duration limit = stopping.plus(Operation.IDLE_LIMIT.multipliedBy(2));
