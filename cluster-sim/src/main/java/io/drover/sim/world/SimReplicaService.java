@@ -68,7 +68,8 @@ public final class SimReplicaService {
     Map<String, Set<BootChange>> bootChanges() {
         return sides().stream()
                 .filter(side -> !side.bootChanges().isEmpty())
-                .collect(Collectors.toMap(ReplicaSide::guid, ReplicaSide::bootChanges));
+                .collect(Collectors.toMap(
+                        side -> SimDefinitions.identifierOf(side.spec.id()), ReplicaSide::bootChanges));
     }
 
     public void saveOldCopy(Program caller, String guid, Done done) {

@@ -51,7 +51,7 @@ public final class ReplicaOrders {
                 if (Replicas.isOn(vm, report.node()) && !vm.isBlockedByCopy()) {
                     failingOver.add(vm);
                 }
-            } else if (needsPreparation(vm, report)) {
+            } else if (needsPreparation(vm, report) || isReplacedAndWouldStart(vm, report)) {
                 orders.add(ReplicaOrder.prepare(vm.spec()));
             } else if (needsDelay(vm, report)) {
                 orders.add(ReplicaOrder.delayStart(vm.spec()));
@@ -108,10 +108,20 @@ public final class ReplicaOrders {
                 && startAction(vm, report).isImmediate();
     }
 
-    /** One that runs already is left to {@link OldCopies}. */
+    /** A person has failed over outside Drover, and has yet to say which copy to keep. */
+    private static boolean isReplacedAndWouldStart(VmRecord vm, NodeReport report) {
+        return !vm.spec().isWatched()
+                && Replicas.isOn(vm, report.node())
+                && vm.otherCopies().stream().anyMatch(copy -> copy.blocksStart() && copy.isKnownToHaveRun())
+                && startAction(vm, report).starts();
+    }
+
+    /** One that runs already is left to {@link OldCopies}, or to the person who has rejected it. */
     private static boolean hasOldCopyThatWouldStart(VmRecord vm, NodeReport report) {
         return vm.copyOn(report.node())
-                        .filter(copy -> copy.isToBeSavedIfRunning() && copy.state() == OtherCopy.State.OUTDATED)
+                        .filter(copy -> copy.state() == OtherCopy.State.OUTDATED)
+                        .filter(copy ->
+                                copy.isToBeSavedIfRunning() || !vm.spec().isWatched())
                         .isPresent()
                 && startAction(vm, report).starts();
     }

@@ -381,6 +381,29 @@ class ReplicaRequestsTest {
     }
 
     @Test
+    void theOriginalLosesItsStartActionAfterAFailoverByHand() {
+        cluster.host("hv2").offers(withCopyOfDb("hv2", GuestState.RUNNING, ReplicationRole.PROMOTED));
+        cluster.ticks(3);
+        assertThat(orders("hv1")).as("during the conflict").containsExactly(ReplicaOrder.prepare(DB));
+
+        cluster.ask(new Request.KeepVm(Requests.ADMIN, DB.id(), new NodeId("hv2")));
+        cluster.host("hv1").forget("db");
+        cluster.host("hv1").offers(withCopyOfDb("hv1", GuestState.OFF, ReplicationRole.PRIMARY));
+        cluster.ticks(3);
+
+        assertThat(cluster.vm("db").copyOn(HV1).map(OtherCopy::state)).contains(OtherCopy.State.OUTDATED);
+        assertThat(orders("hv1")).as("once it is rejected").containsExactly(ReplicaOrder.prepare(DB));
+    }
+
+    private static HostAbilities withCopyOfDb(String host, GuestState state, ReplicationRole role) {
+        return HostAbilities.UNKNOWN
+                .withComputer(host)
+                .withCopies(Set.of(DB.id()))
+                .withCopyReports(Map.of(DB.id(), new CopyReport(state, "R:\\" + host + ".vmcx", role)))
+                .withReplications(Map.of("DB", STANDBY.withRole(role)));
+    }
+
+    @Test
     void aVmThatDoesNotFitWithTheOthersIsLeftOut() {
         cluster.running("other", "hv2", 6);
         loseHostAndConfirm();

@@ -1,7 +1,5 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.model.vm.StopRequest;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.StatusResponses;
@@ -21,6 +19,7 @@ import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.StopRequest;
 import io.drover.platform.messages.RemedyText;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetStatusResponse;

@@ -233,9 +233,7 @@ public final class RestartSteps {
                     StepState.CANCELLED, now, "cancelled; the VM keeps running", Remedy.NONE, Optional.empty());
         }
         // The request was not stored, the save failed, the target gave the VM back, or an operator restarted it here.
-        String what = isSaved(round, step)
-                ? "it was not saved, or not restored on its target"
-                : "it was not stopped";
+        String what = isSaved(round, step) ? "it was not saved, or not restored on its target" : "it was not stopped";
         return Retries.again(round, operation, step, what, Remedy.of(ActionKind.SHOW_VM, vm.id()), true);
     }
 
