@@ -112,8 +112,17 @@ final class DiskPolls {
         disks.values().forEach(disk -> disk.dueAt = Instant.MIN);
     }
 
-    /** Returns whether a look begun at this time or later has ended without a sign of an outage, and none is slow now. */
-    boolean answersSince(String path, Instant since) {
+    /** Returns whether any look has reached the disk. */
+    boolean wasRead(String path) {
+        return disks.containsKey(path) && !disk(path).reads.isEmpty();
+    }
+
+    /**
+     * Returns whether a look begun at this time or later has ended without a sign of an outage, and none is slow now.
+     *
+     * @param hasWorked whether a look has ever reached a disk of its share
+     */
+    boolean answersSince(String path, Instant since, boolean hasWorked) {
         Disk disk = disk(path);
         Answer last = disk.last.orElse(null);
         if (last == null || last.askedAt().isBefore(since) || hasWaited(disk, SLOW)) {
@@ -125,7 +134,7 @@ final class DiskPolls {
             // A Linux folder that is merely missing may be local to another host.
             case MISSING -> !Shares.isShared(path);
             // A check that has never worked here must not block failovers.
-            case UNKNOWN -> disk.reads.isEmpty();
+            case UNKNOWN -> !hasWorked;
         };
     }
 

@@ -72,7 +72,8 @@ final class ShareChecks {
     Set<String> notReachedSince(Instant since) {
         Set<String> unreached = new HashSet<>();
         samples.forEach((share, few) -> {
-            if (few.stream().noneMatch(disk -> looks.answersSince(disk, since))) {
+            boolean hasWorked = few.stream().anyMatch(looks::wasRead);
+            if (few.stream().noneMatch(disk -> looks.answersSince(disk, since, hasWorked))) {
                 unreached.add(share);
             }
         });
