@@ -12,6 +12,7 @@ import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.NodeId;
 import io.drover.model.node.NodeState;
 import io.drover.model.node.ProofKind;
+import io.drover.model.vm.PlannedFailover;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ public final class IdleRounds {
     public Optional<List<Proposal>> run(ClusterView view) {
         Input input = new Input(view);
         // A balance does not stay due, so a look ahead could miss it.
-        if (idle == null || !input.isSameAs(idle) || BalancePlanner.isLooking(view)) {
+        if (idle == null || !input.isSameAs(idle) || BalancePlanner.isLooking(view) || awaitsReplication(view)) {
             outlook = new Outlook(view.now(), true);
         } else if (isNothingDue(input)) {
             idle = input;
@@ -100,6 +101,13 @@ public final class IdleRounds {
             idle = input;
         }
         return Optional.of(proposals);
+    }
+
+    /** Whether replication has caught up shows only in measurements, and does not stay so. */
+    private static boolean awaitsReplication(ClusterView view) {
+        return view.vms().unsettled().stream()
+                .flatMap(vm -> vm.replica().underWay().stream())
+                .anyMatch(planned -> planned.stage() == PlannedFailover.Stage.CHECKING);
     }
 
     private boolean isNothingDue(Input input) {
