@@ -297,6 +297,7 @@ if ($isUpgrade) {
     Assert-Upgrade
 }
 
+$hasRestartedAgent = $false
 try {
     if ($makesLogin) {
         $accountSid = Initialize-LocalAccount
@@ -377,6 +378,8 @@ try {
     $mayHaveDelegation = $setsUpMigration -and ($OtherHosts.Count -eq 0 -or (Test-Delegation -FullName $fullName))
     if ($makesNode) {
         Start-Node
+    } elseif ($hasRestartedAgent) {
+        Assert-Rejoined
     } elseif ($Start -and $PSCmdlet.ShouldProcess("service $serviceName", 'start')) {
         Start-Service -Name $serviceName
     }

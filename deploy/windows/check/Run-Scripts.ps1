@@ -1181,4 +1181,12 @@ Test-Case 'on request, the agent may update and reboot its own host' {
     Assert-Equal (Read-Change) 'reboot; restart hv2'
 }
 
+Test-Case 'a run that restarts the agent ends only when its node has rejoined' {
+    $null = Install @{ Start = $true }
+    Assert-Like (Install @{ WindowsUpdate = $true }) '*has rejoined the cluster*'
+    Set-Content "$data/agent.yaml" ''
+    Set-Content "$env:MACHINE/status.json" (@{ answeredBy = 'hv1'; nodes = @(@{ name = 'hv1'; state = 'Joining' }) } | ConvertTo-Json)
+    Assert-Failure { Install @{ WindowsUpdate = $true } } '*has not rejoined*'
+}
+
 exit [int] ($failures -gt 0)

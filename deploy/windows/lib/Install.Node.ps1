@@ -140,7 +140,16 @@ function Update-Configuration {
     if ($null -ne $service -and $service.Status -eq 'Running' -and -not $isUpgrade) {
         Stop-Service -Name $serviceName
         Start-Service -Name $serviceName
+        $script:hasRestartedAgent = $true
     }
+}
+
+# The next node's restart must not take a second vote away.
+function Assert-Rejoined {
+    if (-not (Wait-Rejoined)) {
+        throw "The agent was restarted, but has not rejoined the cluster. Change no other node until it has. See $dataFolder\logs."
+    }
+    Write-Output 'The agent runs with its new configuration, and has rejoined the cluster.'
 }
 
 # A host that wakes up would run its VMs for a moment, although they run elsewhere by then.
