@@ -116,7 +116,6 @@ function Test-ForcedQuorum {
 
 $directory.Computers.hv4 = @{ DistinguishedName = 'CN=hv4'; 'msDS-AllowedToDelegateTo' = @(); TrustedToAuthForDelegation = $false }
 4, 5 | ForEach-Object { $directory.Addresses["hv$_.corp.example"] = "192.0.2.1$_" }
-Copy-Item "$PSScriptRoot/program.sh" "$env:STAND_IN/System32/powershell.exe"
 $servers = @(Start-Emulator)
 try {
     $servers += Start-Bmc

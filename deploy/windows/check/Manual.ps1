@@ -3,6 +3,8 @@
 . "$PSScriptRoot/StandIn.ps1"
 . "$PSScriptRoot/Machine.ps1"
 New-Package
+# The agents run it to install updates and to reboot.
+Copy-Item "$PSScriptRoot/program.sh" "$env:STAND_IN/System32/powershell.exe"
 Reset-Directory
 $machines = @{}
 $joins = @{}
@@ -53,6 +55,28 @@ function Wait-Until([string] $What, [scriptblock] $Condition) {
 # Ends a host's agent, and the guard and the ZooKeeper server that it has started.
 function Stop-Agent([string] $Name) {
     Get-Process java -ErrorAction Ignore | Where-Object CommandLine -like "*$env:STAND_IN/$Name/*" | Sort-Object StartTime | Stop-Process -Force
+}
+
+function Stop-Machine([string] $Name) {
+    Send-Control 'power-off' @{ host = $Name }
+    Stop-Agent $Name
+    Set-Content "$env:STAND_IN/$Name/off" ''
+}
+
+function Start-Machine([string] $Name) {
+    Use-Host $Name
+    Remove-Item "$env:MACHINE/off"
+    # All hosts share this kernel, so the agent notices a reboot only by the loss of its files in memory.
+    $inMemory = (Get-Content "$env:MACHINE/Drover/data/guard/deadlines") -replace '^[^/]*'
+    Remove-Item "$inMemory/boot-id"
+    Send-Control 'power-on' @{ host = $Name }
+    $null = & "$package/bin/prunsrv.exe" '//ES//drover-agent'
+    Use-Host hv1
+}
+
+function Get-DroverExitCode {
+    $null = & "$package/bin/drover.cmd" @args 2>&1
+    $LASTEXITCODE
 }
 
 function Get-Status { & "$package/bin/drover.cmd" status -o json 2>$null | ConvertFrom-Json }

@@ -39,28 +39,6 @@ function Assert-AllRun([string] $OtherScript) {
     if ($missed) { throw "No test runs these procedures: $missed" }
 }
 
-function Get-DroverExitCode {
-    $null = & "$package/bin/drover.cmd" @args 2>&1
-    $LASTEXITCODE
-}
-
-function Stop-Machine([string] $Name) {
-    Send-Control 'power-off' @{ host = $Name }
-    Stop-Agent $Name
-    Set-Content "$env:STAND_IN/$Name/off" ''
-}
-
-function Start-Machine([string] $Name) {
-    Use-Host $Name
-    Remove-Item "$env:MACHINE/off"
-    # All hosts share this kernel, so the agent notices a reboot only by the loss of its files in memory.
-    $inMemory = (Get-Content "$env:MACHINE/Drover/data/guard/deadlines") -replace '^[^/]*'
-    Remove-Item "$inMemory/boot-id"
-    Send-Control 'power-on' @{ host = $Name }
-    $null = & "$package/bin/prunsrv.exe" '//ES//drover-agent'
-    Use-Host hv1
-}
-
 # Polling over HTTP leaves more processor time to the agents than starting the command does.
 function Read-Status {
     $credentials = "$env:MACHINE/Drover/data/tls/admin.pem"
