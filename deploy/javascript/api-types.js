@@ -14,6 +14,7 @@ const ALWAYS_SET = new Set([
   "Event.at",
   "ExplainVmResponse.vm",
   "FailoverEstimate.known",
+  "FailoverSummary.at",
   "GetStatusResponse.at",
   "GetStatusResponse.settings",
   "LoadPoint.at",
