@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +67,7 @@ public final class LeaseKeeper {
     private boolean hasJoined;
 
     /** The earliest incarnation that has joined and held a lease since the host booted; 0 if another process's did. */
-    private final AtomicLong firstOfBoot;
+    private volatile long firstOfBoot;
 
     /** How many guests the lease covers on this host. */
     private int guests;
@@ -133,7 +132,7 @@ public final class LeaseKeeper {
         this.toldHoldMark = page.isHeld();
         guard.terms(kept.terms());
         this.count = LeaseCount.inheriting(holder.incarnation(), guard.inherited(kept.terms()));
-        this.firstOfBoot = new AtomicLong(count.inherited().exists() ? 0 : Long.MAX_VALUE);
+        this.firstOfBoot = count.inherited().exists() ? 0 : Long.MAX_VALUE;
     }
 
     /** Starts renewing, for the agent with this folder and host. */
@@ -320,7 +319,7 @@ public final class LeaseKeeper {
 
     /** Returns whether no incarnation before this one has joined and held a lease since the host booted. */
     public boolean isFirstOfBoot(long incarnation) {
-        return incarnation <= firstOfBoot.get();
+        return incarnation <= firstOfBoot;
     }
 
     /** Returns the remainder, if any, of the lease of the process or incarnation before the given one. */
@@ -461,8 +460,8 @@ public final class LeaseKeeper {
         LeaseMoments own = LeaseMoments.of(holder);
         // Promises to a cleanly stopped agent last a long time, so report when they are no longer relied on.
         isEarlierOver |= hasJoined && own.state(loop.nanos()) == LeaseState.HELD;
-        if (isEarlierOver) {
-            firstOfBoot.accumulateAndGet(holder.incarnation(), Math::min);
+        if (isEarlierOver && holder.incarnation() < firstOfBoot) {
+            firstOfBoot = holder.incarnation();
         }
         LeaseMoments inherited = isEarlierOver ? own : count.inherited();
         LeaseMoments before = count.own();
