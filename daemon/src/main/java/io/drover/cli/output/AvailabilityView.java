@@ -55,7 +55,7 @@ public record AvailabilityView(GetAvailabilityResponse answer, ZoneId zone) {
                 ""));
         lines.addAll(months.lines(colours));
         lines.add("");
-        lines.addAll(outages.isEmpty() ? List.of("no outages") : outages.lines(colours));
+        lines.addAll(outages.isEmpty() ? List.of("no outages are recorded") : outages.lines(colours));
         return lines;
     }
 
