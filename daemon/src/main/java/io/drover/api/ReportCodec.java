@@ -244,6 +244,7 @@ public final class ReportCodec {
                 .setMoveExtended(guest.move().filter(MoveProgress::isExtended).isPresent())
                 .setWarmingUp(guest.isWarmingUp())
                 .setHypervisorId(guest.identifier())
+                .setNameOnHost(guest.nameOnHost())
                 .setVitals(Enums.VITALS.toProto(guest.vitals()));
         guest.move().ifPresent(move -> message.setMove(VmCodec.toProto(move)));
         return message.build();
@@ -373,7 +374,8 @@ public final class ReportCodec {
                 isForDependencies ? GuestWait.DEPENDENCIES : other,
                 message.getWarmingUp(),
                 Enums.VITALS.find(message.getVitals()).orElse(Vitals.UNKNOWN),
-                message.getHypervisorId());
+                message.getHypervisorId(),
+                message.getNameOnHost());
     }
 
     private static ProbeStatus fromProto(io.drover.proto.v1.ProbeStatus message, ReportRequest report) {

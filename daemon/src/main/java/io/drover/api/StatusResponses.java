@@ -358,6 +358,12 @@ public final class StatusResponses {
                     .filter(text -> !text.isEmpty())
                     .ifPresent(status::setDetail);
         }
+        vm.phase()
+                .node()
+                .flatMap(owner -> Reports.guest(view, vm.id(), owner))
+                .map(GuestReport::nameOnHost)
+                .filter(name -> !name.isEmpty())
+                .ifPresent(status::setNameOnHost);
         if (vm.spec().isRole()) {
             status.setWindowsRole(true);
         }

@@ -136,6 +136,7 @@ final class GuestStatuses {
                 readsDefinitions ? replicas.roleOf(system) : system.replicationRole(),
                 management.vitals(system),
                 ending == Ending.UNDECIDED,
-                readsDefinitions ? restarts.lastCrash(system, ending) : 0);
+                readsDefinitions ? restarts.lastCrash(system, ending) : 0,
+                system.name());
     }
 }

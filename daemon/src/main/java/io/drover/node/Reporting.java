@@ -409,7 +409,8 @@ final class Reporting {
                     guest.vitals(),
                     guest.isReplica() && guest.replicationRole() != ReplicationRole.PROMOTED
                             ? ""
-                            : guest.hypervisorId()));
+                            : guest.hypervisorId(),
+                    guest.nameOnHost()));
         }
         return new NodeReport(
                 self.id(),

@@ -89,7 +89,8 @@ class ReportCodecTest {
                 wait,
                 false,
                 Vitals.UNKNOWN,
-                "5A1C");
+                "5A1C",
+                "payroll");
         ProbeStatus probe = new ProbeStatus("raid", HealthLevel.HEALTHY, evidence, Instant.EPOCH, finding);
         return UsualReport.of(NODE, 1)
                 .guests(List.of(guest))

@@ -66,7 +66,7 @@ final class LastRequests {
                 .flatMap(view -> view.nodes().keySet().stream()
                         .filter(node -> !view.vms().on(node).isEmpty()))
                 .toList();
-        if (hosts.isEmpty()) {
+        if (hosts.isEmpty() || checks.isBroken()) {
             return checks.violations();
         }
         NodeId host = hosts.get(dice.below(hosts.size()));

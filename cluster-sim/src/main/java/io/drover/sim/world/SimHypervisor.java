@@ -141,7 +141,8 @@ public final class SimHypervisor {
                 world.replication().side(vm, self).map(side -> side.role).orElse(ReplicationRole.NONE),
                 guest.vitals(),
                 false,
-                0);
+                0,
+                "");
     }
 
     /** Returns a guest's state; empty if there is no such guest. */

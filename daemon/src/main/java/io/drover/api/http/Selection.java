@@ -185,7 +185,8 @@ record Selection(String view, String filter, String sort, int page) {
     }
 
     private static String text(VmStatus vm) {
-        return String.join(" ", vm.getName(), ProtoWords.of(vm.getState()), VmHosts.of(vm), vm.getMessage());
+        return String.join(
+                " ", vm.getName(), vm.getNameOnHost(), ProtoWords.of(vm.getState()), VmHosts.of(vm), vm.getMessage());
     }
 
     private Comparator<VmStatus> order() {

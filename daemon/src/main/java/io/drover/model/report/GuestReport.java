@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param vitals whether it does its work
  * @param identifier the hypervisor's; empty if there is none, if the agent is too old to say, and for a standby or
  *     test replica
+ * @param nameOnHost what its host calls it; empty if that is its name in the cluster
  */
 @RecordBuilder
 public record GuestReport(
@@ -39,15 +40,17 @@ public record GuestReport(
         GuestWait awaited,
         boolean isWarmingUp,
         Vitals vitals,
-        String identifier) {
+        String identifier,
+        String nameOnHost) {
 
     public GuestReport {
         message = Printable.line(message);
+        nameOnHost = nameOnHost.equals(vm.value()) ? "" : Printable.line(nameOnHost);
     }
 
     /** Creates a report for a guest covered by the node's lease. */
     public GuestReport(VmId vm, GuestState state, long memory, String message, Optional<MoveProgress> move) {
-        this(vm, state, memory, message, move, true, true, GuestWait.NONE, false, Vitals.UNKNOWN, "");
+        this(vm, state, memory, message, move, true, true, GuestWait.NONE, false, Vitals.UNKNOWN, "", "");
     }
 
     /** Says what it waits for, to people; empty if nothing. */
@@ -74,7 +77,8 @@ public record GuestReport(
                 && Objects.equals(awaited, that.awaited)
                 && isWarmingUp == that.isWarmingUp
                 && vitals == that.vitals
-                && identifier.equals(that.identifier);
+                && identifier.equals(that.identifier)
+                && nameOnHost.equals(that.nameOnHost);
     }
 
     @Override

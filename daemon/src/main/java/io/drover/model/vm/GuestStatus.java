@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param isEndingUnknown whether it is off, and the host cannot tell yet whether it crashed or was shut down
  * @param lastCrash identifies its last known crash on this host, also if it runs again; 0 if there is none, or if the
  *     hypervisor never restarts a guest by itself
+ * @param nameOnHost what its host calls it; empty if the hypervisor has no names of its own
  */
 @RecordBuilder
 public record GuestStatus(
@@ -36,7 +37,8 @@ public record GuestStatus(
         ReplicationRole replicationRole,
         Vitals vitals,
         boolean isEndingUnknown,
-        long lastCrash)
+        long lastCrash,
+        String nameOnHost)
         implements GuestStatusBuilder.With {
     /** Creates the status of a guest that nobody else is busy with. */
     public GuestStatus(
@@ -62,7 +64,8 @@ public record GuestStatus(
                 ReplicationRole.NONE,
                 Vitals.UNKNOWN,
                 false,
-                0);
+                0,
+                "");
     }
 
     /** Creates the status of a guest identified only by name. */

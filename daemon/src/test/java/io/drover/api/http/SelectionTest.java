@@ -66,6 +66,15 @@ class SelectionTest {
     }
 
     @Test
+    void aRenamedVmIsFoundByTheNameOnItsHost() {
+        GetStatusResponse.Builder status = cluster(2, 2);
+        status.getVmsBuilder(3).setNameOnHost("Payroll");
+
+        assertThat(names(new Selection("vms", "payroll", "", 0).of(status.build()), "vms"))
+                .containsExactly("vm1-1");
+    }
+
+    @Test
     void aVmThatArrivesFromAnotherPageIsShown() {
         GetStatusResponse.Builder status = cluster(30, 1);
         status.getVmsBuilder(29).getMoveBuilder().setSource("hv29").setTarget("hv0");

@@ -423,7 +423,8 @@ public final class FakeHost {
                         isExecuting(guest.getKey())
                                 ? vitals.getOrDefault(guest.getKey(), Vitals.UNKNOWN)
                                 : Vitals.UNKNOWN,
-                        identifiers.getOrDefault(guest.getKey(), "")))
+                        identifiers.getOrDefault(guest.getKey(), ""),
+                        ""))
                 .toList();
         return new NodeReport(
                 id,

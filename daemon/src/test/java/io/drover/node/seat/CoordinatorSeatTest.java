@@ -344,6 +344,7 @@ class CoordinatorSeatTest {
                 GuestWait.NONE,
                 false,
                 Vitals.UNKNOWN,
+                "",
                 "");
         return seat.heard(UsualReport.of(SELF, 1)
                         .sequence(sequence)

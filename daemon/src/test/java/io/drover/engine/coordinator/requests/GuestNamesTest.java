@@ -36,7 +36,8 @@ class GuestNamesTest {
                 GuestWait.NONE,
                 false,
                 Vitals.UNKNOWN,
-                identifier);
+                identifier,
+                "");
         return UsualReport.of(new NodeId("hv1"), 1).guests(List.of(guest)).build();
     }
 

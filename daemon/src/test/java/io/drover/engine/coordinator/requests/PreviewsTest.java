@@ -8,14 +8,18 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
+import io.drover.model.node.NodeHome;
 import io.drover.model.operation.OperationState;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FeatureLevel;
+import io.drover.model.settings.Integration;
+import io.drover.model.settings.IntegrationType;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -158,6 +162,22 @@ class PreviewsTest {
 
         assertThat(three.end(drain).state()).isEqualTo(OperationState.COMPLETED);
         assertThat(three.vms().keySet()).allMatch(vm -> three.nodeOf(vm.value()).equals("hv3"));
+    }
+
+    @Test
+    void anIntegrationOfTheSameNameTellsWhatItReplaces() {
+        assertThat(email("old@example.com").lostTo(email("new@example.com")))
+                .containsExactly("email oncall exists already, and loses to=old@example.com");
+    }
+
+    private static Integration email(String to) {
+        return new Integration(
+                IntegrationType.EMAIL,
+                "oncall",
+                Map.of("to", to, "server", "mail"),
+                Set.of(),
+                "",
+                NodeHome.UNKNOWN.asTested());
     }
 
     @Test

@@ -89,6 +89,7 @@ class WhereaboutsTest {
                 GuestWait.NONE,
                 false,
                 Vitals.UNKNOWN,
+                "",
                 "");
         NodeView.Heard heard = new NodeView.Heard(
                 UsualReport.of(HOST, 1).guests(List.of(guest)).build(), now.minusSeconds(silentSeconds));
