@@ -137,12 +137,14 @@ async function tooWide() {
   return wide.map((each) => `${each.ariaLabel ?? each.dataset.label ?? "the page"} needs ${each.scrollWidth} px of ${each.clientWidth}`);
 }
 
-/** Runs in the browser. Returns the options and file names of the command line that are outside the blocks to copy. */
+/** Runs in the browser. Returns the options of the command line that stand outside a command, and the dead ends. */
 function commandLineText() {
   const copy = document.body.cloneNode(true);
-  copy.querySelectorAll("pre, footer, noscript").forEach((block) => block.remove());
-  const found = copy.textContent.match(/.{0,40}(?:(?<![\w-])--[a-z]{2}|\.(?:md|yaml|ps1)\b).{0,20}/g) ?? [];
-  return found.map((text) => `has command-line text: ${text.trim()}`);
+  copy.querySelectorAll("pre, code, footer, noscript").forEach((block) => block.remove());
+  const found = copy.textContent.match(/.{0,40}(?<![\w-])--[a-z]{2}.{0,20}/g) ?? [];
+  const problems = [...document.querySelectorAll("#problems li:has(details)")];
+  const deadEnds = problems.filter((each) => !each.querySelector("button, a, .remedy"));
+  return [...found.map((text) => `has command-line text: ${text.trim()}`), ...deadEnds.map((each) => `leads nowhere: ${each.innerText}`)];
 }
 
 /** Runs in the browser. Returns what takes more of a laptop's screen than it may. */

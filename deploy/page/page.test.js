@@ -364,7 +364,7 @@ test("a host that a run did not update is a problem until it is dismissed", asyn
   await shows("#problems b", "node3 was not updated");
   await shows("[aria-label='Last update of each host'] tr:has(time)", "node2");
   await inspect("missed");
-  await button("Dismiss the missed update of node3").click();
+  await button("Dismiss the update of node3").click();
   await confirm("Dismiss");
   await shows("[aria-label='Last update of each host'] tr", /node3.*no update recorded.*dismissed/s);
   assert.doesNotMatch((await drover("status")).problems.join(), /not updated/);

@@ -13,10 +13,12 @@ test("the preview of a drain is in sight with its button, and advises what works
   await open("Hosts");
   await shows("#verdict", "10 VMs recoverable from replicas");
   await button("Drain node1").click();
-  await shows("dialog .refusal", /set to “Save them”.*plannedFailover=true/);
+  await shows("dialog .refusal", /Save them.*Change plannedFailover/s);
   assert.doesNotMatch(await page.locator("dialog").innerText(), /--|localFolder/);
   for (const element of [previewOf("app1"), page.locator("dialog .primary")]) assert.ok(await isOnFirstScreen(element));
   await inspect("replicas-drain");
+  await page.locator("dialog").getByRole("button", { name: "Save them" }).first().click();
+  assert.equal(await field("VMs that cannot be migrated").inputValue(), "Save");
   await button("Close").click();
 });
 
@@ -37,8 +39,13 @@ test("a drain moves the other VMs, once that is allowed and tested", async () =>
   await button("Change 10 VMs").click();
   await field("Planned failover").selectOption("Yes");
   await confirm("Change");
-  await drover("host", "test-failover", "node1", "node2", "--planned-failover", "--yes");
   await open("Hosts");
+  await button("Drain node1").click();
+  const command = page.locator("dialog .refusal code").first();
+  await command.waitFor();
+  await inspect("planned-untested");
+  await drover(...(await command.innerText()).split(" ").slice(1), "--yes");
+  await button("Close").click();
   await button("Drain node1").click();
   await shows("dialog tbody tr", /sql\s*restart\s*node2.*no data is lost/s);
   await inspect("planned-drain");
@@ -60,6 +67,20 @@ test("that was neither a problem nor a recovery, and the outages were planned", 
   for (const vm of VMS) await shows("[aria-labelledby=outages] tr", new RegExp(`${vm}.*planned`, "s"));
   assert.doesNotMatch(await page.locator("[aria-labelledby=outages] tbody").innerText(), /unplanned/);
   await inspect("planned-uptime");
+});
+
+test("VMs that a resume has left away can fail back later", async () => {
+  await open("Hosts");
+  await button("Resume node1").click();
+  await confirm("Resume");
+  await button("Fail back to node1").waitFor();
+  await inspect("planned-away");
+  await button("Fail back to node1").click();
+  await shows("dialog tbody tr", /sql\s*restart\s*node1/s);
+  await inspect("planned-failback");
+  await confirm("Fail back");
+  await shows(".operation", /Resume node1\s+completed\s+9 of 9 done/);
+  assert.equal(await button("Fail back to node1").count(), 0);
 });
 
 test("the web UI has no error", () => assert.deepEqual(complaints, []));

@@ -138,7 +138,7 @@ test("the new host joins with the token, and the advice for the lost VM works", 
   startAgent("node4");
   await open("Hosts");
   await page.locator(".host[data-node=node4][data-state=Up]").waitFor();
-  await shows("#problems", "drover vm remove cad");
+  await shows("#problems", /If it is lost with its host:\s*Remove/);
   await drover("vm", "remove", "cad", "--yes");
   await shows("#figures", /^\s*3 nodes in service · 7 of 8 VMs running/);
 });

@@ -110,7 +110,7 @@ test("nothing can fail over until the power-off is confirmed", async () => {
   await shows("dialog .refusal", "Each VM: its host node1 is not confirmed to be off");
   assert.ok(await button("Fail over").isDisabled());
   await inspect("replicas-unconfirmed");
-  await button("Confirm power-off").click();
+  await page.locator("dialog").getByRole("button", { name: "Confirm power-off of node1" }).click();
   await field("node1 is powered off and will stay off").check();
   await field("How you verified the power-off").fill("power cables pulled");
   await shows("dialog .preview", "Record that node1 is powered off");
@@ -191,7 +191,7 @@ test("without a coordinator, the page points at forcing quorum", async () => {
   await endAgent("witness", "SIGKILL");
   killZooKeeper("witness");
   await shows("#verdict", "no coordinator");
-  await shows("#problems summary code", "drover quorum force");
+  await shows("#problems .remedy code", "drover quorum force");
   await inspect("replicas-no-quorum");
 });
 

@@ -150,7 +150,7 @@ test("a dead host is one problem, however many of its VMs wait", async () => {
   const atOnce = [
     said("node2 is down"),
     said(/waiting for the file server/),
-    said("Start the host. It rejoins the cluster automatically."),
+    said("Start the host and its agent; it rejoins by itself."),
     said("If one more voter fails, the cluster loses quorum."),
     offered("View incident"),
   ];

@@ -2,6 +2,7 @@
 
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Certificates.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Connection.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Remedies.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Reading.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Times.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Operations.ps1')

@@ -129,8 +129,8 @@ function ConvertTo-Failure {
     }
     $problem = ConvertFrom-Json -InputObject $Answer.Text
     $lines = @(ConvertTo-LocalText -Text "$($problem.what): $($problem.why)")
-    foreach ($remedy in $problem.remedies) {
-        $lines += "To do: $remedy"
+    if ($problem.remedies) {
+        $lines += 'To do: ' + (ConvertTo-RemedyText -Steps $problem.remedySteps -Text ($problem.remedies -join '; '))
     }
     New-Failure -Message ($lines -join "`n") -Kind $problem.kind
 }

@@ -20,7 +20,8 @@ function Invoke-Change {
     try {
         $answer = Invoke-Method -Method $Method -Request $Request
         foreach ($blocked in $answer.plan.blocked) {
-            Write-Warning -Message (ConvertTo-Harmless -Text "$($blocked.vm) cannot move: $($blocked.reason). $($blocked.remedy)")
+            $remedy = ConvertTo-RemedyText -Steps $blocked.obstacle.remedySteps -Text $blocked.remedy -OfDrain
+            Write-Warning -Message (ConvertTo-Harmless -Text "$($blocked.vm) cannot move: $($blocked.reason). $remedy")
         }
         foreach ($text in (@($answer.effects) + @($answer.notes) | Where-Object { $_ })) {
             Write-Information -MessageData (ConvertTo-Harmless -Text (ConvertTo-LocalText -Text $text)) -InformationAction 'Continue'
@@ -61,7 +62,7 @@ function Write-Operation {
     if ($Wait -and $Operation.state -ne 'Completed') {
         $lines = @("$activity ended as $($Operation.state): $($Operation.message)")
         foreach ($step in ($Operation.steps | Where-Object { $_.remedy })) {
-            $lines += "To do for $($step.vm): $($step.remedy)"
+            $lines += "To do for $($step.vm): $(ConvertTo-RemedyText -Steps $step.remedySteps -Text $step.remedy -OfDrain)"
         }
         throw (New-Failure -Message ($lines -join "`n") -Kind 'Failed')
     }

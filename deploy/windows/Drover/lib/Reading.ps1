@@ -78,6 +78,9 @@ function Get-DroverCluster {
     param()
 
     $status = Invoke-Query -Caller $PSCmdlet -Method 'GetStatus' -Request @{ pageSize = 1 }
+    $toDo = for ($at = 0; $at -lt @($status.toDo).Count; $at++) {
+        ConvertTo-RemedyText -Steps $status.problemDetails[$at].remedySteps -Text $status.toDo[$at]
+    }
     [pscustomobject] @{
         PSTypeName  = 'Drover.Cluster'
         Name        = $status.cluster
@@ -85,7 +88,7 @@ function Get-DroverCluster {
         Coordinator = $status.coordinator
         Quorum      = $status.quorum.text
         Problems    = @($status.problems -replace '\p{Cc}', ' ')
-        ToDo        = @($status.toDo | Where-Object { $_ } | ForEach-Object { ConvertTo-Harmless -Text $_ })
+        ToDo        = @($toDo | Where-Object { $_ })
     }
 }
 

@@ -14,7 +14,7 @@ function ConvertTo-Replica {
         SafeUntil   = $(if ($Message.safeUntil) { ([datetime] $Message.safeUntil).ToLocalTime() })
         StartAction = $Message.startAction
         LastTest    = $(if ($Message.lastTest) { ConvertTo-DroverObject -Message $Message.lastTest -Type 'ReplicaTest' })
-        Obstacles   = @($Message.obstacles | ForEach-Object { ConvertTo-Harmless -Text "$($_.why). $($_.remedy)" })
+        Obstacles   = @($Message.obstacles | ForEach-Object { ConvertTo-Harmless -Text "$($_.why). $(ConvertTo-RemedyText -Steps $_.remedySteps -Text $_.remedy)" })
         Warnings    = @($Message.warnings | ForEach-Object { ConvertTo-Harmless -Text $_ })
     }
 }

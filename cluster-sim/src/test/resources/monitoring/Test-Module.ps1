@@ -103,7 +103,7 @@ Assert-Like 'backup' (Backup-DroverCluster "$Folder/lab.backup" | Get-Content) '
 
 # The cluster as a whole.
 Disable-DroverFailover -For 0:30
-Assert-Like 'advice' (Get-DroverCluster).ToDo '*drover failover resume*'
+Assert-Like 'advice' (Get-DroverCluster).ToDo '*: Enable-DroverFailover'
 Enable-DroverFailover
 Assert-Like 'capacity' (Get-DroverCapacity).ToleratedByQuorum '1'
 Assert-Like 'no incident' @(Get-DroverIncident -Before (Get-Date).AddDays(-1)).Count '0'

@@ -3,6 +3,8 @@ package io.drover.api;
 import io.drover.engine.coordinator.status.DelayCause;
 import io.drover.engine.coordinator.status.FailoverAdvice;
 import io.drover.engine.coordinator.status.FailoverEstimate;
+import io.drover.platform.messages.RemedyMessages;
+import io.drover.platform.messages.RemedyText;
 import io.drover.platform.messages.Times;
 
 /** Converts failover estimates and their advice to messages. */
@@ -30,7 +32,8 @@ final class EstimateCodec {
                 .setKind(advice.kind().label())
                 .setSubject(advice.subject())
                 .setText(advice.text())
-                .setRemedy(advice.remedy())
+                .setRemedy(RemedyText.of(advice.remedy()))
+                .addAllRemedySteps(RemedyMessages.toProto(advice.remedy()))
                 .build();
     }
 }

@@ -6,6 +6,8 @@ import io.drover.engine.coordinator.view.ReplicationAssessment;
 import io.drover.model.NodeId;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.VmRecord;
+import io.drover.platform.messages.RemedyMessages;
+import io.drover.platform.messages.RemedyText;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.HostScript;
 import io.drover.proto.v1.ReplicationStatus;
@@ -31,7 +33,8 @@ final class ReplicationResponses {
                 .forEach(finding -> status.addFindingsBuilder()
                         .setKind(finding.kind().label())
                         .setText(finding.text())
-                        .setRemedy(finding.remedy())
+                        .setRemedy(RemedyText.of(finding.remedy()))
+                        .addAllRemedySteps(RemedyMessages.toProto(finding.remedy()))
                         .addAllSteps(finding.steps().stream()
                                 .map(ReplicationResponses::of)
                                 .toList()));

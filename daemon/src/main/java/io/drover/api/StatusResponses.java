@@ -5,6 +5,7 @@ import io.drover.coordination.codec.NodeCodec;
 import io.drover.coordination.codec.SettingsCodec;
 import io.drover.coordination.codec.TraitsCodec;
 import io.drover.coordination.codec.VmCodec;
+import io.drover.engine.coordinator.requests.Offers;
 import io.drover.engine.coordinator.status.Advice;
 import io.drover.engine.coordinator.status.Arrivals;
 import io.drover.engine.coordinator.status.BlockedProbes;
@@ -39,6 +40,7 @@ import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.RecordedFailover;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.UpdateFacts;
@@ -48,6 +50,8 @@ import io.drover.model.vm.StorageMove;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.platform.messages.FaultMessages;
+import io.drover.platform.messages.RemedyMessages;
+import io.drover.platform.messages.RemedyText;
 import io.drover.platform.messages.Times;
 import io.drover.platform.messages.TurnReportCodec;
 import io.drover.proto.v1.CandidateNode;
@@ -120,12 +124,16 @@ public final class StatusResponses {
             since.apply("node/" + node.id()).ifPresent(at -> status.setSince(Times.toProto(at)));
             Optional.ofNullable(validation.drains().get(node.id())).ifPresent(drain -> status.setDrain(toProto(drain)));
             ReversalSteps.of(node, view).forEach(script -> status.addReversal(ReplicationResponses.of(script)));
+            Optional.ofNullable(diagnosis.nodeRemedies().get(node.id()))
+                    .ifPresent(remedy ->
+                            status.setRemedy(RemedyText.of(remedy)).addAllRemedySteps(RemedyMessages.toProto(remedy)));
             answer.addNodes(status);
         });
         Arrivals arrivals = new Arrivals(view);
         Replications replications = new Replications(view);
         view.vms().values().forEach(vm -> {
-            VmStatus.Builder status = vm(vm, diagnosis.condition(vm.id()), view);
+            VmStatus.Builder status = vm(
+                    vm, diagnosis.condition(vm.id()), diagnosis.vmRemedies().getOrDefault(vm.id(), Remedy.NONE), view);
             since.apply("vm/" + vm.id())
                     .or(() -> status.getState() == io.drover.proto.v1.VmState.VM_STATE_RUNNING
                             ? arrivals.runningSince(vm)
@@ -146,8 +154,9 @@ public final class StatusResponses {
                 Stream.concat(diagnosis.problems().stream(), more.stream()).toList());
         FaultMessages.setNews(answer, diagnosis.news());
         answer.addAllFailovers(FailoverSummaries.of(failovers, view.now()));
-        answer.addAllAdvice(Advice.of(view));
-        Advice.onTimeToPause(view).ifPresent(answer::setLeaseAdvice);
+        answer.addAllAdvice(RemedyText.of(diagnosis.advice()))
+                .addAllAdviceSteps(RemedyMessages.toProto(diagnosis.advice()));
+        Advice.onTimeToPause(view).map(RemedyText::of).ifPresent(answer::setLeaseAdvice);
         FailoverAdvice.of(validation).stream().map(EstimateCodec::toProto).forEach(answer::addFailoverAdvice);
         answer.setHealth(
                 answer.getProblemsCount() == 0
@@ -325,12 +334,14 @@ public final class StatusResponses {
     }
 
     public static VmStatus.Builder vm(VmRecord vm, ClusterView view) {
-        VmStatus.Builder status = vm(vm, VmStates.of(vm, view), view);
+        VmStates states = new VmStates(view);
+        VmStates.Condition condition = states.of(vm);
+        VmStatus.Builder status = vm(vm, condition, states.remedy(vm, condition, new Offers(view)), view);
         new Replications(view).of(vm).map(ReplicationResponses::of).ifPresent(status::setReplication);
         return status;
     }
 
-    private static VmStatus.Builder vm(VmRecord vm, VmStates.Condition condition, ClusterView view) {
+    private static VmStatus.Builder vm(VmRecord vm, VmStates.Condition condition, Remedy remedy, ClusterView view) {
         VmStatus.Builder status = VmStatus.newBuilder()
                 .setName(vm.id().value())
                 .setState(Enums.VM_STATE.toProto(condition.state()))
@@ -364,6 +375,9 @@ public final class StatusResponses {
                 .map(GuestReport::nameOnHost)
                 .filter(name -> !name.isEmpty())
                 .ifPresent(status::setNameOnHost);
+        if (!remedy.isEmpty()) {
+            status.setRemedy(RemedyText.of(remedy)).addAllRemedySteps(RemedyMessages.toProto(remedy));
+        }
         if (vm.spec().isRole()) {
             status.setWindowsRole(true);
         }

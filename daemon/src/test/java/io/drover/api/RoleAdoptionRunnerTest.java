@@ -275,7 +275,7 @@ class RoleAdoptionRunnerTest {
     void nothingIsDoneWhileOlderVersionsMayJoin() {
         level = FeatureLevel.CARE - 1;
 
-        assertThat(failure().toString()).contains("drover upgrade commit");
+        assertThat(failure().toString()).contains("functional level");
         assertThat(steps).isEmpty();
     }
 

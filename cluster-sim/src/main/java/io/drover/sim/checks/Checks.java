@@ -85,6 +85,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new SkipsAreIdle(cluster, judgements));
         invariants.add(new BadPatchIsContained(cluster, judgements));
         invariants.add(new UpdatedHostWorks(cluster, judgements));
+        invariants.add(new OffersAreAccepted(cluster, judgements));
         if (cluster.plan().windows().isPresent()) {
             WindowsIsLeftAlone leftAlone = new WindowsIsLeftAlone(cluster, judgements);
             invariants.add(leftAlone);

@@ -76,7 +76,7 @@ class HypervEstateTest {
 
         assertThat(run.code()).as(run.all()).isOne();
         assertThat(run.all())
-                .contains("it is not in the cluster", "--leave-others")
+                .contains("it is not in the cluster", "allow such VMs to stay")
                 .doesNotContain("running the command");
         assertThat(cluster.tryRun("node drain node2 --dry-run").all()).contains("dda", "it is not in the cluster");
     }

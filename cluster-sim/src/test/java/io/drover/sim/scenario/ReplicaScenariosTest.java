@@ -15,6 +15,8 @@ import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
 import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.StartAction;
 import io.drover.sim.shell.Defects;
@@ -108,8 +110,10 @@ class ReplicaScenariosTest {
         assertThat(Diagnosis.of(view, Validation.NONE, vm -> Optional.empty()).problems())
                 .filteredOn(problem -> problem.cause() == Cause.POSSIBLE_OLD_COPY)
                 .singleElement()
-                .asString()
-                .contains("node2", "drover vm start db");
+                .satisfies(
+                        problem -> assertThat(problem.text()).contains("node2"),
+                        problem -> assertThat(problem.toDo().actions())
+                                .containsExactly(Action.of(ActionKind.START_VM, "db")));
     }
 
     @Test

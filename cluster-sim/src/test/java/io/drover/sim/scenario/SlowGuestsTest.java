@@ -150,8 +150,7 @@ class SlowGuestsTest {
 
     @Test
     void theStatusShowsTheWait() {
-        assertThat(condition(play("stop: {vm: db}", "", "60s"), "db").message())
-                .contains("up to 1h", "drover vm stop db --off");
+        assertThat(condition(play("stop: {vm: db}", "", "60s"), "db").message()).contains("up to 1h");
     }
 
     @Test

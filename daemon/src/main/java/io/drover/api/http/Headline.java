@@ -3,18 +3,20 @@ package io.drover.api.http;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.api.json.ProtoJson;
 import io.drover.model.NodeId;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultTitles;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.Protection;
 import io.drover.model.windows.Clearance;
 import io.drover.platform.messages.FaultMessages;
+import io.drover.platform.messages.RemedyMessages;
 import io.drover.platform.messages.VmProtection;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.DrainStatus;
@@ -97,8 +99,8 @@ final class Headline {
                 .put("cause", lead.cause().label())
                 .put("remedy", lead.remedy().label())
                 .put("subject", group.isOfEquals() ? "" : lead.subject())
-                .put("toDo", FaultCatalog.toDo(lead))
                 .put("vmCount", vms.size());
+        cause.set("steps", steps(lead.toDo()));
         vms.stream().sorted(NameOrder::compare).limit(Summaries.NAMES_LISTED).forEach(cause.putArray("vms")::add);
         lead.nodes().stream().map(NodeId::value).forEach(cause.putArray("nodes")::add);
         // What keeps VMs down is not folded away. A VM that only waits for another does not show the reason,
@@ -111,6 +113,17 @@ final class Headline {
                 .filter(problem -> !waiting.equals(Optional.of(problem)))
                 .toList();
         cause.put("count", folded.size());
-        folded.stream().limit(DETAILS_MAX).map(Fault::text).forEach(cause.putArray("details")::add);
+        ArrayNode details = cause.putArray("details");
+        folded.stream()
+                .limit(DETAILS_MAX)
+                .forEach(problem -> details.addObject()
+                        .put("text", problem.text())
+                        .set("steps", steps(group.besidesLead(problem))));
+    }
+
+    private static ArrayNode steps(Remedy remedy) {
+        ArrayNode steps = JsonNodeFactory.instance.arrayNode();
+        RemedyMessages.toProto(remedy).forEach(step -> steps.add(ProtoJson.tree(step)));
+        return steps;
     }
 }

@@ -15,7 +15,8 @@ final class PageFiles {
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
     private static final List<String> MODULES = List.of(
-            "command-line",
+            "controls",
+            "remedy",
             "page",
             "live",
             "format",

@@ -2,17 +2,19 @@ package io.drover.api.notify;
 
 import io.drover.model.NodeId;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultTitles;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Summaries;
+import io.drover.platform.messages.RemedyText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,12 +72,16 @@ public record Notification(String cluster, NodeId sender, Instant at, List<Fault
                 ? FaultTitles.severity(group.lead())
                 : FaultTitles.severity(group.isCritical());
         lines.add(severity.toUpperCase(Locale.ROOT) + ": " + FaultTitles.of(group));
-        group.all().map(FaultTitles::details).forEach(lines::addAll);
-        String toDo = FaultCatalog.toDo(group.lead());
-        if (!toDo.isEmpty()) {
-            lines.add("to do: " + toDo);
-        }
+        group.all().forEach(fault -> {
+            lines.addAll(FaultTitles.details(fault));
+            toDo(group.besidesLead(fault)).ifPresent(line -> lines.add("  " + line));
+        });
+        toDo(group.lead().toDo()).ifPresent(lines::add);
         return lines;
+    }
+
+    private static Optional<String> toDo(Remedy remedy) {
+        return remedy.isEmpty() ? Optional.empty() : Optional.of("to do: " + RemedyText.of(remedy));
     }
 
     private static List<String> end(FaultGroup group) {

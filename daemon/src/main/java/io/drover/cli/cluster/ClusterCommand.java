@@ -11,8 +11,9 @@ import io.drover.cli.setup.NewHost;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.config.ConfigFile;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultRemedies;
 import io.drover.model.text.NameMatch;
+import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.JoinRequest;
@@ -80,7 +81,7 @@ public final class ClusterCommand {
                     && witness == null
                     && status.getNodesCount() < 2
                     && !status.getQuorum().getUnneeded()) {
-                program().warn(FaultCatalog.NO_WITNESS);
+                program().warn(RemedyText.of(FaultRemedies.NO_WITNESS));
             }
             for (String other : others()) {
                 String name = other.matches("[0-9.]+") ? other : other.replaceFirst("\\..*", "");

@@ -8,8 +8,9 @@ import io.drover.cli.local.ClusterPoller;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultRemedies;
 import io.drover.platform.files.PrivateFiles;
+import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.ReplaceAuthorityRequest;
 import io.drover.proto.v1.ReplaceAuthorityResponse;
 import io.drover.tls.CertifiedKey;
@@ -208,7 +209,8 @@ final class ReplaceCaCommand extends WriteCommand {
                 .distinct()
                 .forEach(lines::add);
         done.getAbsentNodesList()
-                .forEach(node -> lines.add("to do when " + node + " is back: " + FaultCatalog.rejoin(node)));
+                .forEach(node ->
+                        lines.add("to do when " + node + " is back: " + RemedyText.of(FaultRemedies.rejoin(node))));
         lines.add("to do if browsers trust the old CA: replace it with tls/ca.pem");
         return lines;
     }

@@ -7,7 +7,8 @@ import io.drover.cli.output.Quantities;
 import io.drover.cli.output.RecoveryView;
 import io.drover.cli.output.StateLabels;
 import io.drover.cli.shell.ExitCode;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultRemedies;
+import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClearQuarantineRequest;
 import io.drover.proto.v1.ClearQuarantineResponse;
@@ -173,7 +174,9 @@ final class FencingCommands {
                         node.getVmsList().stream().filter(manual::contains).toList())
                 + (RecoveryView.byHost(status.getVmsList()).getOrDefault(node.getName(), List.of()).stream()
                                 .anyMatch(RecoveryView::isPossible)
-                        ? "\n  - afterwards, you can " + FaultCatalog.failOverReplicas(node.getName())
+                        ? "\n  - "
+                                + RemedyText.of(FaultRemedies.failOver(
+                                        "afterwards, you can recover its VMs from their replicas", node.getName()))
                         : "");
     }
 

@@ -165,13 +165,22 @@ public final class NodeCommand {
         protected ExitCode run(ClusterClient client) {
             ResumeNodeRequest.Builder request =
                     ResumeNodeRequest.newBuilder().setNode(name).setFailback(failback);
-            return carryOut(
+            ExitCode code = carryOut(
                     client,
                     "resume node " + name,
                     ClusterClient.WRITE_TRY,
                     wait,
                     (stub, context) ->
                             stub.resumeNode(request.clone().setContext(context).build()));
+            if (wait && !isDryRun() && code == ExitCode.DONE) {
+                // A failback is offered only once this operation has ended.
+                String remedy =
+                        Lookup.node(Lookup.shown(client, program()), name).getRemedy();
+                if (!remedy.isEmpty()) {
+                    program().warn(remedy);
+                }
+            }
+            return code;
         }
     }
 

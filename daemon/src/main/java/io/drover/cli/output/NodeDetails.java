@@ -34,6 +34,7 @@ public final class NodeDetails {
         details.line(
                 "health", health.text().isEmpty() ? "unknown" : health.colour().paint(health.text(), colours));
         details.line("message", node.getMessage());
+        details.line("to do", node.getRemedy());
         details.line("heard", node.hasHeardAgo() ? Quantities.age(node.getHeardAgo()) + " ago" : "never");
         Table.Cell lease = StateLabels.lease(node.getLease());
         details.line("lease", lease.colour().paint(lease.text(), colours));

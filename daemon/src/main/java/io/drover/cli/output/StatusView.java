@@ -178,7 +178,10 @@ public final class StatusView {
             default -> "";
         };
         // The message comes last, because it may end with a command.
-        return Stream.of(protection, vm.hasMove() ? vm.getMove().getPercent() + " %" : "", vm.getMessage())
+        return Stream.of(
+                        protection,
+                        vm.hasMove() ? vm.getMove().getPercent() + " %" : "",
+                        OperationView.withRemedy(vm.getMessage(), vm.getRemedy()))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
     }

@@ -43,6 +43,7 @@ public final class VmDetails {
                 StateLabels.protection(StateLabels.care(vm))
                         + (vm.getObstacle().isEmpty() ? "" : ": " + vm.getObstacle()));
         details.line("message", vm.getMessage());
+        details.line("to do", vm.getRemedy());
         details.line("detail", vm.getDetail());
         details.line("node", VmHosts.of(vm).isEmpty() ? "none" : VmHosts.of(vm));
         if (vm.hasFailover()) {

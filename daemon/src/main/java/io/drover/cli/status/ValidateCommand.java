@@ -248,9 +248,11 @@ public final class ValidateCommand extends BaseCommand.Client {
         lines.addAll(ReplicationView.findings(vms));
         lines.addAll(
                 new RecoveryView(now, program().surroundings().zone(), program().colours()).hosts(vms));
-        // A test failover says nothing about roles.
+        // The test of a failover from a share says nothing about roles or replicas.
+        boolean dependsOnReplicas = VmProtection.count(vms, Protection.HIGHLY_AVAILABLE) == 0
+                && vms.stream().anyMatch(VmStatus::hasReplication);
         lines.addAll(RehearsalView.results(
-                status.getQuorum().getUnneeded() ? List.of() : rehearsals,
+                status.getQuorum().getUnneeded() || dependsOnReplicas ? List.of() : rehearsals,
                 program().surroundings().zone(),
                 program().printer().colours()));
         lines.addAll(EstimateView.lines(vms, advice, program().printer().colours()));

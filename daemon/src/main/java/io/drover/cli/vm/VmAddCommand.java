@@ -9,11 +9,12 @@ import io.drover.cli.output.VmDetails;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultRemedies;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
+import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
 import io.drover.proto.v1.DesiredState;
@@ -96,7 +97,7 @@ final class VmAddCommand extends WriteCommand {
 
     private void warnOfWitness(GetStatusResponse cluster) {
         if (isPairWithoutWitness(cluster) && !cluster.getQuorum().getUnneeded()) {
-            program().warn(FaultCatalog.NO_WITNESS);
+            program().warn(RemedyText.of(FaultRemedies.NO_WITNESS));
         }
     }
 

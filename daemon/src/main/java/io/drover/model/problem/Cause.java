@@ -79,6 +79,9 @@ public enum Cause implements Labelled {
     /** The VM was changed in the hypervisor, outside Drover. */
     OUTSIDE_ACT,
 
+    /** No host has the VM. */
+    MISSING,
+
     /** A replica or restored copy has taken the VM's place. */
     CONFLICTING_COPY,
     /** The VM's host has failed. An administrator must bring that host back, or fail the VM over to its replica. */

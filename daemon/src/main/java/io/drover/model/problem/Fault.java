@@ -4,8 +4,10 @@ import io.drover.model.Labelled;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.Severity;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Summaries;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -16,6 +18,7 @@ import java.util.regex.Pattern;
  * @param vms the VMs that it affects besides its subject
  * @param text one sentence, which may change while the fault lasts; only people read it
  * @param isPlanned whether it is a normal part of a rolling update or a planned failover, of which nobody is notified
+ * @param ownToDo what to do, if that is not what its remedy usually stands for
  */
 public record Fault(
         FaultKind kind,
@@ -25,7 +28,8 @@ public record Fault(
         List<VmId> vms,
         FaultRemedy remedy,
         String text,
-        boolean isPlanned) {
+        boolean isPlanned,
+        Optional<Remedy> ownToDo) {
     private static final int LINE_MAX = 500;
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
@@ -37,7 +41,16 @@ public record Fault(
 
     /** Creates a fault with the usual remedy of its kind. */
     public static Fault of(FaultKind kind, Object subject, String text) {
-        return new Fault(kind, subject.toString(), Cause.NONE, List.of(), List.of(), kind.usualRemedy(), text, false);
+        return new Fault(
+                kind,
+                subject.toString(),
+                Cause.NONE,
+                List.of(),
+                List.of(),
+                kind.usualRemedy(),
+                text,
+                false,
+                Optional.empty());
     }
 
     /** Creates a fault from the label of its kind. An unknown label joins the subject, so that such faults stay apart. */
@@ -53,19 +66,30 @@ public record Fault(
     }
 
     public Fault because(Cause cause) {
-        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned);
+        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned, ownToDo);
     }
 
     public Fault affecting(List<NodeId> nodes, List<VmId> vms) {
-        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned);
+        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned, ownToDo);
     }
 
     public Fault withRemedy(FaultRemedy remedy) {
-        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned);
+        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned, Optional.empty());
+    }
+
+    /** Says what to do in this case. An empty remedy changes nothing. */
+    public Fault withToDo(Remedy toDo) {
+        return toDo.isEmpty() || toDo.equals(toDo())
+                ? this
+                : new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned, Optional.of(toDo));
+    }
+
+    public Remedy toDo() {
+        return ownToDo.orElseGet(() -> FaultRemedies.usual(this));
     }
 
     public Fault planned(boolean isPlanned) {
-        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned);
+        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned, ownToDo);
     }
 
     /** Returns the severity that the status, the web UI, events and notifications all show. */

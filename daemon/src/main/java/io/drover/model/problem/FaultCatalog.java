@@ -9,6 +9,9 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.node.VoterPath;
 import io.drover.model.operation.Operation;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.settings.ForcedQuorum;
@@ -31,31 +34,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes each problem of a status from its facts, and words it and its remedy. Any sentence here may be reworded. Clients
+ * Makes each problem of a status from its facts, and words it. Any sentence here may be reworded. Clients
  * up to release 0.3.0 would then no longer know the kind of that problem. Pure.
  */
 public final class FaultCatalog {
-    /** Advice, which the commands also give before a cluster of two is relied on. */
-    public static final String NO_WITNESS =
-            "two hosts cannot tell a dead host from a broken cable: if one fails, the other may"
-                    + " pause its own highly available VMs and start none. Add a witness on any third machine:"
-                    + " drover node token NAME";
-
-    /** The same advice for two hosts whose VMs depend on replicas. */
-    public static final String NO_WITNESS_FOR_REPLICAS =
-            "if one of two hosts fails, you must force quorum before you can fail over to replicas. To avoid that,"
-                    + " add a witness on any third machine: drover node token NAME";
-
-    /** The command that makes all roles of Windows clusters monitor only. */
-    public static final String MONITOR_ROLES = "drover vm add --all --protection monitor-only";
-
-    /** What to do about a host on which Hyper-V may start VMs that have failed over to their replicas. */
-    public static final String KEEP_OLD_COPIES_OFF = "disconnect that host from the network before you switch it on,"
-            + " then run there for each such VM: Stop-VM -TurnOff, and Set-VM -AutomaticStartAction Nothing";
-
-    static final String CHECK_STORAGE = "check the file server, and the network between it and the hosts";
-    static final String GRANT_ACCESS = "give the agents' account full control of the share and of its folders";
-
     private FaultCatalog() {}
 
     public static Fault noCoordinator() {
@@ -154,28 +136,26 @@ public final class FaultCatalog {
     }
 
     public static Fault quorumForced(ForcedQuorum forced) {
-        String text = "the quorum is " + forced.reason()
-                + "; start the missing hosts only where they can reach this one, or remove them";
-        return Fault.of(FaultKind.QUORUM_FORCED, "", text).because(Cause.REQUESTED);
+        String text = "the quorum is " + forced.reason();
+        return Fault.of(FaultKind.QUORUM_FORCED, "", text)
+                .because(Cause.REQUESTED)
+                .withToDo(Remedy.of(
+                        "bring each missing host back as its own problem says, or remove it", ActionKind.EVICT_NODE));
     }
 
-    public static Fault replicationFailing(VmId vm, String why, String remedy) {
-        return Fault.of(
-                FaultKind.REPLICATION_FAILING,
-                vm,
-                "the replica of " + vm + " is not kept current: " + why + "; " + remedy);
+    public static Fault replicationFailing(VmId vm, String why, Remedy remedy) {
+        return Fault.of(FaultKind.REPLICATION_FAILING, vm, "the replica of " + vm + " is not kept current: " + why)
+                .withToDo(remedy);
     }
 
-    public static Fault replicationUnknown(VmId vm, String why, String remedy) {
-        return Fault.of(
-                FaultKind.REPLICATION_UNKNOWN,
-                vm,
-                "the replication of " + vm + " cannot be checked: " + why + "; " + remedy);
+    public static Fault replicationUnknown(VmId vm, String why, Remedy remedy) {
+        return Fault.of(FaultKind.REPLICATION_UNKNOWN, vm, "the replication of " + vm + " cannot be checked: " + why)
+                .withToDo(remedy);
     }
 
     public static Fault clusterStopped(Operation stop) {
         String text = "the cluster is stopped by " + stop.actor() + bracketed(stop.reason())
-                + "; its VMs start when the hosts have restarted, or with: drover cluster start";
+                + "; its VMs start when the hosts have restarted";
         return Fault.of(FaultKind.CLUSTER_STOPPED, "", text).because(Cause.REQUESTED);
     }
 
@@ -236,10 +216,7 @@ public final class FaultCatalog {
     }
 
     public static Fault noSpareRoom(String why) {
-        return Fault.of(
-                        FaultKind.NO_SPARE_ROOM,
-                        "",
-                        "the spare room is gone (too little failover capacity): " + why + "; see: drover capacity")
+        return Fault.of(FaultKind.NO_SPARE_ROOM, "", "the spare room is gone (too little failover capacity): " + why)
                 .because(Cause.NO_CAPACITY);
     }
 
@@ -299,8 +276,9 @@ public final class FaultCatalog {
     }
 
     public static Fault vmKept(VmId vm, NodeId host) {
-        String text = "VM " + vm + " waits for its host; to bring it back: drover node resume " + host;
-        return Fault.of(FaultKind.VM_KEPT, vm, text).because(Cause.HOST_OUT_OF_SERVICE);
+        return Fault.of(FaultKind.VM_KEPT, vm, "VM " + vm + " waits for its host")
+                .because(Cause.HOST_OUT_OF_SERVICE)
+                .withToDo(Remedy.of("to bring it back", ActionKind.RESUME_NODE, host));
     }
 
     /** The VM must have a planned failover on record. Nobody is notified. */
@@ -315,9 +293,11 @@ public final class FaultCatalog {
 
     public static Fault vmUnprotected(VmSpec vm) {
         String text = "VM " + vm.id() + " is not protected: "
-                + vm.traits().pin().map(MobilityLimit::text).orElse("") + "; to accept that: drover vm set "
-                + vm.id().argument() + " protection=" + vm.degree().word();
-        return Fault.of(FaultKind.VM_UNPROTECTED, vm.id(), text);
+                + vm.traits().pin().map(MobilityLimit::text).orElse("");
+        return Fault.of(FaultKind.VM_UNPROTECTED, vm.id(), text)
+                .withToDo(Remedy.of(
+                        "to accept that",
+                        Action.setVm(vm.id(), "protection", vm.degree().word())));
     }
 
     public static Fault vmSilent(VmSpec vm, String message, Optional<String> whyNotReset) {
@@ -346,8 +326,11 @@ public final class FaultCatalog {
                 .because(Cause.NO_CAPACITY);
     }
 
-    public static Fault replicaRefuses(VmId vm, String why, String remedy) {
-        return vmUnrecoverable(vm, why + "; " + remedy).because(Cause.NONE).withRemedy(FaultRemedy.NONE);
+    public static Fault replicaRefuses(VmId vm, String why, Remedy remedy) {
+        return vmUnrecoverable(vm, why)
+                .because(Cause.NONE)
+                .withRemedy(FaultRemedy.NONE)
+                .withToDo(remedy);
     }
 
     public static Fault replicaTestFailed(VmId vm, ReplicaRecord.TestResult test) {
@@ -427,9 +410,8 @@ public final class FaultCatalog {
     }
 
     public static Fault maintenanceFailed(NodeId node, String why) {
-        String text = "the update of " + node + " has failed: " + why + "; once the host is fixed: drover node resume "
-                + node;
-        return Fault.of(FaultKind.MAINTENANCE_FAILED, node, text);
+        return Fault.of(FaultKind.MAINTENANCE_FAILED, node, "the update of " + node + " has failed: " + why)
+                .withToDo(Remedy.of("once the host is fixed", ActionKind.RESUME_NODE, node));
     }
 
     public static Fault credentialsExpire(String holder, String role, String serial, Instant at, Instant now) {
@@ -464,157 +446,11 @@ public final class FaultCatalog {
                 + " with " + Summaries.count(run.done().size() - (int) skipped, "host") + " updated"
                 + (skipped == 0 ? "" : ", " + skipped + " already up to date")
                 + (isComplete ? "" : ", " + run.unfinished())
-                + turns.stream().map(turn -> "; " + turn.text()).collect(Collectors.joining())
-                + "; see: drover rolling-update status";
+                + turns.stream().map(turn -> "; " + turn.text()).collect(Collectors.joining());
         return Fault.of(FaultKind.MAINTENANCE_ENDED, second, text)
                 .because(isComplete ? Cause.NONE : Cause.UPDATE_FAILED)
+                .withToDo(Remedy.of("for the report", ActionKind.SHOW_UPDATE))
                 .affecting(run.pending(), List.of());
-    }
-
-    /** Says what helps a host that keeps its VMs although its agent does not answer. */
-    public static String restartAgent(String node) {
-        return "restart the agent; or switch the host off, then: drover node confirm-dead " + node + " --reason TEXT";
-    }
-
-    /** Says how a host gets a CA that was replaced while it was down. */
-    public static String rejoin(String node) {
-        return "run 'drover node token " + node
-                + "' on a working host, and 'drover certs rejoin TOKEN --config FILE' on " + node;
-    }
-
-    /** Says how to recover the replicated VMs of a host that is lost. */
-    public static String failOverReplicas(String node) {
-        return "recover its VMs from their replicas: drover replica failover --node " + node;
-    }
-
-    /** Words a fault's remedy. Returns nothing for a remedy that the fault's own sentence names. */
-    public static String toDo(Fault fault) {
-        String subject = fault.subject();
-        return switch (fault.remedy()) {
-            case BRING_HOSTS_BACK -> bringBack(fault) + "; the last resort is: drover quorum force";
-            case REPAIR_SERVER ->
-                "if the server does not start within a minute, see why in zookeeper/server.log in the data folder of "
-                        + Summaries.names(fault.nodes())
-                        + (fault.nodes().size() > 1 ? "; start any of them that is off" : "");
-            case CHECK_HYPERVISOR -> "fix that cause; the agents keep trying, and join by themselves";
-            case ACCEPT_DATA_LOSS ->
-                "wait a minute for the automatic repair; if no server has the lost changes, continue"
-                        + " without them: drover quorum force";
-            case BRING_VOTER_BACK -> "bring the missing voter back before you take another host down";
-            case ARM -> "when the work is done, resume automatic failover: drover failover resume";
-            case RESTART_AGENT -> restartAgent(subject);
-            case START_HOST -> "start the host and its agent; it rejoins by itself";
-            case REJOIN_HOST ->
-                "start the host and its agent; it has missed the replacement of the CA, so " + rejoin(fault.host());
-            case FAIL_OVER_REPLICAS ->
-                "its replicated VMs do not fail over by themselves. Either start the host and its agent, which loses"
-                        + " no data, or keep it off and "
-                        + failOverReplicas(fault.host());
-            case REPAIR_OR_FAIL_OVER ->
-                "repair its storage or its host, which loses no data, or fail it over to its replica: drover replica"
-                        + " failover " + argument(subject);
-            case FORCE_QUORUM_FOR_REPLICAS ->
-                "check " + Summaries.names(fault.nodes())
-                        + ". If it has failed, its VMs do not restart by themselves: either start it, which"
-                        + " loses no data, or keep it off, run 'drover quorum force' here, and"
-                        + " " + failOverReplicas(Summaries.names(fault.nodes()));
-            case KEEP_OLD_COPIES_OFF ->
-                "Hyper-V may start the old copies of VMs that have failed over, so " + KEEP_OLD_COPIES_OFF;
-            case CHECK_HOST ->
-                "check its network and its agent; if you know that it is off: drover node confirm-dead " + subject
-                        + " --reason TEXT";
-            case CLEAR_QUARANTINE -> "find out why it failed so often, then: drover node clear-quarantine " + subject;
-            case DRAIN_AGAIN ->
-                "see what keeps its VMs there, and decide about them with --immovable: drover node drain " + subject
-                        + " --dry-run";
-            case SEE_EVENTS -> "see what happened there: drover events --node " + subject;
-            case CHECK_STORAGE -> CHECK_STORAGE;
-            case GRANT_ACCESS -> GRANT_ACCESS;
-            case CHECK_NETWORK -> "check the cables, the switch and the firewalls between them";
-            case CHECK_DEVICE -> "check the device's address and password in the agents' configuration";
-            case CHECK_WINDOWS_NODE ->
-                "start the host if it is off; otherwise see in its System event log why its cluster service has"
-                        + " stopped, and run there: Start-ClusterNode";
-            case CLEAR_WINDOWS_QUARANTINE ->
-                "see in its System event log why it has left its cluster so often, fix that, and run there:"
-                        + " Start-ClusterNode -ClearQuarantine";
-            case RECONNECT_WINDOWS_NODE ->
-                "check its cluster networks and its cluster service; unless it is back within a few minutes, Windows"
-                        + " restarts its roles elsewhere";
-            case FREE_ROLE -> "remove what keeps the role there, then: drover node drain " + subject;
-            case START_ROLE ->
-                "see the role's critical events in Failover Cluster Manager, fix the cause, and start the role there";
-            case CHECK_VOLUME ->
-                "check the storage and the paths to it; to see each node's access: Get-ClusterSharedVolumeState";
-            case CHECK_POOL -> "find what is not healthy, and replace failed disks: Get-VirtualDisk; Get-PhysicalDisk";
-            case AWAIT_REPAIR ->
-                "keep all nodes up and resumed until the repair has ended; if it does not advance: Get-StorageJob;"
-                        + " Get-PhysicalDisk";
-            case END_STORAGE_MAINTENANCE ->
-                "if nobody works on them: Get-StorageFaultDomain -Type StorageScaleUnit | Disable-StorageMaintenanceMode";
-            case CHECK_WINDOWS_WITNESS ->
-                "check that the nodes reach its share, disk or cloud account, and bring it online:"
-                        + " (Get-ClusterQuorum).QuorumResource | Start-ClusterResource";
-            case ADD_WINDOWS_WITNESS -> "add a file share, disk or cloud witness: Set-ClusterQuorum";
-            case START_WINDOWS_NODES ->
-                "start the missing nodes where they can reach the others, each with: Start-ClusterNode -PreventQuorum";
-            case FREE_VOLUME_SPACE -> "delete old checkpoints, move disks to another volume, or extend it";
-            case CHECK_WINDOWS_NETWORK ->
-                "check the cables, switches and adapters of the interfaces that are not up: Get-ClusterNetworkInterface";
-            case CHECK_SIGNAL ->
-                "fix that cause; if Drover misreads a sound cluster, add the signal to the setting health.ignoredSignals";
-            case RESUME_MAINTENANCE ->
-                "to continue: drover rolling-update resume; to end the rolling update: drover rolling-update cancel";
-            case RENEW_CREDENTIALS ->
-                "if they are still needed, install new ones from 'drover certs issue' or your PKI;"
-                        + " then: drover certs revoke SERIAL";
-            case CHECK_TARGET ->
-                "repair its server, or correct the target's settings; Drover tries again every five minutes";
-            case TEST_REPLICA ->
-                "fix what its events name, and test it again: drover replica test " + argument(subject);
-            case UPDATE_HOST ->
-                fault.cause() == Cause.UPDATE_FAILED
-                        ? "fix the host or remove the patch; to allow rolling updates again: drover rolling-update"
-                                + " dismiss "
-                                + fault.subject()
-                        : "fix the cause, then: drover rolling-update start; or accept it: drover rolling-update dismiss";
-            case CHOOSE_COPY ->
-                "turn off the copy that you do not want, then name the host of the other: drover vm keep "
-                        + argument(subject) + " --on NODE";
-            case MEND_RULE -> "free some capacity, or change the rule";
-            case EXPLAIN_VM -> "see what it waits for: drover vm explain " + argument(subject);
-            case CHECK_DISKS ->
-                "check that its storage is reachable and has free space; turning it off loses its unsaved data";
-            case SEE_CONSOLE -> "look at its console";
-            case VALIDATE -> "see where each VM would go: drover validate";
-            case NONE,
-                    RESTORE,
-                    START_CLUSTER,
-                    SET_CLOCK,
-                    UPGRADE,
-                    CONFIRM_DEAD,
-                    CLEAR_FAULTS,
-                    RESUME_NODE,
-                    LOWER_CARE,
-                    SEE_CAPACITY -> "";
-        };
-    }
-
-    private static String bringBack(Fault fault) {
-        if (fault.cause() != Cause.NO_ZOOKEEPER || fault.nodes().isEmpty()) {
-            return "bring the missing hosts back";
-        }
-        return "start " + Summaries.names(fault.nodes())
-                + " first; if a host is already up, check its agent, its network and zookeeper/server.log in its data"
-                + " folder";
-    }
-
-    private static String argument(String vm) {
-        try {
-            return new VmId(vm).argument();
-        } catch (IllegalArgumentException noName) {
-            return "VM";
-        }
     }
 
     private static String bracketed(String reason) {

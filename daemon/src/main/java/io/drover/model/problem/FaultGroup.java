@@ -1,6 +1,7 @@
 package io.drover.model.problem;
 
 import io.drover.model.VmId;
+import io.drover.model.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -132,6 +133,11 @@ public record FaultGroup(Fault lead, List<Fault> others) {
 
     public boolean isCritical() {
         return all().anyMatch(Fault::isCritical);
+    }
+
+    /** Returns what to do about one of its problems, if that is particular to it. */
+    public Remedy besidesLead(Fault fault) {
+        return fault.ownToDo().filter(own -> !own.equals(lead.toDo())).orElse(Remedy.NONE);
     }
 
     /** Returns how many of its VMs stay down until an administrator decides about their replicas. */

@@ -42,6 +42,10 @@ public record Obstacle(
         return wording.remedy();
     }
 
+    public Obstacle withRemedy(Remedy remedy) {
+        return new Obstacle(kind, vm, host, cause, parts, new Wording(wording.why, wording.general, remedy));
+    }
+
     /** Returns a copy that lies at this host. */
     public Obstacle at(NodeId node) {
         return new Obstacle(kind, vm, Optional.of(node), cause, parts, wording);

@@ -180,8 +180,8 @@ public final class Obstacles {
                         + " cannot read its TPM's guardians, its devices or its disks' parents";
         };
         Remedy remedy = switch (doubt.kind()) {
-            case SHARE -> Remedy.of(FaultCatalog.CHECK_STORAGE);
-            case ACCESS -> Remedy.of(FaultCatalog.GRANT_ACCESS);
+            case SHARE -> Remedy.of(FaultRemedies.CHECK_STORAGE);
+            case ACCESS -> Remedy.of(FaultRemedies.GRANT_ACCESS);
             case KEYS, NEEDS -> Remedy.of("see what fails, on " + host, ActionKind.SMOKE_TEST);
         };
         return of(ObstacleKind.NOT_KNOWN, doubt.subject(), why, remedy).at(host);
@@ -550,18 +550,12 @@ public final class Obstacles {
                         ObstacleKind.CONFLICTING_COPY,
                         "",
                         "it has a conflicting copy on " + Summaries.names(vm.conflictingHosts()),
-                        chooseCopy(vm))
+                        FaultRemedies.chooseCopy(
+                                vm.id(),
+                                Stream.concat(vm.phase().node().stream(), vm.conflictingHosts().stream())
+                                        .distinct()
+                                        .toList()))
                 .holding(vm.id());
-    }
-
-    /** The cluster keeps a copy only while the others are off. */
-    static Remedy chooseCopy(VmRecord vm) {
-        return Stream.concat(vm.phase().node().stream(), vm.conflictingHosts().stream())
-                .distinct()
-                .map(host -> Remedy.later(
-                        "to keep the copy on " + host,
-                        Action.of(ActionKind.KEEP_VM, vm.id()).with(ActionOption.ON, host)))
-                .reduce(Remedy.of("turn off the copy that you do not want"), Remedy::and);
     }
 
     public static Obstacle restartsUsedUp(VmId vm) {

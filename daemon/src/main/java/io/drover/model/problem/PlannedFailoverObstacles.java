@@ -71,8 +71,8 @@ public final class PlannedFailoverObstacles {
                 Remedy.of(ActionKind.SHOW_VM, vm));
     }
 
-    public static Obstacle finding(ReplicationFindingKind kind, String text, String remedy) {
-        return of(kind.label(), text, Remedy.of(remedy));
+    public static Obstacle finding(ReplicationFindingKind kind, String text, Remedy remedy) {
+        return of(kind.label(), text, remedy);
     }
 
     /** Says why the replica's host does not take the VM. */

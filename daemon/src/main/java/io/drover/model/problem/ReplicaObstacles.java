@@ -172,14 +172,16 @@ public final class ReplicaObstacles {
 
     public static Obstacle hostNotConfirmedOff(NodeId host) {
         return notOff(
-                host, "its host " + host + " is not confirmed to be off", confirmDead("switch it off, then", host));
+                host,
+                "its host " + host + " is not confirmed to be off",
+                FaultRemedies.confirmDead("switch it off, then", host));
     }
 
     public static Obstacle hostIsPoweredOnSoon(NodeId host) {
         return notOff(
                 host,
                 "Drover is about to power " + host + " on again",
-                confirmDead("wait for the host, or keep it off", host));
+                FaultRemedies.confirmDead("wait for the host, or keep it off", host));
     }
 
     public static Obstacle hostUnknown(VmSpec vm, NodeId replicaHost) {
@@ -231,10 +233,5 @@ public final class ReplicaObstacles {
 
     private static Obstacle notOff(NodeId host, String why, Remedy remedy) {
         return Obstacles.of(ObstacleKind.NOT_CONFIRMED_OFF, "", why, remedy).at(host);
-    }
-
-    /** The cluster takes no such word while the host shows signs of life. */
-    public static Remedy confirmDead(String text, Object host) {
-        return Remedy.later(text, Action.of(ActionKind.CONFIRM_DEAD, host));
     }
 }

@@ -32,6 +32,10 @@ public record RequestError(ErrorKind kind, RefusalCode code, String what, String
                 Stream.concat(Stream.of(best), Stream.of(others)).toList());
     }
 
+    public RequestError withRemedies(List<Remedy> remedies) {
+        return new RequestError(kind, code, what, why, remedies);
+    }
+
     public RequestError coded(RefusalCode code) {
         return new RequestError(kind, code, what, why, remedies);
     }

@@ -37,6 +37,11 @@ public record Action(
         return of(ActionKind.REPEAT).with(option, value);
     }
 
+    /** Brings the VMs back that had to leave a host. */
+    public static Action failBack(Object host) {
+        return of(ActionKind.RESUME_NODE, host).with(ActionOption.FAILBACK, "immediate");
+    }
+
     public static Action setVm(Object vm, String setting, Object value) {
         return of(ActionKind.SET_VM, vm).setting(setting, value);
     }

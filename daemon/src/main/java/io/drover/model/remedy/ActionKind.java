@@ -58,6 +58,9 @@ public enum ActionKind implements Labelled {
     /** List the racks. */
     LIST_RACKS,
 
+    /** Get the scripts that reverse the replication of the VMs that have failed over to a node. */
+    SHOW_REVERSAL,
+
     /** List the VMs that are not in the cluster. */
     DISCOVER_VMS,
 

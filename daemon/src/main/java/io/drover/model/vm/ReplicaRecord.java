@@ -38,12 +38,12 @@ public record ReplicaRecord(
     /** Returns the record from the moment at which the replica is chosen. */
     public ReplicaRecord failingOver() {
         return new ReplicaRecord(
-                StartAction.UNKNOWN,
-                true,
-                Optional.empty(),
-                Optional.empty(),
-                startAction.isImmediate() || startAction == StartAction.UNKNOWN,
-                List.of());
+                StartAction.UNKNOWN, true, Optional.empty(), Optional.empty(), mayStartAtOnce(), List.of());
+    }
+
+    /** Whether Hyper-V may start the present copy as soon as its host boots. */
+    public boolean mayStartAtOnce() {
+        return startAction.isImmediate() || startAction == StartAction.UNKNOWN;
     }
 
     /** Returns the planned failover that has not ended yet. */

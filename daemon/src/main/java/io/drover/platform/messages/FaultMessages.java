@@ -5,7 +5,6 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.LegacyMessages;
 import io.drover.proto.v1.GetStatusResponse;
@@ -27,7 +26,7 @@ public final class FaultMessages {
         status.clearProblems().clearProblemDetails().clearToDo();
         problems.forEach(fault -> status.addProblems(fault.text())
                 .addProblemDetails(toProto(fault))
-                .addToDo(FaultCatalog.toDo(fault)));
+                .addToDo(RemedyText.of(fault.toDo())));
     }
 
     /** Replaces the news of a status. */
@@ -84,6 +83,7 @@ public final class FaultMessages {
                 .addAllVms(names(fault.vms()))
                 .setRemedy(fault.remedy().label())
                 .setPlanned(fault.isPlanned())
+                .addAllRemedySteps(RemedyMessages.toProto(fault.toDo()))
                 .build();
     }
 
@@ -99,6 +99,7 @@ public final class FaultMessages {
                         message.getVmsList().stream().map(VmId::new).toList())
                 .withRemedy(
                         Labelled.find(FaultRemedy.class, message.getRemedy()).orElse(FaultRemedy.NONE))
+                .withToDo(RemedyMessages.fromProto(message.getRemedyStepsList()))
                 .planned(message.getPlanned());
     }
 }

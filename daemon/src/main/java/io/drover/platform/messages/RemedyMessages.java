@@ -25,11 +25,15 @@ public final class RemedyMessages {
 
     /**
      * Returns the steps if they are what the text says, and else the text alone. Release 0.7 writes only the text, and
-     * leaves outdated steps beside it; a newer release may have actions that this one lacks.
+     * leaves outdated steps beside it.
      */
     public static Remedy fromProto(List<RemedyStep> steps, String text) {
-        Remedy typed = new Remedy(steps.stream().map(RemedyMessages::fromProto).toList());
+        Remedy typed = fromProto(steps);
         return RemedyText.of(typed).equals(text) ? typed : Remedy.of(text);
+    }
+
+    public static Remedy fromProto(List<RemedyStep> steps) {
+        return new Remedy(steps.stream().map(RemedyMessages::fromProto).toList());
     }
 
     private static RemedyStep toProto(Remedy.Step step) {
@@ -49,8 +53,13 @@ public final class RemedyMessages {
         return message.build();
     }
 
+    /** An action that only a newer release knows stays, as its command. */
     private static Remedy.Step fromProto(RemedyStep message) {
-        return new Remedy.Step(message.getText(), fromProto(message.getAction()), message.getLater());
+        Optional<Action> action = fromProto(message.getAction());
+        String text = action.isEmpty() && message.hasAction()
+                ? RemedyText.step(message.getText(), message.getAction().getCommand())
+                : message.getText();
+        return new Remedy.Step(text, action, message.getLater());
     }
 
     private static Optional<Action> fromProto(RemedyAction message) {

@@ -23,13 +23,15 @@ public final class RemedyText {
 
     private static String of(Remedy.Step step) {
         return step.action()
-                .map(action -> step.text().isEmpty() ? command(action) : step.text() + joint(action) + command(action))
+                .map(action -> action.kind() == ActionKind.REPEAT
+                        // Options continue the clause.
+                        ? (step.text() + " " + command(action)).strip()
+                        : step(step.text(), command(action)))
                 .orElse(step.text());
     }
 
-    /** Options continue the clause. */
-    private static String joint(Action action) {
-        return action.kind() == ActionKind.REPEAT ? " " : ": ";
+    static String step(String text, String command) {
+        return text.isEmpty() ? command : text + ": " + command;
     }
 
     /** Returns the command for an action; for a repeated request, only the options to add. */
@@ -64,6 +66,7 @@ public final class RemedyText {
             case LIST_VM_SETTINGS -> "vm set --help";
             case LIST_OPERATIONS -> "op list";
             case LIST_RACKS -> "rack list";
+            case SHOW_REVERSAL -> "replica reversal";
             case LIST_RULES -> "rules list";
             case DISCOVER_VMS -> "vm discover";
             case VALIDATE -> "validate";
@@ -94,7 +97,7 @@ public final class RemedyText {
             case FAIL_OVER_VM -> "replica failover " + subject(action, "VM");
             case FAIL_OVER_NODE -> "replica failover --node " + subject(action, "NODE");
             case TEST_REPLICA -> "replica test " + subject(action, "VM");
-            case SMOKE_TEST -> "host smoke-test";
+            case SMOKE_TEST -> "host smoke-test --output-folder FOLDER";
             case CANCEL_OPERATION -> "op cancel " + subject(action, "OPERATION");
             case SET_SETTINGS -> "config set";
             case REMOVE_RULE -> "rules remove " + subject(action, "RULE");
@@ -108,7 +111,7 @@ public final class RemedyText {
             case PAUSE_UPDATE -> "rolling-update pause";
             case RESUME_UPDATE -> "rolling-update resume";
             case CANCEL_UPDATE -> "rolling-update cancel";
-            case ISSUE_CREDENTIALS -> "certs issue";
+            case ISSUE_CREDENTIALS -> "certs issue NAME --role ROLE";
             case REVOKE_CREDENTIALS -> "certs revoke " + subject(action, "SERIAL");
             case TEST_PLANNED_FAILOVER ->
                 "host test-failover " + subject(action, "NODE") + " "
@@ -134,7 +137,8 @@ public final class RemedyText {
             case MEMORY -> " SIZE";
             case TYPE, FAILBACK, IMMOVABLE, STATE, PROTECTION -> " CHOICE";
             case CONFIRMED_OFF -> " --reason TEXT";
-            case WITH_STORAGE, LEAVE_OTHERS, FORCE, OFF, ADOPT -> "";
+            case WITH_STORAGE -> " PATH";
+            case LEAVE_OTHERS, FORCE, OFF, ADOPT -> "";
         };
     }
 }

@@ -1,6 +1,6 @@
 // One button for each action of the web UI. Each names its call, its form, and the role that it needs.
 import { html, nothing } from "./lit-html.js";
-import { PROTECTION_LEVELS, counted, sentence } from "./format.js";
+import { PROTECTION_LEVELS, counted, sentence, windowsRoles } from "./format.js";
 import { listed, namesIn, ofSetting } from "./fields.js";
 import { call, live } from "./live.js";
 import { ask } from "./dialog.js";
@@ -28,7 +28,7 @@ export const may = (role) => ROLES.indexOf(live.snapshot?.role ?? "") >= ROLES.i
  */
 export const button = (role, action) =>
   may(role)
-    ? html`<button aria-label=${action.name ?? `${action.verb} ${action.object}`} title=${action.about ?? nothing} @click=${() => ask(action)}>${action.text ?? action.verb}</button>`
+    ? html`<button type="button" aria-label=${action.name ?? `${action.verb} ${action.object}`} title=${action.about ?? nothing} @click=${() => ask(action)}>${action.text ?? action.verb}</button>`
     : nothing;
 
 /** @type {(request: Request, subject?: string) => {subject?: string, request: object}[]} */
@@ -110,6 +110,12 @@ export const resume = (node) =>
   ]);
 
 /** @param {string} node */
+export const failBack = (node) =>
+  operate("Fail back", "to " + node, "ResumeNode", () => ({ node, failback: "Immediate" }), [], {
+    about: "Migrates the VMs back that had to leave this host.",
+  });
+
+/** @param {string} node */
 export const evacuate = (node) =>
   operate("Evacuate", node, "EvacuateNode", () => ({ node }), [], {
     about: "Migrates as many VMs as the other hosts have capacity for. The host does not enter maintenance mode.",
@@ -130,6 +136,9 @@ export const clearFaults = (node) =>
 
 /** @type {(id: string, title: string) => unknown} */
 export const cancel = (id, title) => operate("Cancel", title.toLowerCase(), "CancelOperation", () => ({ id }));
+
+/** @param {string} vm */
+export const cancelMove = (vm) => operate("Cancel", "the move of " + vm, "CancelVm", () => ({ vm }));
 
 /**
  * Has the agent parse the typed start and end, as the command would. Resolves to {request} or {problem}.
@@ -211,23 +220,18 @@ export function setWindow(stored) {
  * Without a host, it applies to all.
  * @param {string} node
  */
-export const dismissMissedUpdates = (node) =>
+export const dismissUpdate = (node) =>
   operate(
     "Dismiss",
-    node ? "the missed update of " + node : "the missed updates",
+    node ? "the update of " + node : "the missed updates",
     "DismissMissedUpdates",
     () => ({ nodes: node ? [node] : [] }),
     [],
     {
-      about: "Dismiss the warning if you have installed the updates yourself, or if they can wait for the next rolling update.",
+      about:
+        "Dismiss a missed update if you have installed it yourself, or if it can wait. Dismiss a failed one after you have fixed the host or removed the patch: rolling updates can then install that patch on other hosts.",
     },
   );
-
-/** @param {string} node */
-export const dismissFailedUpdate = (node) =>
-  operate("Dismiss", "the failed update of " + node, "DismissMissedUpdates", () => ({ nodes: [node] }), [], {
-    about: "Dismiss it after you have fixed the host or removed the patch. Rolling updates can then install that patch on other hosts.",
-  });
 
 export const resumeMaintenance = () => operate("Resume", "the rolling update", "ResumeMaintenance", () => ({}));
 
@@ -245,8 +249,8 @@ export function migrateRole({ name, node }) {
   });
 }
 
-/** @type {(vms: Named[], targets: string[]) => unknown} */
-export const migrate = (vms, targets) =>
+/** @type {(vms: Named[], targets: string[], chosen?: {target?: string, kind?: string}) => unknown} */
+export const migrate = (vms, targets, chosen = {}) =>
   forEach(
     "operator",
     "Migrate",
@@ -254,11 +258,17 @@ export const migrate = (vms, targets) =>
     "MigrateVm",
     ({ target, kind, folder }, vm) => ({ vm: vm.name, target, kind, ...(folder && { storage: { folder } }) }),
     [
-      { name: "target", label: "Destination", choices: [["", "Best possible host"], ...targets.map((node) => [node, node])] },
+      {
+        name: "target",
+        label: "Destination",
+        choices: [["", "Best possible host"], ...targets.map((node) => [node, node])],
+        value: chosen.target,
+      },
       {
         name: "kind",
         label: "Migration type",
         choices: choices({ Live: "Live migration", Quick: "Quick migration", Restart: "Shut down and restart" }),
+        value: chosen.kind,
       },
       {
         name: "folder",
@@ -283,10 +293,10 @@ export const start = (vms) => forEach("operator", "Start", vms, "StartVm", (form
 /** @param {Named[]} vms */
 export const restart = (vms) => forEach("operator", "Restart", vms, "RestartVm", (form, vm) => ({ vm: vm.name }));
 
-/** @param {Named[]} vms */
-export const stop = (vms) =>
+/** @type {(vms: Named[], isAtOnce?: boolean) => unknown} */
+export const stop = (vms, isAtOnce = false) =>
   forEach("operator", "Stop", vms, "StopVm", ({ turnOff }, vm) => ({ vm: vm.name, turnOff }), [
-    { name: "turnOff", label: "Turn off without shutting down the guest", type: "checkbox" },
+    { name: "turnOff", label: "Turn off without shutting down the guest", type: "checkbox", value: isAtOnce },
   ]);
 
 /** @type {(vm: string, node: string) => unknown} */
@@ -341,6 +351,25 @@ export function monitorRoles(roles) {
     fields: [],
     about: "Drover records the load, uptime and incidents of a monitored role. Windows still starts it, moves it and fails it over.",
     requests: () => others.map(({ name, host }) => ({ subject: name, request: { node: host, spec: { name, care: "Watched" } } })),
+  });
+}
+
+export const monitorAllRoles = () => monitorRoles(live.snapshot ? windowsRoles(live.snapshot.status) : []);
+
+/**
+ * Offers these values for the settings of a VM, or without one, of the cluster.
+ * @type {(vm: string, proposed: Record<string, string>) => unknown}
+ */
+export function setValues(vm, proposed) {
+  const names = Object.keys(proposed);
+  /** @param {Form} form */
+  const request = (form) =>
+    names.every((name) => form[name]) && { ...(vm && { vm }), values: Object.fromEntries(names.map((name) => [name, form[name]])) };
+  const fields = names.map((name) => ({ name, label: name, value: proposed[name] }));
+  const text = "Change " + names.join(" and ");
+  return administer("Change", vm || "the settings", vm ? "SetVm" : "SetConfig", request, fields, {
+    text,
+    name: vm ? `${text}: ${vm}` : text,
   });
 }
 

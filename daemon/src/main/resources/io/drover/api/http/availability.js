@@ -1,6 +1,7 @@
 // Each VM's uptime percentage by month, and its outages.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, duration, hostLink, pager, plain, refusal, section, select, table, time, vmLink, whenLoaded } from "./format.js";
+import { address, badge, duration, hostLink, pager, plain, section, select, table, time, vmLink } from "./format.js";
+import { refusal, whenLoaded } from "./remedy.js";
 import { call, load, redraw } from "./live.js";
 import { csv, save, today } from "./save.js";
 

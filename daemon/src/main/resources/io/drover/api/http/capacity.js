@@ -1,6 +1,7 @@
 // How many hosts may fail, and what the worst failures would do.
 import { html, nothing } from "./lit-html.js";
-import { badge, counted, section, size, some, table, whenLoaded } from "./format.js";
+import { badge, counted, section, size, some, table } from "./format.js";
+import { whenLoaded } from "./remedy.js";
 import { load } from "./live.js";
 import { nodeLosses } from "./windows.js";
 

@@ -1,11 +1,13 @@
 // Asks before a change. The button works only once a dry run of exactly this request has been shown.
 import { html, nothing, render } from "./lit-html.js";
-import { advice, inTermsOf, plain, refusal, sentence, size, table, words } from "./format.js";
+import { plain, sentence, size, table, words } from "./format.js";
+import { refusal, remedy, stepsOr } from "./remedy.js";
 import { field, offers } from "./fields.js";
 import { call } from "./live.js";
 
 /** @import * as api from "./api.js" */
 /** @import {Field, Offers} from "./fields.js" */
+/** @import {Control} from "./remedy.js" */
 /** @import {Answers, Problem} from "./live.js" */
 
 /**
@@ -40,12 +42,23 @@ const REASON = { name: "reason", label: "Reason (recorded in the event history)"
 
 const dialog = /** @type {HTMLDialogElement} */ (document.querySelector("dialog"));
 
-/** @type {(answer: Foresight, action: Action) => unknown} */
-function foreseen({ plan, report, notes = [], effects = [] }, { fields }) {
+// A remedy in a dialog may lead to another view.
+addEventListener("hashchange", () => dialog.close());
+
+/**
+ * The fields that stand for the options of an action.
+ * @type {Record<string, string | undefined>}
+ */
+const FIELDS = { force: "force", immovable: "immovable", leave_others: "leaveOthers", type: "kind", adopt: "takeOver", protection: "care" };
+/** @type {Record<string, string | undefined>} */
+const CHOICES = { "shut-down": "ShutDown", "monitor-only": "Watched", "migration-only": "Moved" };
+
+/** @type {(answer: Foresight, own: Control) => unknown} */
+function foreseen({ plan, report, notes = [], effects = [] }, own) {
   const obstacles = [
-    ...(plan?.blocked ?? []).map((each) => [each.vm, each.reason, each.remedy]),
-    ...(report?.objections ?? []).map((each) => [each.vm, `${words(each.severity)}: ${each.text}`, each.remedy]),
-  ].map(([vm, why, remedy]) => [vm, plain(why), inTermsOf(fields, advice(remedy))]);
+    ...(plan?.blocked ?? []).map((each) => [each.vm, plain(each.reason), remedy(stepsOr(each.obstacle?.remedySteps, each.remedy), own)]),
+    ...(report?.objections ?? []).map((each) => [each.vm, `${words(each.severity)}: ${plain(each.text)}`, each.remedy]),
+  ];
   const moves = plan?.moves ?? [];
   return [
     obstacles.length
@@ -80,11 +93,11 @@ function inShort({ answer = {}, problem, isDone }) {
   return [...moves, ...doubts, ...(answer.effects ?? []), ...(answer.notes ?? [])].join("; ") || "No problems found.";
 }
 
-/** @type {(changes: Change[], present: (answer: Foresight | undefined) => unknown) => unknown} */
-function preview(changes, present) {
+/** @type {(changes: Change[], present: (answer: Foresight | undefined) => unknown, own: Control) => unknown} */
+function preview(changes, present, own) {
   const known = changes.filter((change) => change.answer || change.problem);
   const waiting = known.length < changes.length ? html`<p class="muted">Checking…</p>` : nothing;
-  if (changes.length === 1) return known.length ? (known[0].problem ? refusal(known[0].problem) : present(known[0].answer)) : waiting;
+  if (changes.length === 1) return known.length ? (known[0].problem ? refusal(known[0].problem, own) : present(known[0].answer)) : waiting;
   return [
     table(
       "Each VM",
@@ -101,7 +114,7 @@ function preview(changes, present) {
  */
 export function ask(action) {
   const { verb, object, method, requests, fields, about, prepare, isManual, proposal } = action;
-  const { hint = "Fill in the form.", present = (answer) => foreseen(answer, action), outcomes = () => [true] } = action;
+  const { hint = "Fill in the form.", present = (answer) => foreseen(answer, asFields), outcomes = () => [true] } = action;
   const holder = document.createElement("div");
   /** @type {Change[]} */
   let changes = [];
@@ -140,6 +153,29 @@ export function ask(action) {
     changes = [];
     isBusy = false;
     draw();
+  }
+
+  /**
+   * To repeat the request with an option is to change a field of this form.
+   * @type {Control}
+   */
+  function asFields({ kind, options }) {
+    const [[option, value] = [], ...more] = Object.entries(options);
+    const meant = fields.find(({ name }) => name === FIELDS[option ?? ""]);
+    if (kind !== "repeat" || !meant || more.length) return nothing;
+    /** @type {(text: string, change: Partial<HTMLInputElement>) => unknown} */
+    const offer = (text, change) => html`<button type="button" @click=${() => fill(meant.name, change)}>${text}</button> `;
+    if (!meant.choices) return offer(meant.label, { checked: true });
+    const choices = meant.choices.filter(([key]) => (value ? key === (CHOICES[value] ?? sentence(value)) : key));
+    return choices.map(([key, text]) => offer(text, { value: key }));
+  }
+
+  /** @type {(name: string, change: Partial<HTMLInputElement>) => void} */
+  function fill(name, change) {
+    inputs()
+      .filter((input) => input.name === name)
+      .forEach((input) => Object.assign(input, change));
+    edited();
   }
 
   /** @param {Change} change */
@@ -198,7 +234,7 @@ export function ask(action) {
       html`
         <section class="preview" aria-live="polite" aria-labelledby="preview" tabindex="0">
           <h3 id="preview">Preview</h3>
-          ${changes.length ? preview(changes, present) : html`<p class="muted">${hint}</p>`}
+          ${changes.length ? preview(changes, present, asFields) : html`<p class="muted">${hint}</p>`}
         </section>`,
     ];
     render(
@@ -219,7 +255,7 @@ export function ask(action) {
 
   draw();
   dialog.replaceChildren(holder);
-  dialog.showModal();
+  if (!dialog.open) dialog.showModal();
   edited();
   offers(fields).then((names) => {
     offered = names;

@@ -1,20 +1,7 @@
 // Every VM that the hosts have, clustered or not.
 import { html, nothing } from "./lit-html.js";
-import {
-  PROTECTION_LEVELS,
-  badge,
-  byName,
-  counted,
-  filter,
-  pager,
-  plain,
-  size,
-  table,
-  total,
-  vmLink,
-  whenLoaded,
-  windowsRoles,
-} from "./format.js";
+import { PROTECTION_LEVELS, badge, byName, counted, filter, pager, plain, size, table, total, vmLink, windowsRoles } from "./format.js";
+import { whenLoaded } from "./remedy.js";
 import { load } from "./live.js";
 import { choice } from "./choosing.js";
 import * as actions from "./actions.js";

@@ -1,6 +1,7 @@
 // The buttons and the dialog that confirm a host's power-off, evict it or replace it.
 import { html, nothing, render } from "./lit-html.js";
-import { block, refusal, sentence, table, withCommand } from "./format.js";
+import { block, plain, sentence, table } from "./format.js";
+import { refusal } from "./remedy.js";
 import { field } from "./fields.js";
 import { may } from "./actions.js";
 import { planConfirmation, planEviction, planReplacement, send } from "./eviction-plan.js";
@@ -18,7 +19,7 @@ const dialog = /** @type {HTMLDialogElement} */ (document.querySelector("dialog"
 
 /** @param {Host} host */
 function remainingVms({ name, remainingVms, heardAgo, witness }) {
-  const rows = remainingVms.map((vm) => [vm.name, html`<span>${withCommand(sentence(vm.note))}</span>`]);
+  const rows = remainingVms.map((vm) => [vm.name, html`<span>${plain(sentence(vm.note))}</span>`]);
   return [
     rows.length ? html`<h3>Still registered on ${name}</h3> ${table("Remaining VMs", ["VM", "Note"], rows)}` : nothing,
     heardAgo === undefined && !witness
@@ -105,7 +106,7 @@ function openDialog(host, { verb, title, hasSuccessor, planner, next }) {
   /** @param {Plan} plan */
   const progress = ({ steps, notes }) => html`
     <ol>${steps.map(({ text }, index) => html`<li>${text}${index < stepsDone ? html`: <b>done</b>` : nothing}</li>`)}</ol>
-    ${notes.map((note) => html`<p>${withCommand(note)}</p>`)}
+    ${notes.map((note) => html`<p>${plain(note)}</p>`)}
     ${failure && (isBusy ? html`<p class="muted">Waiting, because ${failure.why}.</p>` : refusal(failure))}`;
 
   function draw() {
@@ -141,7 +142,7 @@ function openDialog(host, { verb, title, hasSuccessor, planner, next }) {
   });
   draw();
   dialog.replaceChildren(form);
-  dialog.showModal();
+  if (!dialog.open) dialog.showModal();
   preview();
 }
 
@@ -151,23 +152,26 @@ export const isLost = ({ state }) => ["Down", "Isolated"].includes(state);
 /** @type {(name: string) => Task} */
 const confirmation = (name) => ({ verb: "Confirm power-off", title: `Confirm power-off of ${name}`, planner: planConfirmation });
 
+/** @type {(host: Host, task: Task) => unknown} */
+const button = (host, task) =>
+  html`<button type="button" aria-label=${task.title} @click=${() => openDialog(host, task)}>${task.verb}</button>`;
+
 /**
- * Replaces the open dialog with the confirmation, and calls `next` once that is recorded.
- * @type {(name: string, next: () => void) => void}
+ * Calls `next` once the confirmation is recorded.
+ * @type {(name: string, next?: () => void) => unknown}
  */
-export function confirmPowerOff(name, next) {
-  dialog.close();
-  openDialog({ name, state: "Down", witness: false, vms: [], remainingVms: [] }, { ...confirmation(name), next });
-}
+export const confirmPowerOffButton = (name, next) =>
+  may("administrator")
+    ? button({ name, state: "Down", witness: false, vms: [], remainingVms: [] }, { ...confirmation(name), next })
+    : nothing;
 
 /** @param {Host} host */
 export function evictionButtons(host) {
   if (!may("administrator")) return nothing;
-  /** @param {Task} task */
-  const button = (task) => html`<button aria-label=${task.title} @click=${() => openDialog(host, task)}>${task.verb}</button>`;
+
   return [
-    isLost(host) && host.vms.length ? button(confirmation(host.name)) : nothing,
-    isLost(host) ? button({ verb: "Replace", title: `Replace ${host.name}`, planner: planReplacement, hasSuccessor: true }) : nothing,
-    button({ verb: "Evict", title: `Evict ${host.name}`, planner: planEviction }),
+    isLost(host) && host.vms.length ? button(host, confirmation(host.name)) : nothing,
+    isLost(host) ? button(host, { verb: "Replace", title: `Replace ${host.name}`, planner: planReplacement, hasSuccessor: true }) : nothing,
+    button(host, { verb: "Evict", title: `Evict ${host.name}`, planner: planEviction }),
   ];
 }

@@ -1,10 +1,8 @@
 // The small parts that all views share.
 import { html, nothing } from "./lit-html.js";
-import { withoutCommandLine } from "./command-line.js";
 
 /** @import * as api from "./api.js" */
-/** @import {Field} from "./fields.js" */
-/** @import {Counts, Problem, Result} from "./live.js" */
+/** @import {Counts} from "./live.js" */
 /** @typedef {{view: string} & Record<string, string | number | undefined>} Destination a place, without its empty parameters */
 /** @typedef {string | {label: string, title: unknown, order?: string}} Head */
 /** @typedef {ReturnType<typeof windowsRoles>[number]} Role */
@@ -32,11 +30,9 @@ export const words = (word = "") => word.replace(/([a-z])([A-Z])/g, "$1 $2").toL
 /** @param {string} text */
 export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Rewords a message from the cluster: its UTC times are in the browser's time zone, and it has no command-line options. */
+/** Shows the UTC times in a message from the cluster in the browser's time zone. */
 export const plain = (text = "") =>
-  withoutCommandLine(text).replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+Z/g, (at) =>
-    Number.isNaN(Date.parse(at)) ? at : localTime(new Date(at)),
-  );
+  text.replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+Z/g, (at) => (Number.isNaN(Date.parse(at)) ? at : localTime(new Date(at))));
 
 /** @param {Counts} counts */
 export const total = (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
@@ -84,15 +80,6 @@ const WAITS = { decision_needed: "DecisionNeeded", host_out_of_service: "Waiting
 export function stateOf({ state, desired, cause }) {
   const isWaiting = state === "Off" && desired === "Running";
   return isWaiting || cause === "decision_needed" ? (WAITS[cause] ?? "StartPending") : state;
-}
-
-/**
- * Returns a VM's message. For a host that is down, the page has buttons in place of the message's commands.
- * @param {api.VmStatus} vm
- */
-export function noteOf({ state, cause, message }) {
-  if (cause === "decision_needed") return "start its host, or fail over to its replica";
-  return state === "Unmonitored" && cause === "host_down" ? "its host is down, but it may still run there" : plain(message);
 }
 
 /**
@@ -199,58 +186,13 @@ export const section = (id, heading, buttons, content) => html`
   </section>`;
 
 /**
- * Sets the command at the end of an advice apart.
- * @param {string} text
- */
-export function withCommand(text) {
-  const [, before, command, after] = plain(text).match(/^(.*): (drover [^;,]*)(.*)$/s) ?? [];
-  return command ? html`${before}: <code>${command}</code>${after}` : plain(text);
-}
-
-/**
  * Draws commands that have to be run elsewhere. One click selects them all.
  * @param {string} commands
  */
 export const block = (commands) => html`<pre class="script">${commands}</pre>`;
 
-/**
- * A remedy that is only a command shows something, which the page does too.
- * @param {string} remedy
- */
-export const advice = (remedy) => (remedy.startsWith("drover ") ? "" : remedy);
-
-/**
- * Names a command's option, and the word after it if that is one of its choices, as a dialog's fields do.
- * @type {(fields: Field[], option: string, value: string) => string | undefined}
- */
-function asField(fields, option, value) {
-  /** @param {string} name */
-  const dashed = (name) => words(name).replaceAll(" ", "-");
-  const field = fields.find(({ name }) => dashed(name) === option);
-  if (!field) return undefined;
-  const choice = field.choices?.find(([name]) => name && dashed(name) === value.trim());
-  return choice ? `“${field.label}” set to “${choice[1]}”` : `the option “${field.label}”${value}`;
-}
-
-/**
- * Words an advice for a dialog.
- * @type {(fields: Field[], remedy: string) => unknown}
- */
-export const inTermsOf = (fields, remedy) => withCommand(withoutCommandLine(remedy, (option, value) => asField(fields, option, value)));
-
-/** @param {Problem} problem */
-export const refusal = (problem) => html`
-  <div class="refusal">
-    <p><strong>${sentence(plain(problem.what))}:</strong> ${plain(problem.why)}</p>
-    ${problem.remedies.filter(advice).map((remedy) => html`<p>${withCommand("To do: " + remedy)}</p>`)}
-  </div>`;
-
-/**
- * Draws the result of a query once it is there.
- * @type {<Answer>(result: Partial<Result<Answer>>, draw: (answer: Answer) => unknown) => unknown}
- */
-export const whenLoaded = ({ answer, problem }, draw) =>
-  answer ? draw(answer) : problem ? refusal(problem) : html`<p class="muted">Loading…</p>`;
+/** @type {(text: string, place: Destination) => unknown} */
+export const link = (text, place) => html`<a class="button" href=${address(place)}>${text}</a>`;
 
 const TYPING_MILLIS = 200;
 /** @type {number | undefined} */

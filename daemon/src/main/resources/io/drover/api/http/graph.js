@@ -1,6 +1,7 @@
 // Graphs of the processors and the memory of a host or VM over the last day, with its moves and failures marked.
 import { html, nothing } from "./lit-html.js";
-import { section, size, whenLoaded } from "./format.js";
+import { section, size } from "./format.js";
+import { whenLoaded } from "./remedy.js";
 import { load } from "./live.js";
 
 /** @import Plot from "./uplot.js" */

@@ -1,21 +1,7 @@
 // One host: its load, its VMs and roles, its checks and storage, what would keep VMs on it, and its events.
 import { html, nothing } from "./lit-html.js";
-import {
-  address,
-  badge,
-  dateAndTime,
-  duration,
-  facts,
-  pager,
-  plain,
-  section,
-  size,
-  table,
-  time,
-  vmLink,
-  whenLoaded,
-  words,
-} from "./format.js";
+import { address, badge, dateAndTime, duration, facts, pager, plain, section, size, table, time, vmLink, words } from "./format.js";
+import { toDo, whenLoaded } from "./remedy.js";
 import { load } from "./live.js";
 import { evictionButtons } from "./eviction.js";
 import { graphs } from "./graph.js";
@@ -136,8 +122,9 @@ export function host(snapshot, place) {
   return html`
     <div class="title">
       <h2>${node.name}</h2> ${states(snapshot, node).map(stateBadge)}
-      <div class="buttons">${node.witness ? nothing : hostButtons(snapshot.status, node, node.vms.length > 0)} ${evictionButtons(node)}</div>
+      <div class="buttons">${node.witness ? nothing : hostButtons(snapshot.status, node, node.vms.length > 0)} ${snapshot.status.health === "NoCoordinator" ? nothing : evictionButtons(node)}</div>
     </div>
+    ${toDo(node.remedySteps)}
     <div class="columns">
       <div class="side">
         ${reversal(node)} ${recovery({ node: node.name }, snapshot.status, node)}

@@ -15,6 +15,7 @@ import {
   windowsRoles,
   words,
 } from "./format.js";
+import { remedy } from "./remedy.js";
 import { recent } from "./operations.js";
 import { nodeMood, windowsCluster } from "./windows.js";
 import * as actions from "./actions.js";
@@ -239,6 +240,7 @@ function card(snapshot, node) {
           : html`
         ${guests(snapshot, node.name, hosted.length ? nothing : html`<p class="empty">${empty}</p>`)}
         ${roleList(hosted, snapshot.status, node.name)} ${unclustered(node)}
+        ${node.state === "Up" && !node.message && node.remedySteps?.length ? html`<p>${remedy(node.remedySteps)}</p>` : nothing}
         <div class="buttons">${hostButtons(snapshot.status, node, snapshot.hosted[node.name] > 0)}</div>`
       }
     </article>`;

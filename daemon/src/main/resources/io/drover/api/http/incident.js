@@ -1,6 +1,7 @@
 // The list of incidents, and the details of one: its first symptom, the fencing, each VM's outage, and the events.
 import { html, nothing } from "./lit-html.js";
-import { address, byName, duration, plain, section, sentence, table, time, vmLink, whenLoaded } from "./format.js";
+import { address, byName, duration, plain, section, sentence, table, time, vmLink } from "./format.js";
+import { whenLoaded } from "./remedy.js";
 import { load } from "./live.js";
 import { eventTable } from "./timeline.js";
 

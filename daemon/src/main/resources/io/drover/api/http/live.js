@@ -36,7 +36,8 @@
 /**
  * A cause of trouble, with all the problems that follow from it.
  * @typedef {{title: string, isCritical: boolean, isPlanned: boolean, kind: string, cause: string, remedy: string, subject: string,
- *   toDo: string, why?: string, nodes: string[], vms: string[], vmCount: number, details: string[], count: number}} Cause
+ *   steps: api.RemedyStep[], why?: string, nodes: string[], vms: string[], vmCount: number, count: number,
+ *   details: {text: string, steps: api.RemedyStep[]}[]}} Cause
  */
 
 /**
@@ -44,7 +45,7 @@
  * @typedef {Record<string, number>} Counts
  * @typedef {{view: string} & Record<string, string>} Place a view and its parameters, as the address names them
  * @typedef {api.ClusterService & api.AccessService} Answers by method
- * @typedef {Pick<api.Problem, "what" | "why" | "remedies"> & {kind?: string, code?: string}} Problem
+ * @typedef {Pick<api.Problem, "what" | "why" | "remedies"> & {kind?: string, code?: string, remedySteps?: api.RemedyStep[]}} Problem
  */
 
 /**

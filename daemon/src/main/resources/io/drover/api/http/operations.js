@@ -1,6 +1,7 @@
 // Operations with their progress and steps.
 import { html, nothing } from "./lit-html.js";
-import { advice, badge, duration, mood, plain, sentence, table, time, total, vmLink, words } from "./format.js";
+import { badge, duration, mood, plain, sentence, table, time, total, vmLink, words } from "./format.js";
+import { stepsOr, toDo } from "./remedy.js";
 import { failoverSummary } from "./failover.js";
 import { maintenance } from "./maintenance.js";
 import * as actions from "./actions.js";
@@ -51,6 +52,12 @@ const loss = ({ attempts, attemptsPutOff = 0, safeUntil, unreplicatedDisks }) =>
     ? html`${safeUntil ? html`writes after ${time(safeUntil)}` : "unknown"}${unreplicatedDisks.map((disk) => `, and ${disk}`)}`
     : "";
 
+/**
+ * The dialog of a drain has all its options.
+ * @type {(operation: api.OperationRecord, action: api.RemedyAction) => unknown}
+ */
+const again = ({ kind, node }, action) => (kind === "Drain" && action.kind === "repeat" ? actions.drain(node, "Drain again") : nothing);
+
 /** @param {api.OperationRecord} operation */
 const steps = (operation) =>
   table(
@@ -68,7 +75,7 @@ const steps = (operation) =>
       ...(isOfReplicas(operation)
         ? [step.target, ...ifLossy(operation, loss(step))]
         : [[step.source, step.target].filter(Boolean).join(" → "), duration(step.blackout), duration(step.duration)]),
-      plain(step.message + (advice(step.remedy) && `. To do: ${step.remedy}`)),
+      html`<div>${plain(step.message)} ${toDo(stepsOr(step.remedySteps, step.remedy), (action) => again(operation, action))}</div>`,
     ]),
   );
 

@@ -1,102 +1,27 @@
 // The cluster's verdict in one sentence, and each cause of trouble in one line with the button that helps.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, counted, plain, sentence, some, time, total, windowsRoles, withCommand } from "./format.js";
+import { badge, counted, link, plain, sentence, some, time, total, windowsRoles } from "./format.js";
+import { controlsOf, remedy, stepsOr, toDo } from "./remedy.js";
 import { openFailover, story } from "./failover.js";
 import { live } from "./live.js";
 import { progress } from "./maintenance.js";
-import { failOverButton } from "./replicas.js";
-import * as actions from "./actions.js";
+import { openHost, openVm } from "./controls.js";
 
 /** @import * as api from "./api.js" */
-/** @import {Destination} from "./format.js" */
 /** @import {Cause, Snapshot} from "./live.js" */
-/** @typedef {Record<string, ((subject: string, cause: Cause) => unknown) | undefined>} Buttons */
-
-/** @type {(text: string, place: Destination) => unknown} */
-const link = (text, place) => html`<a class="button" href=${address(place)}>${text}</a>`;
-/** @param {string} name */
-const openHost = (name) => link(`Open ${name}`, { view: "host", name });
-/** @param {string} name */
-const openVm = (name) => (name ? link(`Open ${name}`, { view: "vm", name }) : link("View VMs", { view: "vms", sort: "-state" }));
 
 /**
- * The buttons for a cause: by its remedy, or else by its kind. Each takes its subject.
- * @type {Buttons}
+ * Links to the pages of what a cause is about, unless its remedy does.
+ * @param {Cause} cause
  */
-const BY_REMEDY = {
-  arm: actions.arm,
-  restore: actions.arm,
-  choose_copy: (vm, { nodes }) => nodes.map((node) => actions.keepCopy(vm, node)),
-  fail_over_replicas: (node) => [openHost(node), failOverButton({ node })],
-  force_quorum_for_replicas: (_, { nodes }) => nodes.map((name) => link("What a failover would lose", { view: "host", name })),
-  repair_or_fail_over: (vm, { nodes: [node] }) => [openVm(vm), failOverButton(vm ? { vms: [vm] } : { node })],
-  clear_quarantine: actions.clearQuarantine,
-  resume_maintenance: () => [actions.resumeMaintenance(), actions.cancelMaintenance()],
-  clear_faults: (node, { vmCount }) => (vmCount ? actions.drain(node) : actions.clearFaults(node)),
-};
-/** @type {Buttons} */
-const BY_KIND = {
-  drain_failed: (node) => [link("Remaining VMs", { view: "host", name: node }), actions.drain(node, "Drain again")],
-  maintenance_failed: (node) => [openHost(node), actions.resume(node)],
-  update_missed: (node, { cause }) => [
-    link("View updates", { view: "operations" }),
-    cause === "update_failed" ? actions.dismissFailedUpdate(node) : actions.dismissMissedUpdates(node),
-  ],
-  windows_cluster_degraded: (part, { nodes }) => nodes.map(openHost),
-  fencing_device: openHost,
-  node_away: openHost,
-  node_down: openHost,
-  node_too_old: openHost,
-  node_unhealthy: openHost,
-  replication_failing: openVm,
-  replication_unknown: openVm,
-  vm_down: openVm,
-  vm_hung: openVm,
-  vm_kept: openVm,
-  vm_paused: openVm,
-  vm_unmonitored: openVm,
-  vm_unprotected: openVm,
-  vm_unsafe: openVm,
-  rule_broken: () => link("View rules", { view: "placement" }),
-  no_spare_room: () => link("View capacity", { view: "capacity" }),
-};
-
-/**
- * What no button can do stays in sight.
- * @type {Record<string, string>}
- */
-const IN_SIGHT = {
-  restart_agent: "Restart its agent, or switch the host off and confirm that it is off.",
-  start_host: "Start the host. It rejoins the cluster automatically.",
-  rejoin_host: "Start the host. It has missed the replacement of the CA, and must rejoin with a token.",
-  fail_over_replicas:
-    "Nothing restarts its replicated VMs automatically. Start the host, which loses no data, or fail its VMs over to their replicas.",
-  force_quorum_for_replicas:
-    "Start the host, which loses no data. Or keep it off, force quorum on the command line, and fail its VMs over.",
-  repair_or_fail_over: "Repair the storage or the host, which loses no data, or fail over to the replica.",
-  keep_old_copies_off: "Disconnect the host before you start it: Hyper-V may start the old copies of VMs that have failed over.",
-  check_host: "Check the host's power, network and agent.",
-  check_disks: "Check that its storage is reachable and has free space. Turning it off loses its unsaved data.",
-  check_windows_node: "Check that the host is on, and that its cluster service is running.",
-  start_role: "Find the cause in Failover Cluster Manager, and start the role there.",
-  check_volume: "Check the storage and the paths to it.",
-  check_pool: "Find the disks that are not healthy, and replace failed ones.",
-  await_repair: "Keep all nodes up and resumed until the repair has ended.",
-  end_storage_maintenance: "If nobody works on the disks, take them out of storage maintenance mode.",
-  check_windows_witness: "Check that the nodes reach its share, disk or cloud account, and bring it online.",
-  add_windows_witness: "Add a file share, disk or cloud witness in Failover Cluster Manager.",
-  start_windows_nodes: "Start the missing nodes where they can reach the others, without a quorum of their own.",
-  free_volume_space: "Delete old checkpoints, move disks to another volume, or extend it.",
-  check_windows_network: "Check the cables, switches and adapters.",
-  check_signal: "Fix the cause. If Drover misreads a sound cluster, ignore the signal in the settings.",
-};
-
-/** @type {(cause: Cause, hasButton: boolean) => unknown} */
-function nextStep({ kind, cause, remedy, toDo, vmCount }, hasButton) {
-  if (kind === "update_missed" && cause === "update_failed")
-    return "Fix the host or remove the patch. No rolling update starts until you dismiss this.";
-  if (remedy === "clear_faults") return vmCount ? "Drain the host and repair it." : "Repair the host, and then clear its faults.";
-  return IN_SIGHT[remedy] ?? (toDo && !hasButton ? withCommand(sentence(toDo)) : "");
+function pagesOf({ kind, remedy: label, subject, nodes, steps }) {
+  if (label === "force_quorum_for_replicas") return nodes.map((name) => link("What a failover would lose", { view: "host", name }));
+  if (steps.some(({ action }) => action && /^(show_node|show_vm|explain_vm)$/.test(action.kind))) return nothing;
+  if (/^(vm|replication)_/.test(kind)) return subject ? openVm(subject) : link("View VMs", { view: "vms", sort: "-state" });
+  if (kind === "drain_failed" && subject) return link("Remaining VMs", { view: "host", name: subject });
+  if (/^(node_.*|maintenance_failed|fencing_device)$/.test(kind)) return subject ? openHost(subject) : nothing;
+  if (kind === "update_missed") return link("View updates", { view: "operations" });
+  return kind === "windows_cluster_degraded" ? nodes.map(openHost) : nothing;
 }
 
 /**
@@ -104,8 +29,8 @@ function nextStep({ kind, cause, remedy, toDo, vmCount }, hasButton) {
  * @type {(cause: Cause, status: api.GetStatusResponse) => string | undefined}
  */
 function reason({ kind, subject, why, details }, { operations }) {
-  if (kind === "update_missed" || kind === "conflicting_copy") return details[0];
-  if (kind === "windows_cluster_degraded" && details.length === 1) return sentence(details[0]);
+  if (kind === "update_missed" || kind === "conflicting_copy") return details[0]?.text;
+  if (kind === "windows_cluster_degraded" && details.length === 1) return sentence(details[0].text);
   const drain = kind === "drain_failed" && operations.find((each) => each.kind === "Drain" && each.node === subject);
   const left = drain && drain.steps.find((step) => step.state === "Failed");
   return left ? `${left.vm} was not migrated: ${left.message}` : why;
@@ -133,15 +58,14 @@ const plannedLine = ({ title }) => html`<li><span>${badge("planned", "busy")} ${
  * @type {(cause: Cause, snapshot: Snapshot, isHeadline: boolean) => unknown}
  */
 function line(cause, snapshot, isHeadline) {
-  const { title, isCritical, kind, remedy, subject, toDo, vms, vmCount, details, count } = cause;
+  const { title, isCritical, subject, steps, vms, vmCount, details, count } = cause;
   const why = reason(cause, snapshot.status);
   const failover = openFailover(snapshot, cause);
-  const buttons = BY_REMEDY[remedy] ?? BY_KIND[kind];
   // A cause leaves a VM out while a host tries to start it, but the failover counts it until it runs.
   const affected = vmCount && vms[0] !== subject ? `Affects ${some(vms, Math.max(vmCount, failover?.down ?? 0))}. ` : "";
   const explanation = [
-    why ? html`<span class="advice">${withCommand(why)}.</span>` : nothing,
-    html`<span class="advice">${affected}${nextStep(cause, Boolean(buttons))}${lastVote(cause, snapshot.status)}</span>`,
+    why ? html`<span class="advice">${plain(why)}.</span>` : nothing,
+    html`<span class="advice">${affected}${lastVote(cause, snapshot.status)}</span>`,
   ];
   return html`
     <li>
@@ -151,11 +75,12 @@ function line(cause, snapshot, isHeadline) {
           ${isBrief() ? nothing : explanation}
         </summary>
         ${isBrief() ? explanation : nothing}
-        ${details.map((text) => html`<p>${withCommand(sentence(plain(text)))}</p>`)}
+        ${details.map((each) => html`<p>${sentence(plain(each.text))}. ${remedy(each.steps)}</p>`)}
         ${count > details.length ? html`<p>And ${count - details.length} more.</p>` : nothing}
-        ${toDo && buttons ? html`<p>${withCommand("To do: " + toDo)}</p>` : nothing}
+        ${isBrief() ? toDo(steps) : nothing}
       </details>
-      <div class="buttons">${failover ? story(failover) : nothing} ${buttons?.(subject, cause)}</div>
+      <div class="buttons">${failover ? story(failover) : nothing} ${pagesOf(cause)} ${isBrief() ? controlsOf(steps) : nothing}</div>
+      ${isBrief() ? nothing : toDo(steps)}
     </li>`;
 }
 
@@ -236,7 +161,7 @@ function figures({ status, nodes, vms, outside, openNodes }) {
 const adviceList = ({ status, problems }) => html`
   <details id="advice" ?open=${!problems && !isBrief()}>
     <summary>Advice (${status.advice.length})</summary>
-    ${status.advice.map((text) => html`<p class="advice">${withCommand(sentence(text))}</p>`)}
+    ${stepsOr(status.adviceSteps, ...status.advice).map((step) => html`<p class="advice">${remedy([step])}</p>`)}
   </details>`;
 
 /** @type {(snapshot: Snapshot, headline?: Cause) => unknown} */
@@ -252,10 +177,12 @@ function problemList(snapshot, headline) {
 }
 
 /** @param {api.GetStatusResponse} status */
-const lastKnown = ({ knownAt, answeredBy }) =>
-  knownAt
+function lastKnown({ knownAt, answeredBy }) {
+  if (isBrief()) return html`<p class="muted" id="known">${knownAt ? ["As of ", time(knownAt)] : "Nothing is known"}</p>`;
+  return knownAt
     ? html`<p class="muted" id="known">${answeredBy} shows its own VMs as they are, and all else as it was at ${time(knownAt)}.</p>`
     : html`<p class="muted" id="known">${answeredBy} has no copy of the cluster database, so the hosts and VMs are not known.</p>`;
+}
 
 /** @param {Snapshot} snapshot */
 export function overview(snapshot) {

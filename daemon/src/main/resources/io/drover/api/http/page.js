@@ -17,6 +17,8 @@ import { placement } from "./placement.js";
 import { capacity } from "./capacity.js";
 import { settings } from "./settings.js";
 import { banner } from "./failover.js";
+import { control } from "./controls.js";
+import { setControl } from "./remedy.js";
 
 /** @import {Place, Snapshot} from "./live.js" */
 
@@ -81,6 +83,7 @@ function navigate() {
   draw();
 }
 
+setControl(control);
 onChange(draw);
 addEventListener("hashchange", navigate);
 navigate();

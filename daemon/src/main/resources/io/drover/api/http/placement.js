@@ -1,6 +1,7 @@
 // What decides where VMs run and in which order they start: rules, racks and the start order.
 import { html } from "./lit-html.js";
-import { badge, pager, section, table, vmLink, whenLoaded, words } from "./format.js";
+import { badge, pager, section, table, vmLink, words } from "./format.js";
+import { whenLoaded } from "./remedy.js";
 import { listed } from "./fields.js";
 import { load } from "./live.js";
 import * as actions from "./actions.js";

@@ -1,8 +1,10 @@
 // Draws what a failover to Hyper-V replicas, or a test of them, would do.
 import { html, nothing } from "./lit-html.js";
-import { advice, badge, dateAndTime, duration, plain, table, time, vmLink, withCommand } from "./format.js";
+import { badge, dateAndTime, duration, plain, table, time, vmLink } from "./format.js";
+import { stepsOr, toDo } from "./remedy.js";
 
-/** @import {Obstacle, ReplicaRecovery as Recovery} from "./api.js" */
+/** @import {Control} from "./remedy.js" */
+/** @import {ReplicaRecovery as Recovery} from "./api.js" */
 
 /** @param {Recovery} recovery */
 export const isPossible = ({ obstacles }) => obstacles.length === 0;
@@ -38,11 +40,8 @@ function grouped(all, itemsOf, keyOf) {
   }));
 }
 
-/** @param {Obstacle} obstacle */
-export const toDo = ({ remedy }) => (advice(remedy) ? html`<p>${withCommand("To do: " + remedy)}</p>` : nothing);
-
-/** @type {(all: Recovery[], remedy?: (obstacle: Obstacle) => unknown) => unknown} */
-function findings(all, remedy = toDo) {
+/** @type {(all: Recovery[], own?: Control) => unknown} */
+function findings(all, own) {
   const obstacles = grouped(
     all,
     (each) => each.obstacles,
@@ -51,18 +50,19 @@ function findings(all, remedy = toDo) {
   const warnings = grouped(all, (each) => each.warnings, String);
   return [
     obstacles.map(
-      ({ item, label }) => html`<div class="refusal"><p><strong>${label}:</strong> ${plain(item.why)}</p> ${remedy(item)}</div>`,
+      ({ item, label }) =>
+        html`<div class="refusal"><p><strong>${label}:</strong> ${plain(item.why)}</p> ${toDo(stepsOr(item.remedySteps, item.remedy), own)}</div>`,
     ),
-    warnings.map(({ item, label }) => html`<p class="caution"><strong>${label}:</strong> ${withCommand(item)}</p>`),
+    warnings.map(({ item, label }) => html`<p class="caution"><strong>${label}:</strong> ${plain(item)}</p>`),
   ];
 }
 
 /**
  * The findings come first, because a long table would push them out of sight.
- * @type {(all: Recovery[], remedy?: (obstacle: Obstacle) => unknown) => unknown}
+ * @type {(all: Recovery[], own?: Control) => unknown}
  */
-export const failoverPreview = (all, remedy) => [
-  findings(all, remedy),
+export const failoverPreview = (all, own) => [
+  findings(all, own),
   table(
     "VMs in start order",
     ["VM", "Fails over", "Replica on", "Possible data loss"],

@@ -3,12 +3,13 @@ import { html, nothing } from "./lit-html.js";
 import { block, section } from "./format.js";
 import { button, plannedFailover } from "./actions.js";
 import { ask } from "./dialog.js";
-import { confirmPowerOff, isLost } from "./eviction.js";
-import { failoverPreview, isPossible, readiness, testPreview, toDo } from "./replica-preview.js";
+import { confirmPowerOffButton, isLost } from "./eviction.js";
+import { failoverPreview, isPossible, readiness, testPreview } from "./replica-preview.js";
 
 /** @import {Action} from "./dialog.js" */
 /** @import {Host} from "./eviction-plan.js" */
-/** @import {GetStatusResponse, HostScript, NodeStatus, Obstacle, ReplicaRecovery as Recovery} from "./api.js" */
+/** @import {Control} from "./remedy.js" */
+/** @import {GetStatusResponse, HostScript, NodeStatus, ReplicaRecovery as Recovery} from "./api.js" */
 /** @typedef {{node: string} | {vms: [string]}} Scope */
 /** @typedef {{replicas: Recovery[]}} Answer */
 
@@ -22,12 +23,8 @@ const forScope = (scope) => ({
 
 /** @param {Scope} scope */
 export function failOverButton(scope) {
-  /** @type {(obstacle: Obstacle) => unknown} */
-  const remedy = (obstacle) =>
-    obstacle.kind === "not_confirmed_off" && obstacle.node
-      ? html`<p>To do: make sure that ${obstacle.node} is powered off and will stay off.</p>
-          <button type="button" @click=${() => confirmPowerOff(obstacle.node, () => ask(action))}>Confirm power-off</button>`
-      : toDo(obstacle);
+  /** @type {Control} */
+  const thenAskAgain = ({ kind, subject }) => (kind === "confirm_dead" ? confirmPowerOffButton(subject, () => ask(action)) : nothing);
   /** @type {Action} */
   const action = {
     ...forScope(scope),
@@ -37,13 +34,13 @@ export function failOverButton(scope) {
     method: "FailOverReplicas",
     about: "Writes that were not replicated are lost. Drover keeps the old copy, but does not start it again.",
     /** @param {Answer} answer */
-    present: ({ replicas }) => failoverPreview(replicas, remedy),
+    present: ({ replicas }) => failoverPreview(replicas, thenAskAgain),
   };
   return button("administrator", { ...action, name: action.text + ": " + ("node" in scope ? scope.node : scope.vms[0]) });
 }
 
 /** @param {Scope} scope */
-const testButton = (scope) =>
+export const testButton = (scope) =>
   button("administrator", {
     ...forScope(scope),
     verb: "Test",

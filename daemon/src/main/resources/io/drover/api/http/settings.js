@@ -1,6 +1,7 @@
 // Automatic failover, the backup and the settings.
 import { html, nothing } from "./lit-html.js";
-import { badge, counted, refusal, section, table, whenLoaded } from "./format.js";
+import { badge, counted, section, table } from "./format.js";
+import { refusal, whenLoaded } from "./remedy.js";
 import { call, load, redraw } from "./live.js";
 import { choiceText, meaningOf } from "./fields.js";
 import { integrations } from "./integrations.js";

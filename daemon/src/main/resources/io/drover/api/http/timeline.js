@@ -1,6 +1,7 @@
 // The events of a period: when they were, the newest of them, and all of them as a file.
 import { html, nothing, svg } from "./lit-html.js";
-import { address, badge, counted, filter, mood, pager, plain, refusal, select, table, time, vmLink, whenLoaded } from "./format.js";
+import { address, badge, counted, filter, mood, pager, plain, select, table, time, vmLink } from "./format.js";
+import { refusal, whenLoaded } from "./remedy.js";
 import { call, load, redraw } from "./live.js";
 import { csv, save, today } from "./save.js";
 

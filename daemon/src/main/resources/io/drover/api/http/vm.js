@@ -13,10 +13,9 @@ import {
   stateOf,
   table,
   time,
-  whenLoaded,
-  withCommand,
   words,
 } from "./format.js";
+import { stepsOr, toDo, whenLoaded } from "./remedy.js";
 import { load } from "./live.js";
 import { save } from "./save.js";
 import { graphs } from "./graph.js";
@@ -100,7 +99,7 @@ const buttons = ({ vm, candidates, settings }) => [
 /** @param {api.ExplainVmResponse} explained */
 const why = ({ vm, sentences, candidates }) =>
   section("why", "Placement", nothing, [
-    sentences.map((text) => html`<p>${withCommand(text.startsWith(vm.name) ? text : sentence(text))}.</p>`),
+    sentences.map((text) => html`<p>${plain(text.startsWith(vm.name) ? text : sentence(text))}.</p>`),
     vm.move ? html`<progress max="100" value=${vm.move.percent} aria-label="Migration to ${vm.move.target}"></progress>` : nothing,
     vm.windowsRole
       ? html`<p class="muted">To start or stop this role, use Failover Cluster Manager.</p>`
@@ -111,10 +110,7 @@ const why = ({ vm, sentences, candidates }) =>
         ),
   ]);
 
-/**
- * A remedy with scripts ends with the command that prints them, which the page leaves out.
- * @param {api.ReplicationStatus | undefined} status
- */
+/** @param {api.ReplicationStatus | undefined} status */
 function replication(status) {
   if (!status) return nothing;
   const { role, state, peer, interval, findings } = status;
@@ -125,8 +121,8 @@ function replication(status) {
       [[replicationHealth(status), role, state.replaceAll("_", " "), peer, lastCopy(status) || "unknown", interval && duration(interval)]],
     ),
     findings.map(
-      ({ text, remedy, steps = [] }) =>
-        html`<p><b>Finding:</b> ${text}.<br /><b>To do:</b> ${steps.length ? withCommand(remedy.replace(/; [^;]*: drover vm show .*/, ".")) : withCommand(remedy)}</p>${steps.map(script)}`,
+      ({ text, remedy, remedySteps, steps = [] }) =>
+        html`<p><b>Finding:</b> ${text}.</p> ${toDo(stepsOr(remedySteps, remedy))} ${steps.map(script)}`,
     ),
   ]);
 }
@@ -166,6 +162,7 @@ function page(snapshot, vm, explained) {
   const events = load("ListEvents", { vm: vm.name, limit: 500 });
   return html`
       <div class="title"><h2>${vm.name}</h2> ${badge(stateOf(vm))} <div class="buttons">${explained && buttons(explained)}</div></div>
+      ${toDo(vm.remedySteps)}
       <div class="columns">
         <div class="side">
           ${replication(vm.replication)} ${recovery({ vms: [vm.name] }, snapshot.status, host)}

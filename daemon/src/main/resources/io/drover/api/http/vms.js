@@ -7,7 +7,6 @@ import {
   duration,
   filter,
   hostLink,
-  noteOf,
   pager,
   plain,
   size,
@@ -15,7 +14,6 @@ import {
   table,
   vmLink,
   windowsRoles,
-  withCommand,
   words,
 } from "./format.js";
 import { load } from "./live.js";
@@ -52,8 +50,7 @@ function head(column, place) {
 /** @param {api.VmStatus} vm */
 function note(vm) {
   if (vm.move) return `to ${vm.move.target}, ${vm.move.percent} %`;
-  const text = noteOf(vm) || (vm.protection !== "replica" && plain(vm.failover?.why));
-  return text ? withCommand(text) : nothing;
+  return plain(vm.message || (vm.protection === "replica" ? "" : vm.failover?.why));
 }
 
 /**

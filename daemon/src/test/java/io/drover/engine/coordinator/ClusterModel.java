@@ -7,6 +7,8 @@ import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.round.Proposal;
+import io.drover.engine.coordinator.status.Diagnosis;
+import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -18,6 +20,7 @@ import io.drover.model.node.VoterSet;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.FailoverPolicyBuilder;
@@ -27,6 +30,7 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -417,6 +421,13 @@ public final class ClusterModel {
     }
 
     /** The node that a VM's record names as its own. */
+    /** Returns what the status offers for a VM, as the command line words it. */
+    public String toDo(String vm) {
+        return RemedyText.of(Diagnosis.of(view(), Validation.NONE, any -> Optional.empty())
+                .vmRemedies()
+                .getOrDefault(new VmId(vm), Remedy.NONE));
+    }
+
     public String nodeOf(String vm) {
         return vm(vm).phase().node().map(NodeId::value).orElse("nowhere");
     }

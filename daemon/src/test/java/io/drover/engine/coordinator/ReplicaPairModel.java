@@ -152,6 +152,12 @@ public final class ReplicaPairModel {
         report();
     }
 
+    /** Changes what hv2 reports about its replica of a VM. */
+    public void replicaIs(String vm, UnaryOperator<Replication> change) {
+        replicas.put(key(vm), change.apply(Objects.requireNonNull(replicas.get(key(vm)))));
+        report();
+    }
+
     /** After a failover, hv1 lists its primary of a VM as a copy that is off. */
     public void leaveOldCopy(String vm) {
         leaveOldCopy(vm, GuestState.OFF);

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultRemedy;
+import io.drover.platform.messages.RemedyText;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class MissingMajorityTest {
         Fault fault = seenByNode1(INTACT, DAMAGED, SILENT).orElseThrow();
 
         assertThat(fault.remedy()).isEqualTo(FaultRemedy.BRING_HOSTS_BACK);
-        assertThat(FaultCatalog.toDo(fault)).startsWith("start node3 first");
+        assertThat(RemedyText.of(fault.toDo())).startsWith("start node3 first");
         assertThat(fault.text()).contains("damaged on node2");
     }
 

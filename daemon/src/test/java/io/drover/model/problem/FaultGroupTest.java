@@ -6,6 +6,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.NodeState;
 import io.drover.model.vm.VmState;
+import io.drover.platform.messages.RemedyText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +53,6 @@ class FaultGroupTest {
         Fault stalled = FaultCatalog.vmStalled(new VmId("db"), "");
 
         assertThat(FaultGroup.of(List.of(stalled))).map(FaultTitles::of).containsExactly("db is Paused-Critical");
-        assertThat(FaultCatalog.toDo(stalled)).contains("storage").doesNotContain("console");
+        assertThat(RemedyText.of(stalled.toDo())).contains("storage").doesNotContain("console");
     }
 }

@@ -23,21 +23,23 @@ class FaultMessagesTest {
                 "node hv2 is isolated: is out of contact | drover node confirm-dead hv2 --reason TEXT",
                 "node hv2 is down: it failed, and runs no VMs | it rejoins by itself",
                 "VM SQL Server is failed: it does not start | drover vm explain \"SQL Server\"",
-                "there is no coordinator: this is what is stored | drover quorum force"
+                "there is no coordinator: this is what is stored | drover quorum force --reason TEXT"
             })
     void aProblemOfAnOlderCoordinatorGetsItsAdvice(String problem, String advice) {
-        assertThat(FaultCatalog.toDo(LegacyMessages.fault(problem))).endsWith(advice);
+        assertThat(RemedyText.of(LegacyMessages.fault(problem).toDo())).endsWith(advice);
     }
 
     @Test
-    void eachProblemHasAnEntryEvenIfItNamesItsOwnRemedy() {
+    void eachProblemHasAnEntry() {
         GetStatusResponse status = GetStatusResponse.newBuilder()
                 .addProblems("node hv1 is up: probe memory critical; after the repair: drover node clear-faults hv1")
                 .addProblems("the cluster is disarmed: automatic fencing, starts and moves are off")
                 .build();
 
         assertThat(FaultMessages.completed(status).getToDoList())
-                .containsExactly("", "when the work is done, resume automatic failover: drover failover resume");
+                .containsExactly(
+                        "after the repair: drover node clear-faults hv1",
+                        "when the work is done, resume automatic failover: drover failover resume");
     }
 
     @Test

@@ -14,13 +14,13 @@ public final class Intake {
     /** Answers one request. A dry run is decided like any other, and {@link Previews} then discards its changes. */
     public static Verdict answer(ClusterView view, Request request) {
         if (!request.context().dryRun()) {
-            return decide(view, request);
+            return new Offers(view).of(decide(view, request));
         }
         ClusterView prepared = AwaitedReports.asIfListed(view, request);
-        return Previews.of(prepared, request, decide(prepared, request));
+        return new Offers(view).of(Previews.of(prepared, request, decide(prepared, request)));
     }
 
-    private static Verdict decide(ClusterView view, Request request) {
+    static Verdict decide(ClusterView view, Request request) {
         Optional<Operation> same = repeated(view, request);
         if (same.isPresent()) {
             return new Verdict.Accepted(

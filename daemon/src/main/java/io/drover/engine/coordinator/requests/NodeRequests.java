@@ -31,6 +31,7 @@ import io.drover.model.operation.Purpose;
 import io.drover.model.operation.RoleStep;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.FailbackMode;
@@ -45,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Handles node requests: drain, resume and evacuate. */
 final class NodeRequests {
@@ -208,13 +210,14 @@ final class NodeRequests {
         RolePlans.notReturning(view, found.get(), request.failback()).ifPresent(notes::add);
         int count = steps.size() + roles.size();
         if (isInService && (request.failback() != FailbackMode.IMMEDIATE || count == 0 || isBusy(round, node.id()))) {
-            return new Verdict.Refused(new RequestError(
-                    ErrorKind.REFUSED,
+            return Verdicts.refused(
                     "node '" + node.id() + "' is not resumed",
-                    "it is not paused",
-                    notes.isEmpty()
-                            ? List.of(Remedy.of(ActionKind.SHOW_NODE, node.id()))
-                            : notes.stream().map(Remedy::of).toList()));
+                    String.join(
+                            "; ",
+                            Stream.concat(Stream.of("it is not paused"), notes.stream())
+                                    .toList()),
+                    Remedy.of("to bring its VMs back", Action.failBack(node.id())),
+                    Remedy.of(ActionKind.SHOW_NODE, node.id()));
         }
         Operation operation = operation(view, OperationKind.RESUME, node.id(), request.context())
                 .failback(request.failback())

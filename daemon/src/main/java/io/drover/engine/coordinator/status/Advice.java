@@ -13,7 +13,10 @@ import io.drover.model.VmId;
 import io.drover.model.maintenance.MaintenanceWindow;
 import io.drover.model.node.NodeMode;
 import io.drover.model.operation.Operation;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultRemedies;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.Summaries;
@@ -28,9 +31,9 @@ import java.util.stream.Stream;
 public final class Advice {
     private Advice() {}
 
-    public static List<String> of(ClusterView view) {
+    public static List<Remedy> of(ClusterView view) {
         boolean needsQuorum = !QuorumView.isUnneeded(view);
-        Stream<String> general = Stream.of(
+        Stream<Remedy> general = Stream.of(
                         onWitness(view).filter(unused -> needsQuorum),
                         onLease(view.settings().lease()).filter(unused -> needsQuorum),
                         onRoles(view),
@@ -39,12 +42,14 @@ public final class Advice {
                         onFaults(view),
                         onSpareRoom(view),
                         onWindow(view),
-                        new MaintenanceState(view).windowConflict())
+                        new MaintenanceState(view)
+                                .windowConflict()
+                                .map(why -> Remedy.of(why + "; to use those windows", ActionKind.CANCEL_UPDATE)))
                 .flatMap(Optional::stream);
         return Stream.concat(PausedHosts.advice(view), general).toList();
     }
 
-    private static Optional<String> onWitness(ClusterView view) {
+    private static Optional<Remedy> onWitness(ClusterView view) {
         boolean areTwoHosts = view.nodes().size() == 2
                 && view.nodes().values().stream()
                         .noneMatch(node -> node.record().witness());
@@ -54,10 +59,16 @@ public final class Advice {
         boolean isReplicaPair =
                 view.vms().values().stream().noneMatch(vm -> vm.spec().isProtected())
                         && view.nodes().keySet().stream().anyMatch(node -> Replicas.canRecoverAny(view, node));
-        return Optional.of(isReplicaPair ? FaultCatalog.NO_WITNESS_FOR_REPLICAS : FaultCatalog.NO_WITNESS);
+        return Optional.of(
+                isReplicaPair
+                        ? Remedy.of(
+                                "if one of two hosts fails, you must force quorum before you can fail over to replicas. To avoid that,"
+                                        + " add a witness on any third machine",
+                                ActionKind.INVITE_NODE)
+                        : FaultRemedies.NO_WITNESS);
     }
 
-    private static Optional<String> onRoles(ClusterView view) {
+    private static Optional<Remedy> onRoles(ClusterView view) {
         long count = view.nodes().keySet().stream()
                 .flatMap(node -> OtherVms.roles(view, node).stream())
                 .distinct()
@@ -65,13 +76,14 @@ public final class Advice {
                 .count();
         return count == 0
                 ? Optional.empty()
-                : Optional.of("the uptime of " + Summaries.count(count, "role")
-                        + " is not recorded; to monitor all roles, which Windows goes on managing: "
-                        + FaultCatalog.MONITOR_ROLES);
+                : Optional.of(Remedy.of(
+                        "the uptime of " + Summaries.count(count, "role")
+                                + " is not recorded; to monitor all roles, which Windows goes on managing",
+                        ActionKind.MONITOR_ROLES));
     }
 
     /** Windows brings roles back after a failure only if their policy says so. */
-    private static Optional<String> onAwayRoles(ClusterView view) {
+    private static Optional<Remedy> onAwayRoles(ClusterView view) {
         List<NodeView> homes = view.nodes().values().stream()
                 .filter(host -> !host.record().windows().away().isEmpty())
                 .filter(host -> NodeStates.closed(host, view).isEmpty())
@@ -84,25 +96,27 @@ public final class Advice {
                 .filter(host -> windows.stateOf(host).equals(Optional.of(WindowsNodeState.UP)))
                 .filter(host -> !windows.awayFrom(host).isEmpty())
                 .findFirst()
-                .map(host -> host.id() + " is in service without "
-                        + Summaries.names(windows.awayFrom(host).stream()
-                                .map(WindowsCluster.Role::vm)
-                                .toList())
-                        + ", which had to leave it; to fail back: drover node resume " + host.id()
-                        + " --failback immediate");
+                .map(host -> Remedy.of(
+                        host.id() + " is in service without "
+                                + Summaries.names(windows.awayFrom(host).stream()
+                                        .map(WindowsCluster.Role::vm)
+                                        .toList())
+                                + ", which had to leave it; to fail back",
+                        Action.failBack(host.id())));
     }
 
-    private static Optional<String> onLease(LeaseTerms lease) {
+    private static Optional<Remedy> onLease(LeaseTerms lease) {
         Duration usual = LeaseTerms.DEFAULTS.blip();
         return lease.blip().compareTo(usual) >= 0
                 ? Optional.empty()
-                : Optional.of("a network interruption of more than " + DurationText.format(lease.blip())
-                        + " can pause VMs; unless failover has to be this fast: drover config set lease.toleratedInterruption="
-                        + DurationText.format(usual));
+                : Optional.of(Remedy.of(
+                        "a network interruption of more than " + DurationText.format(lease.blip())
+                                + " can pause VMs; unless failover has to be this fast",
+                        Action.set("lease.toleratedInterruption", DurationText.format(usual))));
     }
 
     /** Advises a cluster that was founded with less time to pause than a new one gets. Only a validation shows it. */
-    public static Optional<String> onTimeToPause(ClusterView view) {
+    public static Optional<Remedy> onTimeToPause(ClusterView view) {
         LeaseTerms lease = view.settings().lease();
         Duration usual = LeaseTerms.HYPERV.pauseBefore();
         boolean isHyperv = view.nodes().values().stream()
@@ -111,36 +125,41 @@ public final class Advice {
         if (!isHyperv || QuorumView.isUnneeded(view) || lease.pauseBefore().compareTo(usual) >= 0) {
             return Optional.empty();
         }
-        return Optional.of("a host that needs more than " + DurationText.format(lease.pauseBefore())
-                + " to pause its VMs turns them off in a long network interruption; to allow "
-                + DurationText.format(usual) + ", which delays fencing by "
-                + DurationText.format(usual.minus(lease.pauseBefore())) + ": drover config set lease.pauseBefore="
-                + DurationText.format(usual) + " lease.toleratedInterruption=" + DurationText.format(lease.blip()));
+        return Optional.of(Remedy.of(
+                "a host that needs more than " + DurationText.format(lease.pauseBefore())
+                        + " to pause its VMs turns them off in a long network interruption; to allow "
+                        + DurationText.format(usual) + ", which delays fencing by "
+                        + DurationText.format(usual.minus(lease.pauseBefore())),
+                Action.set("lease.pauseBefore", DurationText.format(usual))
+                        .setting("lease.toleratedInterruption", DurationText.format(lease.blip()))));
     }
 
-    private static Optional<String> onFaults(ClusterView view) {
+    private static Optional<Remedy> onFaults(ClusterView view) {
         return view.settings().health().emptyOnFault()
                 ? Optional.empty()
-                : Optional.of("VMs stay on a host with a fatal hardware error; to have them migrate away:"
-                        + " drover config set health.emptyOnFault=true");
+                : Optional.of(Remedy.of(
+                        "VMs stay on a host with a fatal hardware error; to have them migrate away",
+                        Action.set("health.emptyOnFault", true)));
     }
 
     /** Planned work may use the spare room. That is worth knowing, and no reason to call anybody. */
-    private static Optional<String> onSpareRoom(ClusterView view) {
+    private static Optional<Remedy> onSpareRoom(ClusterView view) {
         return view.nodes().values().stream().allMatch(node -> node.record().mode() == NodeMode.ACTIVE)
                 ? Optional.empty()
                 : SpareCapacity.shortage(view)
-                        .map(why -> "the spare capacity is in use while a host is out of service: " + why);
+                        .map(why -> Remedy.of("the spare capacity is in use while a host is out of service: " + why));
     }
 
-    private static Optional<String> onWindow(ClusterView view) {
+    private static Optional<Remedy> onWindow(ClusterView view) {
         List<NodeId> unable = view.nodes().values().stream()
                 .filter(NodeView::lacksUpdateCommands)
                 .map(NodeView::id)
                 .toList();
         return unable.isEmpty() || view.settings().maintenance().window().equals(MaintenanceWindow.NONE)
                 ? Optional.empty()
-                : Optional.of("the maintenance window will pass unused, because no update command is configured on "
-                        + Summaries.names(unable) + "; see: drover rolling-update start --dry-run");
+                : Optional.of(Remedy.of(
+                        "the maintenance window will pass unused, because no update command is configured on "
+                                + Summaries.names(unable) + "; see",
+                        ActionKind.PREVIEW_UPDATE));
     }
 }

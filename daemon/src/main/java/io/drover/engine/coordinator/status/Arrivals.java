@@ -85,9 +85,7 @@ public final class Arrivals {
                                 vm.lastMigration().isEmpty()
                                         ? "it came to " + node
                                                 + " when it was added or last started; no move or failover is on record"
-                                        : "its record does not say how it came to " + node
-                                                + "; see 'drover events --vm "
-                                                + vm.id().argument() + "'"));
+                                        : "its record does not say how it came to " + node + "; its events may"));
     }
 
     /** Whether the VM lost its node over a failure, and was not just restarted in place. */

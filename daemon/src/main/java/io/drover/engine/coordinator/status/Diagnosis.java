@@ -1,8 +1,10 @@
 package io.drover.engine.coordinator.status;
 
+import io.drover.engine.coordinator.requests.Offers;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.OldCopies;
 import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.UpdateHistory;
@@ -10,6 +12,7 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.RecordedFailover;
 import io.drover.model.problem.ReplicaFaults;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmState;
 import java.time.Duration;
@@ -21,17 +24,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * What is wrong with the cluster now. It is healthy if there are no problems.
+ * What is wrong with the cluster now. It is healthy if there are no problems. The cluster accepts each action that it
+ * offers.
  *
  * @param conditions one for each VM of the view
  * @param problems the cluster's first, then those of nodes, then those of VMs
  * @param news what happened in the last ten minutes and does not count against health
+ * @param vmRemedies for the VMs about which something can be done, whether or not that is a problem
+ * @param nodeRemedies the same for the nodes
  */
 public record Diagnosis(
-        QuorumView quorum, Map<VmId, VmStates.Condition> conditions, List<Fault> problems, List<Fault> news) {
+        QuorumView quorum,
+        Map<VmId, VmStates.Condition> conditions,
+        List<Fault> problems,
+        List<Fault> news,
+        Map<VmId, Remedy> vmRemedies,
+        Map<NodeId, Remedy> nodeRemedies,
+        List<Remedy> advice) {
     private static final Duration RECENT = Duration.ofMinutes(10);
     private static final int CRASHES_MAX = 50;
 
@@ -62,14 +75,30 @@ public record Diagnosis(
         problems.addAll(BlockedProbes.problems(view));
         problems.addAll(ClusterProblems.ofMaintenance(view));
 
+        Offers offers = new Offers(view);
+
+        List<Remedy> advice = Advice.of(view).stream()
+                .map(offers::of)
+                .filter(each -> !each.isEmpty())
+                .toList();
+        Map<NodeId, Remedy> nodeRemedies = new TreeMap<>();
+        view.nodes().forEach((id, node) -> nodeRemedies.put(id, offers.of(NodeRemedies.of(node, view))));
+        nodeRemedies.values().removeIf(Remedy::isEmpty);
+
         VmStates states = new VmStates(view);
+        Map<VmId, Remedy> vmRemedies = new TreeMap<>();
         Map<VmId, VmStates.Condition> conditions = new HashMap<>();
         List<Fault> news = new ArrayList<>();
         for (VmRecord vm : view.vms().values()) {
             VmStates.Condition condition = states.of(vm);
             conditions.put(vm.id(), condition);
+            Remedy remedy = states.remedy(vm, condition, offers);
+            if (!remedy.isEmpty()) {
+                vmRemedies.put(vm.id(), remedy);
+            }
             VmProblems.ofCopies(vm, view).ifPresent(problems::add);
             VmProblems.of(vm, condition, since.apply(vm.id()).orElse(view.since()), view)
+                    .map(fault -> VmProblems.withToDo(fault, remedy))
                     .ifPresent(problems::add);
             OldCopies.savedAfter(view.now().minus(RECENT), vm, view)
                     .ifPresent(host -> news.add(ReplicaFaults.oldCopySaved(vm.id(), host)));
@@ -90,8 +119,11 @@ public record Diagnosis(
         return new Diagnosis(
                 quorum,
                 Collections.unmodifiableMap(conditions),
-                List.copyOf(PlannedFaults.marked(problems, view)),
-                List.copyOf(news));
+                PlannedFaults.marked(problems, view).stream().map(offers::of).toList(),
+                news.stream().map(offers::of).toList(),
+                Collections.unmodifiableMap(vmRemedies),
+                Collections.unmodifiableMap(nodeRemedies),
+                advice);
     }
 
     /** Returns the condition of a VM of the view. */

@@ -1,6 +1,9 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.model.problem.FailoverAdviceKind;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.text.ByteCount;
 import io.drover.model.text.Summaries;
 import java.util.Comparator;
@@ -13,9 +16,9 @@ import java.util.stream.Collectors;
  *
  * @param id see {@link DelayCause#id}
  * @param text the cause
- * @param remedy the command or setting that helps; empty if there is none
+ * @param remedy what helps; empty if there is none
  */
-public record FailoverAdvice(String id, FailoverAdviceKind kind, String subject, String text, String remedy) {
+public record FailoverAdvice(String id, FailoverAdviceKind kind, String subject, String text, Remedy remedy) {
     private static final String SOCKET_OPTIONS =
             "socket options = TCP_NODELAY TCP_KEEPIDLE=10 TCP_KEEPINTVL=2 TCP_KEEPCNT=5 TCP_USER_TIMEOUT=20000";
 
@@ -45,7 +48,7 @@ public record FailoverAdvice(String id, FailoverAdviceKind kind, String subject,
                 advice(
                         cause,
                         "Closing a failed host's file handles is turned off, so its VMs wait for the file server.",
-                        "Run: drover config set failover.closeHandles=true");
+                        Remedy.of("Turn it on", Action.set("failover.closeHandles", true)));
             case STRICT_FENCING ->
                 advice(
                         cause,
@@ -105,7 +108,7 @@ public record FailoverAdvice(String id, FailoverAdviceKind kind, String subject,
                         "At this cluster functional level, a host's failover copies up to " + bytes
                                 + " of state files. The estimate assumes "
                                 + ByteCount.text(FailoverEstimator.COPY_BYTES_PER_SECOND) + "/s.",
-                        "Upgrade all nodes, then run: drover upgrade commit");
+                        Remedy.later("Upgrade all nodes, then run", Action.of(ActionKind.COMMIT_UPGRADE)));
             case OLD_CONFIGURATION ->
                 advice(
                         cause,
@@ -122,7 +125,9 @@ public record FailoverAdvice(String id, FailoverAdviceKind kind, String subject,
                         cause,
                         "Some VMs of " + nodes + " would wait more than " + FailoverEstimator.LONG_QUEUE.toSeconds()
                                 + " s for their turn to start.",
-                        "If the storage can take the load, raise the limit: drover config set failover.startsPerNode=NUMBER");
+                        Remedy.of(
+                                "If the storage can take the load, raise the limit",
+                                Action.set("failover.startsPerNode", "")));
             case FENCING_DEVICE ->
                 advice(
                         cause,
@@ -133,6 +138,10 @@ public record FailoverAdvice(String id, FailoverAdviceKind kind, String subject,
     }
 
     private static FailoverAdvice advice(DelayCause cause, String text, String remedy) {
+        return advice(cause, text, Remedy.of(remedy));
+    }
+
+    private static FailoverAdvice advice(DelayCause cause, String text, Remedy remedy) {
         return new FailoverAdvice(cause.id(), cause.kind(), cause.subject(), text, remedy);
     }
 }

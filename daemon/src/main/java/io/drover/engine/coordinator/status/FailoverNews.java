@@ -139,9 +139,7 @@ final class FailoverNews {
                 ofRoles.map(loss -> RoleStates.outcome(node, loss, view, windows))
                         .orElse(FailoverOutcome.NONE));
         return isDown
-                ? NodeProblems.remedyWithReplicas(host.id(), view)
-                        .map(news::withRemedy)
-                        .orElse(news)
+                ? NodeRemedies.withWayBack(news, host.id(), view)
                 : windows.stateOf(node)
                         .filter(unused -> ifUp == FailedHost.OUT_OF_WINDOWS)
                         .map(state -> news.withRemedy(WindowsFaults.remedy(state)))

@@ -64,9 +64,7 @@ public final class NodeMessages {
                 .ifPresent(probe -> parts.add("health check " + probe.name() + " "
                         + probe.level().name().toLowerCase(Locale.ROOT) + ": " + probe.evidence()));
         HostHealth.whySpared(node, view).ifPresent(parts::add);
-        if (!node.record().openFaults().isEmpty()) {
-            parts.add("after the repair: drover node clear-faults " + node.id());
-        }
+
         NodeStates.byItsReport(node).ifPresent(why -> parts.add(why + ", so it accepts no VMs"));
         view.operations().values().stream()
                 .filter(operation -> operation.state() == OperationState.RUNNING
@@ -80,7 +78,7 @@ public final class NodeMessages {
                             .drainOperation()
                             .flatMap(id -> Optional.ofNullable(view.operations().get(id)))
                             .map(Operation::message)
-                            .orElse("see drover op list"));
+                            .orElse("its operation is no longer on record"));
         }
         return String.join("; ", parts);
     }

@@ -4,7 +4,6 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.engine.coordinator.view.Replicas;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.DrainStatus;
@@ -19,7 +18,6 @@ import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.vm.DesiredState;
-import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.windows.WindowsNotes;
@@ -90,18 +88,23 @@ final class NodeProblems {
         if (cause == Cause.HOST_MAY_BE_RUNNING) {
             return Optional.of(fault.withRemedy(FaultRemedy.RESTART_AGENT));
         }
-        Optional<FaultRemedy> ofReplicas =
-                state == NodeState.DOWN ? remedyWithReplicas(node.id(), view) : Optional.empty();
-        if (ofReplicas.isPresent()) {
-            return ofReplicas.map(fault::withRemedy);
+        if (state == NodeState.DOWN) {
+            return Optional.of(NodeRemedies.withWayBack(
+                    fault.withRemedy(
+                            node.record().openFaults().isEmpty() ? FaultRemedy.START_HOST : FaultRemedy.CLEAR_FAULTS),
+                    node.id(),
+                    view));
         }
         if (!node.record().openFaults().isEmpty() && state != NodeState.QUARANTINED) {
-            return Optional.of(fault.withRemedy(FaultRemedy.CLEAR_FAULTS));
+            return Optional.of(fault.withRemedy(FaultRemedy.CLEAR_FAULTS).withToDo(NodeRemedies.of(node, view)));
         }
         if (kind == FaultKind.DRAIN_FAILED && hasLeftOnlyRoles(node.record(), view)) {
             return Optional.of(fault.withRemedy(FaultRemedy.FREE_ROLE));
         }
-        return Optional.of(state == NodeState.DOWN ? fault.withRemedy(FaultRemedy.START_HOST) : fault);
+        return Optional.of(
+                kind == FaultKind.NODE_UNHEALTHY
+                        ? fault.withToDo(fault.toDo().and(NodeRemedies.of(node, view)))
+                        : fault);
     }
 
     private static boolean hasLeftOnlyRoles(NodeRecord node, ClusterView view) {
@@ -110,16 +113,6 @@ final class NodeProblems {
                 .filter(drain -> drain.roles().stream().anyMatch(role -> role.is(StepState.FAILED)))
                 .filter(drain -> drain.steps().stream().noneMatch(step -> step.state() == StepState.FAILED))
                 .isPresent();
-    }
-
-    /** Returns the remedy for a host that is down, if it has or had replicated VMs. Simply starting it can be harmful then. */
-    static Optional<FaultRemedy> remedyWithReplicas(NodeId host, ClusterView view) {
-        if (view.vms().unsettled().stream()
-                .anyMatch(vm -> vm.replica().mayOldCopyStart()
-                        && vm.copyOn(host).filter(OtherCopy::isRejected).isPresent())) {
-            return Optional.of(FaultRemedy.KEEP_OLD_COPIES_OFF);
-        }
-        return Replicas.canRecoverAny(view, host) ? Optional.of(FaultRemedy.FAIL_OVER_REPLICAS) : Optional.empty();
     }
 
     private static Cause cause(NodeView node, NodeState state, ClusterView view) {

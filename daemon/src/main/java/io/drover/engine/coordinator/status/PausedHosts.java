@@ -7,6 +7,8 @@ import io.drover.model.VmId;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.GuestReport;
 import io.drover.model.text.Summaries;
 import java.util.List;
@@ -28,7 +30,7 @@ public final class PausedHosts {
     }
 
     /** Leaves out the hosts of a rolling update, which minds their VMs, and failed drains, which are problems. */
-    static Stream<String> advice(ClusterView view) {
+    static Stream<Remedy> advice(ClusterView view) {
         return view.nodes().values().stream()
                 .filter(host -> !host.record().isPausedByUpdate()
                         && host.record().drainStatus() != DrainStatus.FAILED
@@ -36,15 +38,15 @@ public final class PausedHosts {
                 .flatMap(host -> advice(host.record(), stillRunning(host, view)).stream());
     }
 
-    private static Optional<String> advice(NodeRecord host, List<VmId> guests) {
+    private static Optional<Remedy> advice(NodeRecord host, List<VmId> guests) {
         if (guests.isEmpty()) {
             return Optional.empty();
         }
         String runs = " still runs " + Summaries.names(guests);
         return Optional.of(
                 host.drainStatus() == DrainStatus.IN_PROGRESS
-                        ? host.id() + " is being drained, and" + runs + "; do not reboot it yet"
-                        : host.id() + " is paused, but" + runs + "; before you reboot it: drover node drain "
-                                + host.id());
+                        ? Remedy.of(host.id() + " is being drained, and" + runs + "; do not reboot it yet")
+                        : Remedy.of(host.id() + " is paused, but" + runs)
+                                .and(Remedy.of("before you reboot it", ActionKind.DRAIN_NODE, host.id())));
     }
 }

@@ -51,7 +51,8 @@ public final class Protections {
                         .flatMap(view::node)
                         .filter(host -> staysDown(host.record()))
                         .isPresent()
-                && !Replicas.of(view, vm).isEmpty();
+                && !Replicas.of(view, vm).isEmpty()
+                && ReplicaRules.ofVm(view, vm).isEmpty();
     }
 
     /** Returns whether a VM cannot run on its host although that is up, and could fail over to its replica instead. */

@@ -17,6 +17,8 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.GuestState;
@@ -139,15 +141,17 @@ public final class Replications {
     }
 
     /** Warnings do not lower the cluster's health, because an excluded disk or a disconnected replica may be intended. */
-    Optional<String> advice() {
+    Optional<Remedy> advice() {
         Map<VmId, Finding> warnings = worstFindings();
         warnings.values()
                 .removeIf(worst -> worst.kind().health() != ReplicationHealth.WARNING
                         || worst.kind() == ReplicationFindingKind.TEST_FAILOVER);
         return warnings.values().stream()
                 .findFirst()
-                .map(first -> "the replication of " + Summaries.names(warnings.keySet()) + " has warnings, such as: "
-                        + first.text() + "; see: drover validate");
+                .map(first -> Remedy.of(
+                        "the replication of " + Summaries.names(warnings.keySet()) + " has warnings, such as: "
+                                + first.text() + "; see",
+                        ActionKind.VALIDATE));
     }
 
     private Map<VmId, Finding> worstFindings() {

@@ -73,7 +73,7 @@ public final class RuleStates {
         Map<VmId, String> found = new HashMap<>();
         for (AffinityRule rule : view.settings().rules()) {
             if (rule.enforced() && RuleBreaches.of(view, rule).isPresent()) {
-                String text = "rule '" + rule.name() + "' is violated: see drover rules list";
+                String text = "rule '" + rule.name() + "' is violated";
                 rule.vms().forEach(vm -> found.putIfAbsent(vm, text));
             }
         }

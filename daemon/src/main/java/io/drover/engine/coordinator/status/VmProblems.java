@@ -18,6 +18,7 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.CopyReport;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.HostAbilities;
@@ -74,6 +75,12 @@ final class VmProblems {
                         : fault)
                 .or(() -> ofCare(vm))
                 .map(fault -> fault.affecting(hosts(vm, condition), fault.vms()));
+    }
+
+    /** Gives a problem that only points to its VM the remedy of that VM's condition. */
+    static Fault withToDo(Fault fault, Remedy ofCondition) {
+        boolean isGeneral = fault.remedy() == FaultRemedy.EXPLAIN_VM || fault.remedy() == FaultRemedy.CONFIRM_DEAD;
+        return isGeneral ? fault.withToDo(ofCondition) : fault;
     }
 
     /** Returns the problem of a VM with a conflicting copy, or with a rejected one that is running. */
@@ -252,7 +259,7 @@ final class VmProblems {
         // The agent gives a reason once the removal is overdue.
         reasons.values().removeIf(String::isEmpty);
         String remedy = view.settings().featureLevel() < FeatureLevel.OWN_DEFINITIONS
-                ? "Drover removes it after: drover upgrade commit"
+                ? "Drover removes it once the upgrade is committed"
                 : "it is removed once the VM's host has moved the configuration; if that fails, the VM's"
                         + " events say why";
         StaleRegistrations.sharing(node, view).forEach(vm -> reasons.put(vm.id(), remedy));

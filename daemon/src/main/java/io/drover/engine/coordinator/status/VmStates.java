@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.failover.SilentHost;
+import io.drover.engine.coordinator.requests.Offers;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.operations.OverdueMoves;
 import io.drover.engine.coordinator.scheduling.operations.SlowShutdowns;
@@ -26,7 +27,7 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Cause;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.GuestWait;
 import io.drover.model.vm.DesiredState;
@@ -114,19 +115,18 @@ public final class VmStates {
         return new Condition(found.state, why.cause, why.message, found.waits);
     }
 
+    /** Returns what can be done about a VM's condition. */
+    public Remedy remedy(VmRecord vm, Condition condition, Offers offers) {
+        return offers.of(new VmRemedies(view, this::round).of(vm, condition));
+    }
+
     private Condition beforeReplicaFailover(VmRecord vm, Found found) {
         if (StartPolicy.isInReplicaFailover(round(), vm.id())) {
             return new Condition(
                     found.state, Cause.REPLICA_FAILOVER, "waiting to fail over to its replica", found.waits);
         }
         String host = vm.phase().node().orElseThrow() + (found.waits ? " is off" : " is down, and may still run it");
-        return new Condition(
-                found.state,
-                Cause.DECISION_NEEDED,
-                "a decision is needed, because " + host
-                        + "; bring that host back, or fail over to the replica: drover replica failover "
-                        + vm.id().argument(),
-                found.waits);
+        return new Condition(found.state, Cause.DECISION_NEEDED, "a decision is needed, because " + host, found.waits);
     }
 
     /** Returns a VM's state without computing the message. */
@@ -186,9 +186,8 @@ public final class VmStates {
                 return node + " is unresponsive; Drover waits until it answers";
             }
         }
-        String late = OverdueMoves.word(vm, migrating, view)
-                .map(text -> ": " + text + "; drover op show " + migrating.operation())
-                .orElse("");
+        String late =
+                OverdueMoves.word(vm, migrating, view).map(text -> ": " + text).orElse("");
         return "to " + migrating.target() + late;
     }
 
@@ -248,7 +247,7 @@ public final class VmStates {
                         () -> hasHangingDisks(vm, owner, view)
                                 ? new Why(Cause.DISKS_STALLED, DISKS_HANG)
                                 : new Why(Cause.NONE, aside(vm, message.get())));
-            case PAUSED, ARRIVED, DEPARTED -> new Found(VmState.PAUSED, () -> paused(vm, message.get()));
+            case PAUSED, ARRIVED, DEPARTED -> new Found(VmState.PAUSED, message);
             case SAVED -> new Found(VmState.SAVED, message);
             case OFF, INCOMING -> starting(guest.isPresent(), message);
         };
@@ -260,12 +259,6 @@ public final class VmStates {
                 .flatMap(host -> host.guest(vm.id())
                         .filter(guest -> host.abilities().vitalsOf(vm.spec(), guest) != guest.vitals()))
                 .isPresent();
-    }
-
-    private String paused(VmRecord vm, String message) {
-        return message.isEmpty() && !vm.spec().isWatched() && Reports.isResumable(view, vm)
-                ? "to resume it: drover vm start " + vm.id().argument()
-                : message;
     }
 
     /** Returns the message for a VM that is running on its owner. */
@@ -357,16 +350,12 @@ public final class VmStates {
                 ? Optional.of(new Found(
                         VmState.UNMONITORED,
                         Cause.HOST_MAY_BE_RUNNING,
-                        () -> "it may still be running on " + node.id() + ", whose agent does not answer; "
-                                + FaultCatalog.restartAgent(node.id().value())))
+                        () -> "it may still be running on " + node.id() + ", whose agent does not answer"))
                 : Optional.empty();
     }
 
     private static String withoutLease(NodeId owner) {
-        return owner
-                + " is down, and the VM is not highly available, so it may still run there; if the host is"
-                + " permanently gone: drover node confirm-dead "
-                + owner + " --reason TEXT";
+        return owner + " is down, and the VM is not highly available, so it may still run there";
     }
 
     private static Why outOfContact(NodeView owner, ClusterView view) {
@@ -381,8 +370,7 @@ public final class VmStates {
 
     private static String release(VmRecord vm, NodeView owner, ClusterView view) {
         if (vm.has(OutsideAct.Kind.SAVED)) {
-            return "its saved state is on that host; to start it without that state: drover vm start "
-                    + vm.id().argument();
+            return "its saved state is on that host";
         }
         if (StorageStay.applies(view, owner.record(), vm)) {
             return "it fails over when another host reaches its storage";
@@ -402,16 +390,14 @@ public final class VmStates {
         return node == null
                 ? new Found(
                         VmState.OFF,
+                        false,
                         () -> isRegisteredNowhere(vm)
-                                ? missing(vm)
-                                : discardAdvice(vm, view).orElse(""))
+                                ? new Why(Cause.MISSING, "no host has it")
+                                : new Why(Cause.NONE, ""))
                 : new Found(
                         VmState.RUNNING,
                         Cause.OUTSIDE_ACT,
-                        () -> "it is to be off and runs on " + node
-                                + ", where somebody may have started it manually: 'drover vm stop "
-                                + vm.id().argument()
-                                + "' stops it, 'drover vm start " + vm.id().argument() + "' keeps it running");
+                        () -> "it is to be off and runs on " + node + ", where somebody may have started it manually");
     }
 
     /** A host that does not report may have it. */
@@ -422,10 +408,6 @@ public final class VmStates {
                         .filter(node -> !node.record().witness())
                         .allMatch(node -> NodeStates.isHeard(node, view.now())
                                 && node.guest(vm.id()).isEmpty());
-    }
-
-    private static String missing(VmRecord vm) {
-        return "no host has it; if it was deleted: drover vm remove " + vm.id().argument();
     }
 
     private Why waitsFor(VmRecord vm) {
@@ -514,17 +496,6 @@ public final class VmStates {
             return what + placed.owner() + said;
         }
         String cause = vm.failures().isEmpty() ? "no longer restarted" : FailureHistory.lastFailure(vm);
-        return cause
-                + (vm.failed() ? "; " + GiveUps.outlook(vm, view) : "")
-                + discardAdvice(vm, view)
-                        .map(advice -> "; " + advice + ", then start it")
-                        .orElse("");
-    }
-
-    private static Optional<String> discardAdvice(VmRecord vm, ClusterView view) {
-        return Reports.savedOn(view, vm)
-                .filter(unused -> !vm.spec().isWatched())
-                .map(host -> "to discard its saved state on " + host.id() + ": drover vm stop "
-                        + vm.id().argument() + " --off");
+        return cause + (vm.failed() ? "; " + GiveUps.outlook(vm, view) : "");
     }
 }

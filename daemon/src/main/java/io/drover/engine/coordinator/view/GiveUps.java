@@ -59,18 +59,17 @@ public final class GiveUps {
 
     /** Tells an operator when a failed VM is tried again, and who decided that. */
     public static String outlook(VmRecord vm, ClusterView view) {
-        String command = "drover vm start " + vm.id().argument();
+
         Optional<Instant> at = retryAt(vm, view)
                 .filter(unused -> view.settings().failover().isArmed(view.now())
                         && view.clusterStop().isEmpty());
         if (at.isEmpty()) {
-            return "to try again: " + command;
+            return "it is not tried again by itself";
         }
         String when = at.get().isAfter(view.now())
                 ? "at " + at.get().truncatedTo(ChronoUnit.SECONDS)
                 : "when a host has capacity";
         boolean isByUser = vm.lastGiveUp().filter(GiveUp::isByUserLimit).isPresent();
-        return (isByUser ? "the configured restart limits allow the next try " : "Drover tries again ") + when
-                + "; to try now: " + command;
+        return (isByUser ? "the configured restart limits allow the next try " : "Drover tries again ") + when;
     }
 }

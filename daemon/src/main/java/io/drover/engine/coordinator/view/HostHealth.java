@@ -74,7 +74,7 @@ public final class HostHealth {
         HealthFindings findings = view.findings().health();
         if (findings.beyondBudget().contains(node.id())) {
             return Optional.of("the host is avoided but not evacuated, because health.budget is "
-                    + view.settings().health().budget() + "; to move its VMs: drover node drain " + node.id());
+                    + view.settings().health().budget());
         }
         boolean isCommon = !findings.common().isEmpty()
                 && !isCritical(node, view)

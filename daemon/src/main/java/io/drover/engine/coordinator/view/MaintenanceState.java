@@ -143,7 +143,7 @@ public record MaintenanceState(ClusterView view) {
                         .filter(span -> !span.until().isAfter(start))
                         .map(span -> "the rolling update planned for " + window.format(start)
                                 + " blocks every maintenance window before it, starting with "
-                                + window.format(span.from()) + "; to use those windows: drover rolling-update cancel"));
+                                + window.format(span.from())));
     }
 
     /** Returns the open or next opening of the window that no run has used; empty if there is no window. */

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.view;
 
+import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationFindingKind;
 import io.drover.model.vm.ReplicationHealth;
@@ -13,10 +14,10 @@ import java.util.List;
  */
 public record ReplicationAssessment(Replication facts, List<Finding> findings) {
     /** One thing that is wrong, and what to do about it. */
-    public record Finding(ReplicationFindingKind kind, String text, String remedy, List<Script> steps) {
+    public record Finding(ReplicationFindingKind kind, String text, Remedy remedy, List<Script> steps) {
         /** Creates a finding whose remedy needs no script. */
         public Finding(ReplicationFindingKind kind, String text, String remedy) {
-            this(kind, text, remedy, List.of());
+            this(kind, text, Remedy.of(remedy), List.of());
         }
     }
 

@@ -3,6 +3,8 @@ package io.drover.engine.coordinator.view;
 import io.drover.engine.coordinator.view.ReplicationAssessment.Finding;
 import io.drover.model.NodeId;
 import io.drover.model.problem.ReplicaObstacles;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.ResourceReport;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.SizeText;
@@ -70,8 +72,10 @@ public record ReplicationChecks(VmSpec vm, boolean isRunning) {
                 ReplicationFindingKind.NOT_REVERSED,
                 "it has no replica, because it was failed over to "
                         + side.node().id() + " and replication was not reversed",
-                "reverse replication, which overwrites the old copy; for the steps: drover vm show "
-                        + vm.id().argument(),
+                Remedy.of(
+                        "reverse replication, which overwrites the old copy; for the steps",
+                        ActionKind.SHOW_REVERSAL,
+                        side.node().id()),
                 ReversalSteps.of(vm, side.copy(), side.node().id()));
     }
 

@@ -31,11 +31,10 @@ public final class UnheardReplicas {
                 .findFirst();
     }
 
-    /** Says what a VM waits for, and how to end the wait. */
+    /** Says what a VM waits for. */
     public static String waitingFor(NodeId host, VmRecord vm) {
         return "waiting for " + host + ", where it may have failed over to its replica while "
-                + vm.phase().node().orElseThrow() + " was off; if it has not: drover vm start "
-                + vm.id().argument();
+                + vm.phase().node().orElseThrow() + " was off";
     }
 
     /** Returns the record of a VM that an administrator has told to start. That holds until its host joins again. */

@@ -12,9 +12,9 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.VmId;
 import io.drover.model.node.ProofKind;
 import io.drover.model.problem.Cause;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmState;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ class HostWithoutAgentTest extends FailoverFixture {
                 .anySatisfy(problem -> {
                     assertThat(problem.isCritical()).isTrue();
                     assertThat(problem.cause()).isEqualTo(Cause.HOST_MAY_BE_RUNNING);
-                    assertThat(FaultCatalog.toDo(problem)).contains("drover node confirm-dead hv3");
+                    assertThat(RemedyText.of(problem.toDo())).contains("drover node confirm-dead hv3");
                 });
     }
 

@@ -6,10 +6,15 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.status.Diagnosis;
+import io.drover.engine.coordinator.status.Validation;
 import io.drover.model.NodeId;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.ProbeStatus;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LadderTest extends HealthFixture {
@@ -73,7 +78,11 @@ class LadderTest extends HealthFixture {
         cluster.host("hv1").probes(fault("DIMM 2"));
         cluster.ticks(10).host("hv1").probes().powerOff().powerOn();
         cluster.newCoordinator().ticks(30);
-        assertThat(problems()).singleElement().asString().contains("DIMM 2", "drover node clear-faults hv1");
+        assertThat(problems()).singleElement().asString().contains("DIMM 2");
+        assertThat(Diagnosis.of(cluster.view(), Validation.NONE, vm -> Optional.empty())
+                        .problems())
+                .flatMap(fault -> fault.toDo().actions().toList())
+                .contains(Action.of(ActionKind.CLEAR_FAULTS, "hv1"));
         assertThat(cluster.refused(Requests.migrateTo("a", "hv1")).toString()).contains("DIMM 2");
 
         cluster.ask(new Request.ClearFaults(Requests.ADMIN, new NodeId("hv1")));

@@ -6,7 +6,6 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.status.NodeMessages;
-import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.RemainingVms;
 import io.drover.model.NodeId;
 import io.drover.model.event.Reason;
@@ -62,7 +61,7 @@ class EvictionTest {
         evict();
 
         assertThat(cluster.ticks(2).nodes()).doesNotContainKey(DEAD);
-        assertThat(VmStates.of(cluster.vm("app"), cluster.view()).message()).endsWith("drover vm start app");
+        assertThat(cluster.toDo("app")).endsWith("drover vm start app");
         cluster.end(cluster.begin(Requests.start("app")));
         assertThat(cluster.nodeOf("app")).isIn("hv1", "hv2");
     }

@@ -15,6 +15,7 @@ import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.problem.Fault;
 import io.drover.model.settings.FeatureLevel;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -178,7 +179,7 @@ class MissedUpdatesTest {
         setWindow(TONIGHT);
         String warning = "blocks every maintenance window before it, starting with Tue 2030-01-01 01:00 UTC";
         assertThat(startIn(Duration.ofDays(30))).hasSize(2).last().asString().contains(warning);
-        assertThat(Advice.of(cluster.view())).anyMatch(line -> line.contains(warning));
+        assertThat(RemedyText.of(Advice.of(cluster.view()))).anyMatch(line -> line.contains(warning));
 
         passHours(1);
         String cause = "another rolling update is planned for 2030-01-31";

@@ -126,8 +126,9 @@ class PlannedFailoverRequestsTest {
         pair.leaveOldCopy("db");
         cluster.host("hv2").powerOff();
         cluster.ticks(60);
-        assertThat(cluster.step(move, "db").message())
-                .contains("drover node confirm-dead hv2", "Stop-VMFailover on hv1", "drover vm keep db --on hv1");
+        assertThat(RemedyText.of(cluster.step(move, "db").remedy()))
+                .contains(
+                        "drover node confirm-dead hv2", "run on hv1", "Stop-VMFailover", "drover vm keep db --on hv1");
 
         assertThat(cluster.ask(Requests.confirmDead("hv2", true))).isInstanceOf(Verdict.Accepted.class);
         pair.primaryIs("db", primary -> primary.withState(ReplicationState.ERROR));

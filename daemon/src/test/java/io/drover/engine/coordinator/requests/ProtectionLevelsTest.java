@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
-import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.NodeId;
 import io.drover.model.maintenance.DrainPolicy;
 import io.drover.model.maintenance.Immovable;
@@ -87,7 +86,7 @@ class ProtectionLevelsTest {
 
         assertThat(cluster.ticks(30).nodeOf("web")).isNotEqualTo("hv2");
         assertThat(cluster.vm("db").phase()).isEqualTo(new Phase.Placed(new NodeId("hv2"), 1));
-        assertThat(VmStates.of(cluster.vm("db"), cluster.view()).message()).contains("drover node confirm-dead hv2");
+        assertThat(cluster.toDo("db")).contains("drover node confirm-dead hv2");
 
         cluster.ask(Requests.confirmDead("hv2", false));
         assertThat(cluster.ticks(10).vm("db").phase()).isInstanceOf(Phase.Stopped.class);

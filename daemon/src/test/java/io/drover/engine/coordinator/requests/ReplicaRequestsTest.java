@@ -26,7 +26,6 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.Obstacle;
@@ -180,7 +179,7 @@ class ReplicaRequestsTest {
         assertThat(Diagnosis.of(cluster.view(), Validation.NONE, vm -> Optional.empty())
                         .problems())
                 .filteredOn(problem -> problem.kind() == FaultKind.NODE_DOWN)
-                .map(FaultCatalog::toDo)
+                .map(fault -> RemedyText.of(fault.toDo()))
                 .singleElement()
                 .asString()
                 .contains("drover replica failover --node hv1");

@@ -83,7 +83,8 @@ class RelocationTest {
         cluster.end(cluster.begin(Requests.start("vm1")));
         cluster.unstartable("vm1", false).skip(Duration.ofMinutes(58)).ticks(10);
         assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()).message())
-                .contains("the configured restart limits allow the next try at", "drover vm start vm1");
+                .contains("the configured restart limits allow the next try at");
+        assertThat(cluster.toDo("vm1")).endsWith("drover vm start vm1");
 
         cluster.skip(Duration.ofMinutes(2)).ticks(10);
 
@@ -230,9 +231,7 @@ class RelocationTest {
 
         assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()))
                 .isEqualTo(new VmStates.Condition(
-                        VmState.OFF,
-                        Cause.NO_POSSIBLE_OWNER,
-                        "waiting for a possible owner: hv2 is paused; it would start after: drover node resume hv2",
-                        true));
+                        VmState.OFF, Cause.NO_POSSIBLE_OWNER, "waiting for a possible owner: hv2 is paused", true));
+        assertThat(cluster.toDo("vm1")).isEqualTo("it would start after: drover node resume hv2");
     }
 }

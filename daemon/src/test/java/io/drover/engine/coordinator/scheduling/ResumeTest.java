@@ -77,7 +77,7 @@ class ResumeTest {
         cluster.end(first.operation().orElseThrow());
         assertThat(RemedyText.of(cluster.refused(Requests.resume("hv1", FailbackMode.POLICY))
                         .remedies()))
-                .isEqualTo(first.plan().notes());
+                .startsWith("to bring its VMs back: drover node resume hv1 --failback immediate");
         cluster.end(cluster.begin(Requests.resume("hv1", FailbackMode.IMMEDIATE)));
         assertThat(cluster.nodeOf("vm2")).isEqualTo("hv1");
         assertThat(cluster.refused(Requests.resume("hv1", FailbackMode.IMMEDIATE))

@@ -157,14 +157,15 @@ class RoleStepsTest {
     void aLaterFailbackNeedsNoPauseAndIsRefusedOnceTheRoleIsHome() {
         drain();
         cluster.end(resume(FailbackMode.NONE));
-        assertThat(Advice.of(cluster.view())).anyMatch(text -> text.contains("drover node resume hv1"));
+        assertThat(RemedyText.of(Advice.of(cluster.view()))).anyMatch(text -> text.contains("drover node resume hv1"));
 
         OperationId later = cluster.begin(Requests.resume("hv1", FailbackMode.IMMEDIATE));
         awaitOrder("hv2");
         windows.role("r1", "HV1", RoleState.ONLINE);
 
         assertThat(cluster.end(later).state()).isEqualTo(OperationState.COMPLETED);
-        assertThat(Advice.of(cluster.ticks(2).view())).noneMatch(text -> text.contains("drover node resume"));
+        assertThat(RemedyText.of(Advice.of(cluster.ticks(2).view())))
+                .noneMatch(text -> text.contains("drover node resume"));
         assertThat(cluster.refused(Requests.resume("hv1", FailbackMode.IMMEDIATE))
                         .why())
                 .isEqualTo("it is not paused");

@@ -12,6 +12,7 @@ import io.drover.model.node.NodeMode;
 import io.drover.model.settings.PlacementPolicy;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Priority;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,6 @@ class UpdatePausesTest {
         assertThat(cluster.host("hv1").guest("large")).isEmpty();
         assertThat(Diagnosis.of(cluster.view(), Validation.NONE, vm -> Optional.empty())
                         .problems())
-                .anyMatch(problem -> problem.text().endsWith("drover node resume hv1"));
+                .anyMatch(problem -> RemedyText.of(problem.toDo()).endsWith("drover node resume hv1"));
     }
 }

@@ -16,6 +16,7 @@ import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,13 +51,13 @@ class FailoverEstimatorTest {
 
     @Test
     void aClusterWithOneSecondToPauseIsAdvisedOfTheCommandForSix() {
-        assertThat(Advice.onTimeToPause(cluster.view()).orElseThrow())
+        assertThat(Advice.onTimeToPause(cluster.view()).map(RemedyText::of).orElseThrow())
                 .endsWith("drover config set lease.pauseBefore=6s lease.toleratedInterruption=10s");
 
         cluster.model.settings(cluster.model.settings().with(Map.of("lease.pauseBefore", "6s", "lease.blip", "10s")));
 
         assertThat(cluster.model.settings().lease()).isEqualTo(LeaseTerms.HYPERV);
-        assertThat(Advice.onTimeToPause(cluster.view())).isEmpty();
+        assertThat(Advice.onTimeToPause(cluster.view()).map(RemedyText::of)).isEmpty();
     }
 
     private static VmSpec with(VmSpec vm, String setting, String value) {
@@ -174,7 +175,7 @@ class FailoverEstimatorTest {
         cluster.report(HandleAccess.Status.ALLOWED, OptionalLong.of(2 * GIB));
         assertThat(advice()).singleElement().satisfies(advice -> {
             assertThat(advice.id()).isEqualTo("free_space/" + SHARE);
-            assertThat(advice.remedy()).contains("204.8 MiB");
+            assertThat(RemedyText.of(advice.remedy())).contains("204.8 MiB");
         });
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.model.OperationId;
+import io.drover.platform.messages.RemedyText;
 import org.junit.jupiter.api.Test;
 
 class PausedHostsTest {
@@ -15,14 +16,14 @@ class PausedHostsTest {
 
     @Test
     void aHostWhoseDrainRunsOrWasCancelledIsNotReadyForAReboot() {
-        assertThat(PausedHosts.advice(cluster.view())).isEmpty();
+        assertThat(PausedHosts.advice(cluster.view()).map(RemedyText::of)).isEmpty();
 
         OperationId drain = cluster.begin(Requests.drain("hv1"));
-        assertThat(PausedHosts.advice(cluster.ticks(2).view()))
+        assertThat(PausedHosts.advice(cluster.ticks(2).view()).map(RemedyText::of))
                 .containsExactly("hv1 is being drained, and still runs vm1; do not reboot it yet");
 
         cluster.begin(Requests.cancel(drain));
-        assertThat(PausedHosts.advice(cluster.ticks(3).view()))
+        assertThat(PausedHosts.advice(cluster.ticks(3).view()).map(RemedyText::of))
                 .containsExactly("hv1 is paused, but still runs vm1; before you reboot it: drover node drain hv1");
     }
 

@@ -25,6 +25,7 @@ import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
+import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -203,6 +204,6 @@ class ReplicationsTest {
                 .containsExactly(
                         "disk_excluded", "not_reversible", "disk_sizes_differ", "no_switch", "no_memory", "unmet_need");
         assertThat(problems()).isEmpty();
-        assertThat(Advice.of(cluster.view())).anyMatch(advice -> advice.contains("swap.vhdx"));
+        assertThat(RemedyText.of(Advice.of(cluster.view()))).anyMatch(advice -> advice.contains("swap.vhdx"));
     }
 }

@@ -16,9 +16,9 @@ import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.MaintenanceLead;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
-import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.FaultRemedies;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.FaultTitles;
 import io.drover.model.vm.Vitals;
@@ -28,6 +28,7 @@ import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.platform.messages.FaultMessages;
+import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.WindowsClusterPart;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +108,7 @@ class WindowsHealthTest {
         cluster.ticks(2);
         assertThat(problems()).singleElement().satisfies(fault -> {
             assertThat(fault.text()).contains("HV2 as quarantined");
-            assertThat(FaultCatalog.toDo(fault)).endsWith("Start-ClusterNode -ClearQuarantine");
+            assertThat(RemedyText.of(fault.toDo())).endsWith("Start-ClusterNode -ClearQuarantine");
         });
 
         cluster.host("hv2").forget("r2");
@@ -322,7 +323,7 @@ class WindowsHealthTest {
     void twoHostsNeedAWitnessOnlyForVmsOfDroversOwn() {
         WindowsModel pair = new WindowsModel(2);
         assertThat(pair.status().getAdviceList())
-                .doesNotContain(FaultCatalog.NO_WITNESS)
+                .doesNotContain(RemedyText.of(FaultRemedies.NO_WITNESS))
                 .anyMatch(advice -> advice.endsWith("drover vm add --all --protection monitor-only"));
 
         pair.monitorAll();
@@ -333,6 +334,6 @@ class WindowsHealthTest {
 
         pair.cluster.running("own", "hv1", 1);
         assertThat(pair.status().getQuorum().getUnneeded()).isFalse();
-        assertThat(pair.status().getAdviceList()).contains(FaultCatalog.NO_WITNESS);
+        assertThat(pair.status().getAdviceList()).contains(RemedyText.of(FaultRemedies.NO_WITNESS));
     }
 }

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.scheduling.operations;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverRules;
+import io.drover.engine.coordinator.scheduling.targets.Remedies;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.scheduling.targets.WaitReasons;
@@ -112,9 +113,10 @@ final class PlannedFailoverSteps {
 
     private static OperationStep followHost(Round round, OperationStep step, VmRecord vm, PlannedFailover planned) {
         String text = "it is " + WaitReasons.forPlannedFailover(round.view(), vm, planned);
+        Remedy remedy = Remedies.inPlannedFailover(round.view(), vm, planned);
         return isHostLost(round, vm, planned) || hasLasted(round, planned, STEP_LIMIT)
-                ? end(round, step, StepState.FAILED, text)
-                : step.saying(text, Remedy.NONE);
+                ? step.ended(StepState.FAILED, round.view().now(), text, remedy.orElse(show(step)), Optional.empty())
+                : step.saying(text, remedy);
     }
 
     private static OperationStep followStart(

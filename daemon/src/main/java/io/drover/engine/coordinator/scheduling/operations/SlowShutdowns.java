@@ -48,8 +48,7 @@ public final class SlowShutdowns {
         String limit = isExtended
                 ? DurationText.format(ClusterSettings.LONGEST_SHUTDOWN) + " while it uses its disks"
                 : DurationText.format(view.settings().shutdownTimeout());
-        return Optional.of("waiting for the guest to shut down, for up to " + limit
-                + "; to turn it off: drover vm stop " + vm.id().argument() + " --off");
+        return Optional.of("waiting for the guest to shut down, for up to " + limit);
     }
 
     /** Keeps a step's own time limit from running out while its guest shuts down. */

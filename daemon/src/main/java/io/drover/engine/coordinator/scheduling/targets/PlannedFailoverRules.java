@@ -122,7 +122,8 @@ public final class PlannedFailoverRules {
                         .map(side -> PlannedFailoverObstacles.finding(
                                 ReplicationFindingKind.NOT_REPLICATING,
                                 "Hyper-V rates the health of its replication as Critical",
-                                ReplicaObstacles.run(vm.spec(), side.node().id(), "Measure-VMReplication"))));
+                                Remedy.of(ReplicaObstacles.run(
+                                        vm.spec(), side.node().id(), "Measure-VMReplication")))));
     }
 
     /** Microsoft asks for the health Normal before a planned failover. In other states, the findings say more. */

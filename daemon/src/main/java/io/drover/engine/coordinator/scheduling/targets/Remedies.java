@@ -1,16 +1,22 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
+import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.placement.Choice;
 import io.drover.model.NodeId;
 import io.drover.model.node.NodeMode;
+import io.drover.model.problem.FaultRemedies;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.problem.ReplicaObstacles;
+import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
+import io.drover.model.vm.PlannedFailover;
+import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
@@ -32,6 +38,29 @@ public final class Remedies {
     /** Returns the remedy of {@link #noHost}. */
     public static Remedy of(ClusterView view, VmSpec vm, Choice.Nowhere nowhere) {
         return noHost(view, vm, nowhere).remedy();
+    }
+
+    /** Returns what helps a VM whose host has gone down during its planned failover. */
+    public static Remedy inPlannedFailover(ClusterView view, VmRecord vm, PlannedFailover planned) {
+        NodeId host = vm.phase().node().orElseThrow();
+        if (view.node(host).filter(node -> !NodeStates.isGone(node.record())).isPresent()) {
+            return Remedy.NONE;
+        } else if (planned.stage() == PlannedFailover.Stage.REVERSING) {
+            return FaultRemedies.confirmDead("to go back, switch " + host + " off, then", host)
+                    .and(Remedy.of(ReplicaObstacles.run(vm.spec(), planned.source(), "Stop-VMFailover")))
+                    .and(ReplicaObstacles.keep(vm.spec(), planned.source()));
+        }
+        return planned.stage() == PlannedFailover.Stage.CANCELLING
+                        && ReplicaRules.ofVm(view, vm).isEmpty()
+                ? Remedy.later("if " + host + " does not return", Action.of(ActionKind.FAIL_OVER_VM, vm.id()))
+                : Remedy.NONE;
+    }
+
+    /** Returns what would give a VM that waits to start a host. */
+    public static Remedy toStart(Round round, VmRecord vm) {
+        return Destinations.ifResumed(round, vm)
+                .map(node -> Remedy.of("it would start after", ActionKind.RESUME_NODE, node))
+                .orElse(Remedy.NONE);
     }
 
     /** Returns how to make a node take VMs again; empty if it does, or is a witness. */

@@ -6,7 +6,7 @@ import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultRemedies;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.text.Summaries;
@@ -101,7 +101,19 @@ final class ReplicaWarnings {
         return warnings;
     }
 
+    /** A host is switched on in one way for all its VMs. The way for an old copy that starts at once is safe for all. */
+    private static boolean mustStartDisconnected(ClusterView view, NodeId host) {
+        return !Reports.isHeard(view, host)
+                && view.vms().on(host).stream()
+                        .anyMatch(vm -> vm.replica().mayStartAtOnce()
+                                && !Replicas.of(view, vm).isEmpty());
+    }
+
     private static Optional<String> oldCopy(ClusterView view, VmRecord vm, NodeId host) {
+        if (!vm.replica().mayStartAtOnce() && mustStartDisconnected(view, host)) {
+            return Optional.of("the old copies of other VMs may start when " + host + " boots; "
+                    + FaultRemedies.KEEP_OLD_COPIES_OFF);
+        }
         if (OldCopies.atBoot(view, vm) != vm.replica().startAction()) {
             return Optional.of(
                     "the nodes that are off can form the old cluster again, which may start the old copy; switch "
@@ -126,7 +138,7 @@ final class ReplicaWarnings {
 
     private static String precaution(ClusterView view, VmSpec vm, NodeId host) {
         if (!Reports.isHeard(view, host)) {
-            return FaultCatalog.KEEP_OLD_COPIES_OFF;
+            return FaultRemedies.KEEP_OLD_COPIES_OFF;
         }
         return Replicas.result(view, host, vm.prepareReplica() ? ReplicaOrder.prepare(vm) : ReplicaOrder.delayStart(vm))
                 .filter(result -> !result.isSuccess())

@@ -5,7 +5,6 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.CopyStates;
 import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.GiveUps;
-import io.drover.engine.coordinator.view.HostSuitability;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Replicas;
@@ -213,10 +212,7 @@ public final class Starts {
 
     private static String whileMissing(VmRecord vm) {
         return "waiting to be found: somebody has moved or removed it from "
-                + vm.outsideAct().orElseThrow().node()
-                + (vm.spec().isWatched()
-                        ? ""
-                        : "; if it runs nowhere: drover vm start " + vm.id().argument());
+                + vm.outsideAct().orElseThrow().node();
     }
 
     private static Answer place(Round round, VmRecord vm) {
@@ -232,8 +228,7 @@ public final class Starts {
                             && Destinations.lastResort(round, vm, home).isEmpty()
                     ? new Answer.Waits(
                             Cause.HOST_OUT_OF_SERVICE,
-                            "waiting for its host, because it is not highly available: " + nowhere.text()
-                                    + adviceWithoutHost(round, vm, home.get()))
+                            "waiting for its host, because it is not highly available: " + nowhere.text())
                     : new Answer.Place(new Choice.Chosen(home.get(), "it is never restarted elsewhere"));
         }
         Optional<NodeId> intended = keeperAfterGiveBack(vm)
@@ -268,13 +263,11 @@ public final class Starts {
         if (ailing.isPresent()) {
             return new Answer.Place(ailing.get());
         }
-        String remedy = Destinations.ifResumed(round, vm)
-                .map(node -> "; it would start after: drover node resume " + node)
-                .orElse("");
+
         return WaitReasons.forOwner(round.view(), vm)
-                .map(why -> new Answer.Waits(Cause.NO_POSSIBLE_OWNER, why + remedy))
+                .map(why -> new Answer.Waits(Cause.NO_POSSIBLE_OWNER, why))
                 .orElseGet(() -> new Answer.Waits(
-                        Cause.NO_CAPACITY, "waiting for capacity: " + ((Choice.Nowhere) choice).text() + remedy));
+                        Cause.NO_CAPACITY, "waiting for capacity: " + ((Choice.Nowhere) choice).text()));
     }
 
     /** Returns the wait message for a node whose start slots are all in use. */
@@ -402,21 +395,5 @@ public final class Starts {
     private static boolean wasAssignedNow(Round round, VmId vm) {
         VmRecord before = round.view().vms().get(vm);
         return before == null || !(before.phase() instanceof Phase.Assigned);
-    }
-
-    /** Says how to end the wait for a host that may never return; empty for any other host. */
-    private static String adviceWithoutHost(Round round, VmRecord vm, NodeId host) {
-        if (!round.node(host).map(NodeRecord::isConfirmedOff).orElse(true)) {
-            return "";
-        }
-        if (round.node(host).isPresent() && ReplicaRules.ofVm(round.view(), vm).isEmpty()) {
-            return "; to start its replica: drover replica failover " + vm.id().argument();
-        }
-        boolean isBound = vm.spec().traits().pin().isPresent()
-                || HostSuitability.noOtherHost(round.view(), vm.spec(), host).isPresent();
-        return (isBound
-                        ? "; if it is lost with its host: drover vm remove "
-                        : "; to run it elsewhere: drover vm start ")
-                + vm.id().argument();
     }
 }

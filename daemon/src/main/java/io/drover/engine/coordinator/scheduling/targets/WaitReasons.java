@@ -61,7 +61,7 @@ public final class WaitReasons {
                         : " (" + heard.stream().map(NodeId::value).collect(Collectors.joining(", ")) + ")"));
     }
 
-    /** Says what a VM that is off for a planned failover waits for, and what to do if its host has failed. */
+    /** Says what a VM that is off for a planned failover waits for. */
     public static String forPlannedFailover(ClusterView view, VmRecord vm, PlannedFailover planned) {
         NodeId host = vm.phase().node().orElseThrow();
         boolean isDown = view.node(host)
@@ -69,10 +69,7 @@ public final class WaitReasons {
                 .isEmpty();
         if (planned.stage() == PlannedFailover.Stage.REVERSING && isDown) {
             return "waiting for " + host + ", which went down during the planned failover; " + planned.source()
-                    + " has all its data: to go back, switch " + host + " off, run 'drover node confirm-dead " + host
-                    + "', then Stop-VMFailover on " + planned.source() + ", then 'drover vm keep "
-                    + vm.id().argument()
-                    + " --on " + planned.source() + "'";
+                    + " has all its data";
         } else if (vm.replica().isFailoverPending()) {
             return Replicas.pendingFailover(view, vm);
         }
@@ -83,11 +80,7 @@ public final class WaitReasons {
                         + PlannedFailovers.result(view, vm, host, ReplicaOrder.Kind.CANCEL)
                                 .filter(result -> !result.isSuccess())
                                 .map(result -> ": " + result.text())
-                                .orElse("")
-                        + (isDown
-                                ? "; if " + host + " does not return: drover replica failover "
-                                        + vm.id().argument()
-                                : "");
+                                .orElse("");
             case CHECKING, SYNCHRONIZING, NOT_BEGUN, CANCELLED, REVERSED, NOT_REVERSED ->
                 "waiting for its last changes to reach " + planned.target();
         };
