@@ -8,6 +8,7 @@ import io.drover.model.VmId;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.problem.Fault;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.FileRule;
@@ -139,6 +140,12 @@ public final class Checks implements Truth, Ensemble.Observer {
         /** Returns the report so far, or empty if no coordinator has recorded anything. */
         Optional<Report> report();
 
+        /** Returns whether a host's agent is polling its guests. */
+        boolean isPolling(NodeId host);
+
+        /** Returns until when a coordinator has had time to fetch a host's log. */
+        long heardUntil(NodeId host);
+
         /** The availability of all VMs. */
         interface Report {
             /** Returns how much of a period is reported as uptime. */
@@ -146,12 +153,32 @@ public final class Checks implements Truth, Ensemble.Observer {
 
             /** Returns how much of a period is reported as unplanned downtime. */
             Duration unplanned(VmId vm, long from, long to);
+
+            /** Returns the unplanned outages, which incidents and the summaries of failovers also tell. */
+            List<Outage> outages();
+
+            /** Returns the end of the history, and of each outage that lasts. */
+            long until();
+        }
+
+        /** An outage as it is reported. */
+        record Outage(VmId vm, long from, long to, String cause, String host) {
+            boolean overlaps(Outage other) {
+                return vm.equals(other.vm) && from < other.to && other.from < to;
+            }
+
+            @Override
+            public String toString() {
+                return "an outage of " + vm + " from " + Journal.seconds(from) + " to " + Journal.seconds(to) + " ("
+                        + cause + ", " + host + ")";
+            }
         }
     }
 
     /** Also checks the availability report, in {@link #conclude}. */
     public void compare(Availability availability) {
         invariants.add(new UptimeIsTrue(cluster, availability, judgements));
+        invariants.add(new OutagesAreTrue(cluster, availability, judgements));
         invariants.add(new GoodUpdateIsPlanned(cluster, availability, judgements));
     }
 

@@ -6,12 +6,16 @@ import io.drover.api.history.Uptimes;
 import io.drover.api.history.Watcher;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.report.GuestPoll;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetGuestLogResponse;
 import io.drover.proto.v1.GuestRuns;
+import io.drover.proto.v1.Outage;
 import io.drover.proto.v1.Watch;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.shell.SimAgent;
@@ -35,9 +39,13 @@ final class SimAvailability implements Checks.Availability {
     /** Updates are further apart only if the simulator has skipped idle time. */
     private static final Duration SKIP = Duration.ofSeconds(2);
 
+    /** A coordinator that has heard a host for this long has its log. */
+    private static final Duration FETCH = Duration.ofSeconds(10);
+
     private final SimCluster cluster;
     private final Map<NodeId, Recorder> recorders = new HashMap<>();
     private final Map<WatchId, Watch> watches = new LinkedHashMap<>();
+    private final Map<NodeId, Instant> heardUntil = new HashMap<>();
     private Instant now = Instant.EPOCH;
 
     private record WatchId(NodeId coordinator, Timestamp since) {}
@@ -66,6 +74,18 @@ final class SimAvailability implements Checks.Availability {
     }
 
     @Override
+    public boolean isPolling(NodeId host) {
+        Recorder recorder = recorders.get(host);
+        return recorder != null
+                && Times.fromProto(recorder.log.runs().getUntil()).plus(SKIP).isAfter(now);
+    }
+
+    @Override
+    public long heardUntil(NodeId host) {
+        return nanos(heardUntil.getOrDefault(host, Instant.EPOCH));
+    }
+
+    @Override
     public Optional<Report> report() {
         if (watches.isEmpty()) {
             return Optional.empty();
@@ -73,11 +93,26 @@ final class SimAvailability implements Checks.Availability {
         Set<String> current = cluster.world().ensemble().truth(RecordKind.VMS).stream()
                 .map(vm -> vm.id().value())
                 .collect(Collectors.toSet());
+        Instant seen = watches.values().stream()
+                .map(watch -> Times.fromProto(watch.getUntil()))
+                .reduce(Instant.EPOCH, TimeOrder::later);
         Uptimes uptimes = new Uptimes(watches.values(), current, Instant.EPOCH, now, ZoneOffset.UTC);
-        return Optional.of(new Sums(uptimes));
+        return Optional.of(new Sums(uptimes, nanos(seen)));
     }
 
-    private record Sums(Uptimes uptimes) implements Report {
+    private record Sums(Uptimes uptimes, long until) implements Report {
+        @Override
+        public List<Outage> outages() {
+            return uptimes.outages().unplanned(Integer.MAX_VALUE).stream()
+                    .map(lapse -> new Outage(
+                            new VmId(lapse.getVm()),
+                            nanos(Times.fromProto(lapse.getSince())),
+                            lapse.hasUntil() ? nanos(Times.fromProto(lapse.getUntil())) : until,
+                            lapse.getCause(),
+                            lapse.getHost()))
+                    .toList();
+        }
+
         @Override
         public Duration uptime(VmId vm, long from, long to) {
             return Times.fromProto(
@@ -91,6 +126,10 @@ final class SimAvailability implements Checks.Availability {
         }
     }
 
+    private static long nanos(Instant time) {
+        return Duration.between(Instant.EPOCH, time).toNanos();
+    }
+
     private static Instant instant(long nanos) {
         return Instant.EPOCH.plusNanos(nanos);
     }
@@ -100,6 +139,7 @@ final class SimAvailability implements Checks.Availability {
         private final SimAgent agent;
         private final GuestLog log;
         private final Watcher watcher = new Watcher();
+        private final Map<NodeId, Instant> heardSince = new HashMap<>();
         private Instant lastPoll = Instant.MIN;
         private Instant lastView = Instant.MIN;
 
@@ -144,8 +184,20 @@ final class SimAvailability implements Checks.Availability {
             lastView = view.now();
             watcher.poll(view, instant(agent.lastViewAt()))
                     .ifPresent(watch -> watches.put(new WatchId(agent.machine().id(), watch.getSince()), watch));
+            view.nodes().values().forEach(node -> noteContact(node, view));
             for (NodeId host : watcher.dueLogs()) {
                 Optional.ofNullable(recorders.get(host)).ifPresent(other -> watcher.addLog(host, other.answer(), now));
+            }
+        }
+
+        private void noteContact(NodeView node, ClusterView view) {
+            if (!NodeStates.isHeard(node, view.now()) || NodeStates.isSettling(view)) {
+                heardSince.remove(node.id());
+            } else if (heardSince
+                    .computeIfAbsent(node.id(), host -> now)
+                    .plus(FETCH)
+                    .isBefore(now)) {
+                heardUntil.put(node.id(), now.minus(FETCH));
             }
         }
 

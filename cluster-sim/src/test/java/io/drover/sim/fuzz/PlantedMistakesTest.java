@@ -40,6 +40,7 @@ class PlantedMistakesTest {
                         mistakesInGuests(),
                         mistakesInLocalVms(),
                         mistakesInUpdates(),
+                        mistakesInHistory(),
                         mistakesInPlannedFailovers(),
                         mistakesInPreviews())
                 .flatMap(Function.identity());
@@ -53,6 +54,24 @@ class PlantedMistakesTest {
                 "if (!hosts.isEmpty())",
                 Profile.MOVES,
                 200));
+    }
+
+    private static Stream<Arguments> mistakesInHistory() {
+        return Stream.of(
+                mistake(
+                        "a host's log does not shorten an outage",
+                        "api.history.VmTimeline",
+                        "runs.add(run, entry.since(), entry.until());",
+                        "",
+                        Profile.PARTITIONS,
+                        100),
+                mistake(
+                        "a returning host's last poll moves an outage",
+                        "api.history.VmTimeline",
+                        "aligned.setUntil(Times.toProto(lost))",
+                        "aligned.getUntil()",
+                        Profile.CRASHES,
+                        100));
     }
 
     private static Stream<Arguments> mistakesInUpdates() {
@@ -548,6 +567,15 @@ class PlantedMistakesTest {
     @MethodSource("mistakesInGuests")
     void aMistakeAboutGuestsIsFound(PlantedMistake mistake, String histories) throws Exception {
         assertFound(mistake, histories);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mistakesInHistory")
+    void aMistakeInTheHistoryIsFound(PlantedMistake mistake, String histories) throws Exception {
+        assertThat(mistake.run(folder, Search.class, histories))
+                .get()
+                .asString()
+                .contains("outages are true and final");
     }
 
     @ParameterizedTest(name = "{0}")

@@ -1,6 +1,7 @@
 package io.drover.api.history;
 
 import com.google.protobuf.Timestamp;
+import io.drover.model.TimeOrder;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GuestRun;
 import java.time.Duration;
@@ -28,11 +29,13 @@ final class ReportedRuns {
                         .findFirst();
         if (first.filter(known -> !known.getEnd().isEmpty()).isEmpty()) {
             Timestamp start = first.map(GuestRun::getSince).orElse(Times.toProto(since));
+            Instant end = first.map(known -> TimeOrder.later(until, Times.fromProto(known.getUntil())))
+                    .orElse(until);
             runs.put(
                     Times.fromProto(start),
                     fact.toBuilder()
                             .setSince(start)
-                            .setUntil(Times.toProto(until))
+                            .setUntil(Times.toProto(end))
                             .build());
         }
     }

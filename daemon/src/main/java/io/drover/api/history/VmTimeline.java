@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.TreeSet;
 
 /** When one VM was down, where it came back, and which failovers were decided for it. Not changed once it is built. */
 final class VmTimeline {
-    /** A host polls its guests, and reports on them, about once a second. */
+    /** A host polls its guests, and the coordinator its reports, once a second each. */
     private static final Duration UNREPORTED = Duration.ofSeconds(2);
 
     private final PeriodMap<DownReason> down = new PeriodMap<>();
@@ -62,18 +63,23 @@ final class VmTimeline {
 
     /**
      * A host's log may come much later than the coordinator's own record of a start or a stop. It corrects that record if
-     * the guest had run unseen, but not for the moment between a poll and its report.
+     * the guest had run unseen, but not for the moments between a poll and its report.
      */
     private GuestRun aligned(GuestRun run) {
         Instant since = Times.fromProto(run.getSince());
         Instant until = Times.fromProto(run.getUntil());
         GuestRun.Builder aligned = run.toBuilder();
-        Instant confirmed = knownAgainAt(since);
-        if (confirmed.isBefore(since.plus(UNREPORTED)) && down.at(confirmed).isEmpty()) {
+        Instant confirmed = returns.subMap(since, since.plus(UNREPORTED)).entrySet().stream()
+                .filter(back -> back.getValue().equals(run.getHost()))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(knownAgainAt(since));
+        if (confirmed.isBefore(since.plus(UNREPORTED))
+                && (returns.containsKey(confirmed) || down.at(confirmed).isEmpty())) {
             aligned.setSince(Times.toProto(confirmed));
         }
         down.parts(until.minus(UNREPORTED), until).stream()
-                .filter(part -> part.value().isUnknown() && !run.getEnd().isEmpty())
+                .filter(part -> part.value().isUnknown())
                 .map(PeriodMap.Part::from)
                 .filter(until.minus(UNREPORTED)::isBefore)
                 .findFirst()

@@ -1,0 +1,147 @@
+package io.drover.sim.checks;
+
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.sim.kernel.Journal;
+import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.GuestEvent;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * A guest has really been down in each unplanned outage that is reported, and an outage that was reported rightly never
+ * changes. {@link UptimeIsTrue} checks the opposite: that no outage is left out or cut short.
+ */
+final class OutagesAreTrue extends Invariant {
+    /** Hosts and the coordinator each poll every second. An outage that is off by more may still be corrected. */
+    private static final long POLLS = Duration.ofSeconds(2).toNanos();
+
+    /** An outage begins at the last confirmation, up to five seconds early, and its end waits for those polls. */
+    private static final long TOLERANCE = Duration.ofSeconds(5).toNanos() + POLLS;
+
+    /** After a gap, a coordinator first fetches the hosts' logs. */
+    private static final long SETTLING = Duration.ofSeconds(15).toNanos();
+
+    private static final long LOOK_EVERY = 950_000_000L;
+    private static final long ASK_EVERY = Duration.ofSeconds(20).toNanos();
+
+    private final Checks.Availability availability;
+
+    /** By the moments at which they have changed. */
+    private final Map<VmId, NavigableMap<Long, Work>> works = new TreeMap<>();
+
+    private final Set<Checks.Availability.Outage> told = new LinkedHashSet<>();
+    private long lookedAt;
+    private long askedAt;
+
+    /** Whether a guest works, and the host whose agent sees it. */
+    private record Work(boolean isWorking, Optional<NodeId> witness) {}
+
+    OutagesAreTrue(SimCluster cluster, Checks.Availability availability, Judgements judgements) {
+        super("outages are true and final", cluster, judgements);
+        this.availability = availability;
+    }
+
+    @Override
+    void executes(VmId vm, NodeId host, boolean isExecuting, GuestEvent why, boolean isUnforeseen) {
+        note(vm, cluster.world().kernel().now());
+    }
+
+    /** Nothing announces that a guest hangs or waits for its disks, so that is sampled. */
+    @Override
+    void poll(long now) {
+        if (now - lookedAt >= LOOK_EVERY) {
+            lookedAt = now;
+            cluster.ledger().accounts().keySet().forEach(vm -> note(vm, now));
+        }
+        if (now - askedAt >= ASK_EVERY) {
+            askedAt = now;
+            availability.report().ifPresent(this::compareWithEarlier);
+        }
+    }
+
+    private void note(VmId vm, long now) {
+        NavigableMap<Long, Work> changes = works.computeIfAbsent(vm, unused -> new TreeMap<>());
+        Optional<NodeId> witness = cluster.ledger().account(vm).hosts().stream()
+                .filter(availability::isPolling)
+                .findFirst();
+        Work work = new Work(cluster.isWorking(vm), witness);
+        if (changes.isEmpty() || !changes.lastEntry().getValue().equals(work)) {
+            changes.put(now, work);
+        }
+    }
+
+    private void compareWithEarlier(Checks.Availability.Report report) {
+        List<Checks.Availability.Outage> outages = report.outages();
+        for (Checks.Availability.Outage earlier : List.copyOf(told)) {
+            judges();
+            if (!outages.contains(earlier)) {
+                told.remove(earlier);
+                broken(earlier + " was reported rightly, and has become "
+                        + outages.stream().filter(earlier::overlaps).toList());
+            }
+        }
+        outages.stream()
+                .filter(outage -> outage.to() + SETTLING < report.until()
+                        && isWhole(outage)
+                        && workingTime(outage.vm(), outage.from(), outage.to()) < POLLS)
+                .forEach(told::add);
+    }
+
+    /** Beside unknown time, a host's log may still show that the guest was down for longer. */
+    private boolean isWhole(Checks.Availability.Outage outage) {
+        return workingTime(outage.vm(), outage.from() - POLLS, outage.from()) > 0
+                && workingTime(outage.vm(), outage.to(), outage.to() + POLLS) > 0;
+    }
+
+    private boolean isOverstated(Checks.Availability.Outage outage) {
+        return workingTime(outage.vm(), outage.from(), outage.to()) > TOLERANCE;
+    }
+
+    private long workingTime(VmId vm, long from, long to) {
+        return workingTime(vm, from, to, work -> true);
+    }
+
+    private long workingTime(VmId vm, long from, long to, Predicate<Work> counts) {
+        NavigableMap<Long, Work> changes = works.getOrDefault(vm, new TreeMap<>());
+        long sum = 0;
+        for (Map.Entry<Long, Work> change : changes.headMap(to, false).entrySet()) {
+            if (change.getValue().isWorking && counts.test(change.getValue())) {
+                long end = Math.min(to, Objects.requireNonNullElse(changes.higherKey(change.getKey()), to));
+                sum += Math.max(0, end - Math.max(from, change.getKey()));
+            }
+        }
+        return sum;
+    }
+
+    @Override
+    void conclude() {
+        availability.report().ifPresent(report -> {
+            compareWithEarlier(report);
+            report.outages().forEach(this::compareWithTruth);
+        });
+    }
+
+    private void compareWithTruth(Checks.Availability.Outage outage) {
+        judges();
+        long knowable = workingTime(
+                outage.vm(),
+                outage.from(),
+                outage.to(),
+                work -> work.witness
+                        .filter(host -> availability.heardUntil(host) >= outage.to())
+                        .isPresent());
+        if (isOverstated(outage) && !excuses(Excuse.RAN_UNSEEN, knowable <= TOLERANCE)) {
+            broken(outage + " is reported, but the guest worked for "
+                    + Journal.seconds(workingTime(outage.vm(), outage.from(), outage.to())) + " of that");
+        }
+    }
+}
