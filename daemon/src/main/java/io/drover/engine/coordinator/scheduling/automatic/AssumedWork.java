@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.AssumedReports;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
@@ -16,6 +17,7 @@ import io.drover.model.remedy.Remedy;
 import io.drover.model.report.GuestReport;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MigrationResult;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Shares;
@@ -87,6 +89,26 @@ final class AssumedWork {
             limits.add(MobilityLimit.LOCAL_FILES);
         }
         return moved.withTraits(vm.traits().withMobilityLimits(limits));
+    }
+
+    /** Returns the cluster once a host has reported the memory of the VMs that have just migrated away. */
+    static ClusterView departed(ClusterView view, NodeId node) {
+        AssumedReports reports = new AssumedReports();
+        view.node(node).stream()
+                .flatMap(host -> host.guests().keySet().stream())
+                .flatMap(name -> view.vm(name).stream())
+                .filter(vm -> vm.phase() instanceof Phase.Placed placed
+                        && !placed.owner().equals(node))
+                .filter(vm -> vm.copyOn(node).isEmpty()
+                        && vm.lastMigration()
+                                .filter(last -> last.outcome() == MigrationResult.Outcome.SUCCEEDED
+                                        && last.source().equals(node))
+                                .isPresent())
+                .filter(vm -> Reports.guest(view, vm.id(), node)
+                        .filter(GuestReport::isInMemory)
+                        .isPresent())
+                .forEach(vm -> reports.remove(node, vm.id()));
+        return reports.appliedTo(view);
     }
 
     /** Returns whether a VM only waits for its host: for a backup, or for its guest to start or to shut down. */

@@ -102,6 +102,7 @@ public final class Trial {
                                 PlannedFailoverPermission.notLive(
                                         view, view.vm(step.vm()).orElseThrow()))
                         : step.state() == StepState.WAITING ? step.from(view.now()) : step));
+        asked.node().ifPresent(node -> view = AssumedWork.departed(view, node));
         int rounds = 0;
         do {
             view = AssumedWork.finished(view, other -> other.id().equals(id) || isNew(other));
