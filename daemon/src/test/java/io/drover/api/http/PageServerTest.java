@@ -146,7 +146,8 @@ class PageServerTest {
 
     @Test
     void everyModuleThatThePageImportsIsServed() throws Exception {
-        Pattern imports = Pattern.compile("from \"\\.(/[\\w.-]+)\"");
+        // The imports of types stand in comments, and end without a semicolon.
+        Pattern imports = Pattern.compile("from \"\\.(/[\\w.-]+)\";");
         for (String path : PageFiles.assets().keySet()) {
             HttpResponse<String> file = get(path);
             assertThat(file.statusCode()).as(path).isEqualTo(200);

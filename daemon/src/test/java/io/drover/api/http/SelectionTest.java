@@ -62,7 +62,9 @@ class SelectionTest {
 
         assertThat(causes).hasSize(1);
         assertThat(causes.at("/0/why").asText()).isEqualTo(vm.text());
-        assertThat(causes.at("/0/details")).map(JsonNode::asText).containsExactly(host.text());
+        assertThat(causes.at("/0/details"))
+                .map(detail -> detail.get("text").asText())
+                .containsExactly(host.text());
     }
 
     @Test
