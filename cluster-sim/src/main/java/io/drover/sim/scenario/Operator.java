@@ -222,6 +222,10 @@ final class Operator {
                 Stream.<Act>of(new WindowsActs.AddWitness())
                         .filter(add -> problem.remedy() == FaultRemedy.ADD_WINDOWS_WITNESS
                                 && !cluster.world().windows().hasWitness());
+            case VM_UNSAFE ->
+                vmOf(problem, view).stream()
+                        .filter(vm -> problem.remedy() == FaultRemedy.TEST_REPLICA)
+                        .map(vm -> new Act.TestReplicas(List.of(vm.id()), Optional.empty()));
             case UPDATE_MISSED -> Stream.of(new Act.DismissMissedUpdate(new NodeId(problem.subject())));
             case NODE_QUARANTINED -> Stream.of(new Act.ClearQuarantine(new NodeId(problem.subject())));
             case VM_DOWN, VM_PAUSED -> vmOf(problem, view).stream().flatMap(this::start);

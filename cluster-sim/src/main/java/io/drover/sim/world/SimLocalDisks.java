@@ -1,11 +1,14 @@
 package io.drover.sim.world;
 
+import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.report.LocalFolder;
 import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The disks that only one simulated host reaches. Their paths name that host. */
 public final class SimLocalDisks {
@@ -27,11 +30,18 @@ public final class SimLocalDisks {
         return host.machine.localBytes() == 0 ? Optional.empty() : Optional.of(new LocalFolder(folderOf(host.self), 0));
     }
 
-    /** Returns the bytes that the host's guests leave free. It is negative if they were given too much. */
+    /** Returns the bytes that the host's VMs leave free. It is negative if they were given too much. */
     public long free() {
+        if (host.machine.localBytes() == 0) {
+            return 0;
+        }
+        // The disk of a VM that is off stays, also where the hypervisor forgets its guest.
+        Stream<VmSpec> off = host.world.ensemble().truth(RecordKind.VMS).stream()
+                .map(VmRecord::spec)
+                .filter(vm -> host.guest(vm.id()) == null);
         return host.machine.localBytes()
-                - host.guests.values().stream()
-                        .flatMap(guest -> guest.spec.disks().stream())
+                - Stream.concat(host.guests.values().stream().map(guest -> guest.spec), off)
+                        .flatMap(vm -> vm.disks().stream())
                         .filter(this::isHere)
                         .mapToLong(DiskSpec::size)
                         .sum();
