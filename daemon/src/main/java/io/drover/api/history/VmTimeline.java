@@ -57,6 +57,7 @@ final class VmTimeline {
             }
         }
         List<GuestRun> aligned = runs.all().stream().map(this::aligned).toList();
+        aligned.forEach(this::endOutageAtStart);
         aligned.forEach(run -> returns.putIfAbsent(Times.fromProto(run.getSince()), run.getHost()));
         new UnseenTime(down, presumed, signsOfLife, aligned).resolve();
     }
@@ -85,6 +86,20 @@ final class VmTimeline {
                 .findFirst()
                 .ifPresent(lost -> aligned.setUntil(Times.toProto(lost)));
         return aligned.build();
+    }
+
+    /** A coordinator takes a VM for down until it gets a report, which may be held up long after the start. */
+    private void endOutageAtStart(GuestRun run) {
+        Instant since = Times.fromProto(run.getSince());
+        Optional.ofNullable(returns.ceilingEntry(since))
+                .filter(back -> back.getValue().equals(run.getHost())
+                        && !back.getKey().isAfter(Times.fromProto(run.getUntil())))
+                .filter(back -> down.at(since).filter(VmTimeline::awaitsStart).isPresent())
+                .ifPresent(back -> down.remove(since, back.getKey()));
+    }
+
+    private static boolean awaitsStart(DownReason reason) {
+        return reason.cause() == OutageCause.HOST_LOST || reason.cause() == OutageCause.NOT_STARTED;
     }
 
     /** Returns a timeline that has no value where the VM was up. Do not change it. */

@@ -72,6 +72,16 @@ class HostOutagesTest {
     }
 
     @Test
+    void aStartWhoseReportIsHeldUpEndsTheOutage() {
+        Watch.Builder watch = Watch.newBuilder()
+                .addLapses(lapse("host_lost", 200, 240).setBackOn("hv3"))
+                .addRuns(run("hv3", 230, 300));
+
+        assertThat(outages(watch))
+                .containsExactly(lapse("host_lost", 200, 230).setBackOn("hv3").build());
+    }
+
+    @Test
     void laterCopiesOfTheHostsLogsDoNotMoveAnOutage() {
         Watch.Builder watch = Watch.newBuilder()
                 .addLapses(lapse("unseen", 200, 500).setPresumedDown(true))
