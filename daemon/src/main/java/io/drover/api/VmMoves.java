@@ -53,8 +53,9 @@ final class VmMoves {
     }
 
     private static MigrateVmResponse answer(Submitted submitted) {
-        MigrateVmResponse.Builder answer =
-                MigrateVmResponse.newBuilder().setPlan(RequestCodec.toProto(submitted.plan()));
+        MigrateVmResponse.Builder answer = MigrateVmResponse.newBuilder()
+                .setPlan(RequestCodec.toProto(submitted.plan()))
+                .addAllNotes(submitted.plan().notes());
         submitted.operation().ifPresent(answer::setOperation);
         return answer.build();
     }
