@@ -24,8 +24,7 @@ final class ReportedRuns {
         NavigableMap<Instant, GuestRun> runs = byHost.computeIfAbsent(fact.getHost(), host -> new TreeMap<>());
         Optional<GuestRun> first =
                 runs.subMap(since.minus(UnseenTime.TOLERANCE), since.plus(UnseenTime.TOLERANCE)).values().stream()
-                        .filter(known ->
-                                !middle(known).isBefore(since) && !middle(known).isAfter(until))
+                        .filter(known -> isSameRun(known, since, until))
                         .findFirst();
         if (first.filter(known -> !known.getEnd().isEmpty()).isEmpty()) {
             Timestamp start = first.map(GuestRun::getSince).orElse(Times.toProto(since));
@@ -40,10 +39,16 @@ final class ReportedRuns {
         }
     }
 
-    private static Instant middle(GuestRun run) {
-        Instant since = Times.fromProto(run.getSince());
-        return since.plus(
-                Duration.between(since, Times.fromProto(run.getUntil())).dividedBy(2));
+    /** Either copy may be the shorter. Two runs of one guest overlap at most at their ends, by the clocks' drift. */
+    private static boolean isSameRun(GuestRun known, Instant since, Instant until) {
+        Instant knownSince = Times.fromProto(known.getSince());
+        Instant knownUntil = Times.fromProto(known.getUntil());
+        return hasMiddleIn(knownSince, knownUntil, since, until) || hasMiddleIn(since, until, knownSince, knownUntil);
+    }
+
+    private static boolean hasMiddleIn(Instant since, Instant until, Instant from, Instant to) {
+        Instant middle = since.plus(Duration.between(since, until).dividedBy(2));
+        return !middle.isBefore(from) && !middle.isAfter(to);
     }
 
     List<GuestRun> all() {

@@ -80,7 +80,7 @@ final class VmTimeline {
             aligned.setSince(Times.toProto(confirmed));
         }
         down.parts(until.minus(UNREPORTED), until).stream()
-                .filter(part -> part.value().isUnknown())
+                .filter(part -> part.value().isUnknown() && part.to().equals(until))
                 .map(PeriodMap.Part::from)
                 .filter(until.minus(UNREPORTED)::isBefore)
                 .findFirst()
