@@ -26,7 +26,8 @@ class GuestReportTest {
                 GuestWait.NONE,
                 true,
                 Vitals.BEATING,
-                "a");
+                "a",
+                "one name");
         List<Object> other = List.of(
                 new VmId("b"),
                 GuestState.OFF,
@@ -38,7 +39,8 @@ class GuestReportTest {
                 GuestWait.SHUTDOWN,
                 false,
                 Vitals.SILENT,
-                "b");
+                "b",
+                "another");
 
         assertThat(report(one)).isEqualTo(report(one)).hasSameHashCodeAs(report(one));
         for (int i = 0; i < one.size(); i++) {
