@@ -96,7 +96,7 @@ test("when the host has died, only an administrator is offered the failover", as
   await cutPower();
   countersAtFailure = await counters();
   await shows("#verdict", "node1 is down: a decision is needed for 10 VMs");
-  await shows("#problems summary", "fail its VMs over to their replicas");
+  await shows("#problems li > p", "recover its VMs from their replicas");
   await open("Open node1");
   await shows(`${RECOVERY} tbody`, "wiki");
   assert.equal(await page.getByRole("button", { name: /replica/ }).count(), 0);

@@ -2,6 +2,7 @@
 import { nothing } from "./lit-html.js";
 import { link, sentence } from "./format.js";
 import { confirmPowerOffButton } from "./eviction.js";
+import { live } from "./live.js";
 import { failOverButton, testButton } from "./replicas.js";
 import * as actions from "./actions.js";
 
@@ -75,6 +76,11 @@ const OF_A_SUBJECT = {
   remove_rule: actions.removeRule,
 };
 
-/** @type {Control} */
-export const control = ({ kind, subject, options, settings }) =>
-  (OF_THE_CLUSTER[kind] ?? (subject ? OF_A_SUBJECT[kind] : undefined))?.(subject, options, settings) ?? nothing;
+/**
+ * Without a coordinator, each button would be refused. The commands are for the time after that.
+ * @type {Control}
+ */
+export function control({ kind, subject, options, settings }) {
+  const draw = OF_THE_CLUSTER[kind] ?? (subject ? OF_A_SUBJECT[kind] : undefined);
+  return draw && live.snapshot?.status.coordinator ? draw(subject, options, settings) : nothing;
+}
