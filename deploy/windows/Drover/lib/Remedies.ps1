@@ -80,17 +80,17 @@ function ConvertTo-Argument {
 function ConvertTo-ActionText {
     param([object] $Action, [hashtable] $Parameters)
 
-    $options = @($Action.options.PSObject.Properties)
-    if (-not $script:ActionCmdlets.ContainsKey($Action.kind) -or ($options | Where-Object { -not $Parameters.ContainsKey($_.Name) })) {
+    $options = @($Action.options)
+    if (-not $script:ActionCmdlets.ContainsKey($Action.kind) -or ($options | Where-Object { -not $Parameters.ContainsKey($_.key) })) {
         return $Action.command
     }
     $words = @($script:ActionCmdlets[$Action.kind] -f (ConvertTo-Argument -Text $Action.subject))
     foreach ($option in $options) {
-        $value = if ($option.Name -in 'immovable', 'protection' -and $script:OptionValues[$option.Value]) { $script:OptionValues[$option.Value] } else { $option.Value }
-        $words += $Parameters[$option.Name] -f (ConvertTo-Argument -Text $value)
+        $value = if ($option.key -in 'immovable', 'protection' -and $script:OptionValues[$option.value]) { $script:OptionValues[$option.value] } else { $option.value }
+        $words += $Parameters[$option.key] -f (ConvertTo-Argument -Text $value)
     }
-    $settings = @($Action.settings.PSObject.Properties | ForEach-Object {
-            "$(ConvertTo-Argument -Text $_.Name) = '$(if ($_.Value) { $_.Value } else { 'VALUE' })'"
+    $settings = @($Action.settings | ForEach-Object {
+            "$(ConvertTo-Argument -Text $_.key) = '$(if ($_.value) { $_.value } else { 'VALUE' })'"
         })
     if ($settings) {
         $words += "-Setting @{ $($settings -join '; ') }"

@@ -16,6 +16,9 @@ export const openHost = (name) => link(`Open ${name}`, { view: "host", name });
 /** @param {string} name */
 export const openVm = (name) => link(`Open ${name}`, { view: "vm", name });
 
+/** @param {{key: string, value: string}[]} entries */
+const byKey = (entries) => Object.fromEntries(entries.map(({ key, value }) => [key, value]));
+
 const viewHosts = () => link("View hosts", { view: "hosts" });
 const viewOperations = () => link("View operations", { view: "operations" });
 
@@ -82,5 +85,5 @@ const OF_A_SUBJECT = {
  */
 export function control({ kind, subject, options, settings }) {
   const draw = OF_THE_CLUSTER[kind] ?? (subject ? OF_A_SUBJECT[kind] : undefined);
-  return draw && live.snapshot?.status.coordinator ? draw(subject, options, settings) : nothing;
+  return draw && live.snapshot?.status.coordinator ? draw(subject, byKey(options), byKey(settings)) : nothing;
 }

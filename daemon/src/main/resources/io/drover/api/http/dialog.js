@@ -160,9 +160,10 @@ export function ask(action) {
    * @type {Control}
    */
   function asFields({ kind, options }) {
-    const [[option, value] = [], ...more] = Object.entries(options);
-    const meant = fields.find(({ name }) => name === FIELDS[option ?? ""]);
-    if (kind !== "repeat" || !meant || more.length) return nothing;
+    if (kind !== "repeat" || options.length !== 1) return nothing;
+    const [{ key: option, value }] = options;
+    const meant = fields.find(({ name }) => name === FIELDS[option]);
+    if (!meant) return nothing;
     /** @type {(text: string, change: Partial<HTMLInputElement>) => unknown} */
     const offer = (text, change) => html`<button type="button" @click=${() => fill(meant.name, change)}>${text}</button> `;
     if (!meant.choices) return offer(meant.label, { checked: true });

@@ -1,5 +1,5 @@
 // Draws what a failover to Hyper-V replicas, or a test of them, would do.
-import { html, nothing } from "./lit-html.js";
+import { html } from "./lit-html.js";
 import { badge, dateAndTime, duration, plain, table, time, vmLink } from "./format.js";
 import { stepsOr, toDo } from "./remedy.js";
 
