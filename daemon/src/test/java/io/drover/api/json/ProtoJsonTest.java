@@ -17,12 +17,13 @@ class ProtoJsonTest {
     @Test
     void printsEmptyFieldsAndLeavesAbsentMessagesAndUnspecifiedEnumsOut() {
         assertThat(ProtoJson.compact(ProtoJson.tree(NodeStatus.getDefaultInstance())))
-                .isEqualTo("{\"name\":\"\",\"incarnation\":0,\"probes\":[],\"vms\":[],\"memoryTotal\":0,"
-                        + "\"memoryAvailable\":0,\"cpuLoad\":0.0,\"cpus\":0,\"message\":\"\",\"grpcAddress\":\"\","
-                        + "\"httpAddress\":\"\",\"version\":\"\",\"drainOperation\":\"\",\"migrationsRunning\":0,"
-                        + "\"reason\":\"\",\"actor\":\"\",\"voter\":false,\"witness\":false,\"fencingProof\":\"\","
-                        + "\"departures\":0,\"closedFor\":[],\"otherVms\":[],\"shares\":[],\"switches\":[],\"faults\":[],"
-                        + "\"remainingVms\":[],\"blockedProbes\":[]}");
+                .isEqualTo(
+                        "{\"name\":\"\",\"incarnation\":0,\"probes\":[],\"vms\":[],\"memoryTotal\":0,"
+                                + "\"memoryAvailable\":0,\"cpuLoad\":0.0,\"cpus\":0,\"message\":\"\",\"grpcAddress\":\"\","
+                                + "\"httpAddress\":\"\",\"version\":\"\",\"drainOperation\":\"\",\"migrationsRunning\":0,"
+                                + "\"reason\":\"\",\"actor\":\"\",\"voter\":false,\"witness\":false,\"fencingProof\":\"\","
+                                + "\"departures\":0,\"closedFor\":[],\"otherVms\":[],\"shares\":[],\"switches\":[],\"faults\":[],"
+                                + "\"remainingVms\":[],\"blockedProbes\":[],\"reversal\":[],\"stillRunning\":[],\"remedySteps\":[]}");
     }
 
     @Test

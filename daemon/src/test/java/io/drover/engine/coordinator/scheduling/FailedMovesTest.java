@@ -225,8 +225,8 @@ class FailedMovesTest {
                 .isEqualTo(
                         "the hypervisors should have ended it after 1800 s but have not; the VM stays on hv1 until they do");
         assertThat(RemedyText.of(step.remedy())).startsWith("check the hypervisor of hv1; Drover does nothing else");
-        assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()).message())
-                .isEqualTo("to hv2: " + step.message() + "; drover op show " + move);
+        assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()).message()).isEqualTo("to hv2: " + step.message());
+        assertThat(cluster.toDo("vm1")).isEqualTo("drover op show " + move);
 
         cluster.ask(Requests.cancel("vm1"));
         assertThat(cluster.end(move).state()).isEqualTo(OperationState.CANCELLED);

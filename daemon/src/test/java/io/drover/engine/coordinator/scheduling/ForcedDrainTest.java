@@ -113,7 +113,8 @@ class ForcedDrainTest {
 
         assertThat(cluster.end(drain).message())
                 .isEqualTo("0 of 1 moved; left: vm1 (it is off, waiting for capacity: hv1: is being drained; hv2:"
-                        + " is unresponsive; it would start after: drover node resume hv1)");
+                        + " is unresponsive)");
+        assertThat(cluster.toDo("vm1")).isEqualTo("it would start after: drover node resume hv1");
         cluster.host("hv2").inContact(true);
         cluster.ticks(3);
         assertThat(cluster.host("hv2").guest("vm1")).contains(GuestState.RUNNING);
