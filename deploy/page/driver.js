@@ -100,7 +100,8 @@ export async function eventually(check) {
   }
 }
 
-export const button = (name) => page.getByRole("button", { name, exact: true });
+// A remedy may offer the same button as the view below it.
+export const button = (name) => page.getByRole("button", { name, exact: true }).last();
 export const open = (name) => page.getByRole("link", { name, exact: true }).first().click();
 export const field = (label) => page.locator("dialog").getByLabel(label, { exact: true });
 
