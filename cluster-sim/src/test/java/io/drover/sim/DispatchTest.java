@@ -78,6 +78,7 @@ class DispatchTest {
                 of(Duty.class, "DutyDispatch.begin"),
                 of(FencingDuty.class, "FencingRunner.perform"),
                 of(Proposal.Put.class, "KnownRecords.change", "KnownRecords.changes"),
+                of(Proposal.Put.class, "Proposal.appliedTo").except("Unchanged"),
                 of(ProbeConfig.Check.class, "Probes.check"),
                 of(MigrationEvent.class, "SourceMigration.handle", "SourceMigration.handleOutcome")
                         .except("HandedOver", "Prepared", "ProgressReported", "SourceFailed", "CancelReported"),

@@ -30,6 +30,9 @@ final class OutagesAreTrue extends Invariant {
     /** After a gap, a coordinator first fetches the hosts' logs. */
     private static final long SETTLING = Duration.ofSeconds(15).toNanos();
 
+    /** A host's log may still move an end by less than a poll. */
+    private static final long POLL = Duration.ofSeconds(1).toNanos();
+
     private static final long LOOK_EVERY = 950_000_000L;
     private static final long ASK_EVERY = Duration.ofSeconds(20).toNanos();
 
@@ -83,7 +86,7 @@ final class OutagesAreTrue extends Invariant {
         List<Checks.Availability.Outage> outages = report.outages();
         for (Checks.Availability.Outage earlier : List.copyOf(told)) {
             judges();
-            if (!outages.contains(earlier)) {
+            if (outages.stream().noneMatch(later -> isSame(earlier, later))) {
                 told.remove(earlier);
                 broken(earlier + " was reported rightly, and has become "
                         + outages.stream().filter(earlier::overlaps).toList());
@@ -94,6 +97,14 @@ final class OutagesAreTrue extends Invariant {
                         && isWhole(outage)
                         && workingTime(outage.vm(), outage.from(), outage.to()) < POLLS)
                 .forEach(told::add);
+    }
+
+    private static boolean isSame(Checks.Availability.Outage earlier, Checks.Availability.Outage later) {
+        return earlier.vm().equals(later.vm())
+                && earlier.cause().equals(later.cause())
+                && earlier.host().equals(later.host())
+                && Math.abs(earlier.from() - later.from()) < POLL
+                && Math.abs(earlier.to() - later.to()) < POLL;
     }
 
     /** Beside unknown time, a host's log may still show that the guest was down for longer. */

@@ -78,7 +78,9 @@ final class UnseenTime {
         // The coordinator may lose sight of the VM again right after that report.
         boolean hasEnded =
                 down.at(outage.to()).filter(next -> !next.isUnknown()).isEmpty();
-        if (hasEnded && running.covers(start, outage.to())) {
+        // A host's log misses a crash between two polls, so only a start in the gap contradicts one.
+        boolean isLaterCrash = outage.value().cause() == OutageCause.CRASHED && start.equals(gap.from());
+        if (hasEnded && !isLaterCrash && running.covers(start, outage.to())) {
             down.remove(outage.from(), outage.to());
             downUntilStart.put(start, outage.value());
         }
