@@ -6,6 +6,7 @@ nodes:
   - {name: node3, fencing: device}
 registrations: true
 atomicSwitchOver: true
+featureLevel: newest
 vms:
   - {name: db, owner: node3, share: data}
   - {name: web, owner: node3, share: data}

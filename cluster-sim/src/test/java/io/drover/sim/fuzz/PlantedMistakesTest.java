@@ -572,10 +572,15 @@ class PlantedMistakesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mistakesInHistory")
     void aMistakeInTheHistoryIsFound(PlantedMistake mistake, String histories) throws Exception {
-        assertThat(mistake.run(folder, Search.class, histories))
-                .get()
-                .asString()
-                .contains("outages are true and final");
+        System.setProperty("drover.outages.exact", "true");
+        try {
+            assertThat(mistake.run(folder, Search.class, histories))
+                    .get()
+                    .asString()
+                    .contains("outages are true and final");
+        } finally {
+            System.clearProperty("drover.outages.exact");
+        }
     }
 
     @ParameterizedTest(name = "{0}")

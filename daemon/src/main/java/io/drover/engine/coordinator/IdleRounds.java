@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Suspicion;
+import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.NodeId;
 import io.drover.model.node.NodeState;
 import io.drover.model.node.ProofKind;
@@ -56,6 +57,7 @@ public final class IdleRounds {
      * @param isDue whether it is to be fenced; empty unless it is suspected
      * @param isSpared whether it is suspected and may not be fenced. Voters may change only while that lasts
      * @param isPowerOffDue whether its silence calls for a power-off that is not stored yet
+     * @param isRebootOverdue whether a rolling update has waited long enough for it
      * @param liveness empty unless the node has VMs and an expired lease
      */
     private record Silence(
@@ -65,6 +67,7 @@ public final class IdleRounds {
             Optional<Boolean> isDue,
             boolean isSpared,
             boolean isPowerOffDue,
+            boolean isRebootOverdue,
             Optional<FencingRule.Liveness> liveness) {}
 
     private record Input(ClusterView view, List<Silence> silences) {
@@ -150,6 +153,7 @@ public final class IdleRounds {
                     isDue,
                     isSpared,
                     PowerCycles.isUnrecorded(node, view),
+                    node.record().isPausedByUpdate() && new UpdatedHost(view, node).isOverdue(),
                     liveness));
         }
         return silences;

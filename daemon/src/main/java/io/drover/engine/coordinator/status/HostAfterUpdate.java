@@ -208,10 +208,17 @@ public final class HostAfterUpdate {
                 .min(Comparator.comparing(shortfall -> !shortfall.isFinal()));
 
         // Windows does not say that a failback has failed, so only the time limit ends this wait.
-        boolean isFailbackMissing = failback().isPresent() && !roles.isEmpty() && !hasTakenAMigration(here);
+        boolean isFailbackMissing =
+                failback().isPresent() && !roles.isEmpty() && expectsRoles() && !hasTakenAMigration(here);
         return notRunning.or(() -> isFailbackMissing
                 ? Optional.of(Shortfall.notYet("none of its roles has migrated back to it"))
                 : Optional.empty());
+    }
+
+    /** Roles that have left by themselves between two drains of a turn do not come back. */
+    private boolean expectsRoles() {
+        return Stream.concat(drain().stream(), failback().stream())
+                .anyMatch(operation -> !operation.roles().isEmpty());
     }
 
     /** A role that has failed over to the host was started there, which a patch that breaks migrations allows. */
