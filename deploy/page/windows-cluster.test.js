@@ -205,6 +205,7 @@ test("the failed witness of two nodes is critical, and no role is called protect
   await emulate("cluster/witness", { state: "failed" });
   await shows(".verdict.bad #verdict", /witness of .* has failed/);
   await shows("[aria-label='Quorum and networks'] li", /witness.*not online/s);
+  assert.equal(await page.locator("[aria-label='Quorum and networks'] li", { hasText: "witness" }).count(), 1);
   await inspect("windows-failed-witness");
   await open("Capacity");
   await shows("[aria-labelledby=of-roles] tr", /hv1.*no.*witness/is);

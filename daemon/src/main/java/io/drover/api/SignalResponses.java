@@ -26,6 +26,9 @@ final class SignalResponses {
     private static final Set<PartState> UNLISTED = EnumSet.of(
             PartState.ROLE_OWNERS, PartState.VOLUME_SPACE, PartState.GROUP_ONLINE, PartState.GROUP_NOT_ONLINE);
 
+    private static final Set<PartState> SOUND = EnumSet.of(
+            PartState.VIRTUAL_DISK_HEALTHY, PartState.POOL_HEALTHY, PartState.WITNESS_ONLINE, PartState.NETWORK_UP);
+
     private SignalResponses() {}
 
     static void addTo(io.drover.proto.v1.WindowsCluster.Builder shown, WindowsPicture picture, List<String> notices) {
@@ -36,7 +39,7 @@ final class SignalResponses {
         }
         for (Signal signal : Signal.values()) {
             picture.parts(signal).stream()
-                    .filter(part -> !UNLISTED.contains(part.state()))
+                    .filter(part -> !UNLISTED.contains(part.state()) && !isContradicted(part, picture))
                     .forEach(part -> shown.addOthers(WindowsClusterPart.newBuilder()
                             .setKind(part.state().part())
                             .setName(part.name())
@@ -60,6 +63,15 @@ final class SignalResponses {
         shown.getRolesBuilderList()
                 .forEach(role -> Optional.ofNullable(failovers.get(role.getGroup()))
                         .ifPresent(ruling -> role.setFailOver(toProto(ruling))));
+    }
+
+    /** The members read at different moments, and the worse reading counts. */
+    private static boolean isContradicted(ObservedPart part, WindowsPicture picture) {
+        return SOUND.contains(part.state())
+                && picture.parts(part.state().signal()).stream()
+                        .anyMatch(other -> other.state() != part.state()
+                                && other.state().part().equals(part.state().part())
+                                && other.name().equals(part.name()));
     }
 
     static WindowsRuling toProto(Clearance.Ruling ruling) {

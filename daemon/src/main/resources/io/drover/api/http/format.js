@@ -86,7 +86,7 @@ export function stateOf({ state, desired, cause }) {
  * Whether a node in this state takes no part in its Windows cluster. A paused node does.
  * @param {string} state
  */
-export const isOut = (state) => ["down", "joining", "unknown"].includes(state);
+export const isOut = (state) => ["down", "joining", "isolated", "quarantined", "unknown"].includes(state);
 
 /**
  * Returns the roles of all Windows clusters. The state of one that `isStranded` on a node that is out may be outdated.
