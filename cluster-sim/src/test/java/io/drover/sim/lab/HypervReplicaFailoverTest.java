@@ -150,8 +150,8 @@ class HypervReplicaFailoverTest {
                 .hasSameSizeAs(VMS)
                 .containsOnly("2"));
 
-        cluster.until(
-                () -> assertThat(cluster.status().replaceAll("\\s+", " ")).contains("for the steps: drover vm show"));
+        cluster.until(() -> assertThat(cluster.status().replaceAll("\\s+", " "))
+                .contains("for the steps: drover replica reversal"));
     }
 
     private void theNewCopiesRunAfterAReboot() throws Exception {

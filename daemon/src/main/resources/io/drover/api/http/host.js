@@ -51,7 +51,7 @@ function roleTable({ status }, { name }) {
   const hosted = rolesOn(status, name);
   if (hosted.length === 0) return nothing;
   return section("roles", "Windows roles", actions.monitorRoles(hosted), [
-    html`<p class="muted">Windows fails these roles over. To start, stop or move one, use Failover Cluster Manager.</p>`,
+    html`<p class="muted">Windows fails these roles over. To start or stop one, use Failover Cluster Manager.</p>`,
     table(
       "Roles of " + name,
       ["VM", "State", "Role", "Monitored"],
