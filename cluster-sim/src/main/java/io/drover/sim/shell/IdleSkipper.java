@@ -142,7 +142,15 @@ final class IdleSkipper {
                 && agent.leaseState() != LeaseState.ENDING
                 && !isAboutToBeGranted(agent)
                 && !machine.hypervisor().hasGuestsInMemory();
-        return agent.isAtRest() && (isHeld || isCutOff);
+        return agent.isAtRest() && (isHeld || isCutOff) && knowsAllAddresses(agent);
+    }
+
+    /** An agent polls them, and could not offer a migration to a node that joined just before a skip. */
+    private boolean knowsAllAddresses(SimAgent agent) {
+        return !agent.store().canConnect()
+                || cluster.world().ensemble().truth(RecordKind.LIVE).stream()
+                        .allMatch(live ->
+                                agent.node().neighbours().address(live.id()).isPresent());
     }
 
     /** Returns whether the agent's lease is not close to expiry. */

@@ -4,16 +4,19 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverRules;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
+import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.operation.MigrationFigures;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
@@ -30,6 +33,7 @@ import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -38,6 +42,9 @@ import java.util.Optional;
  * steps from the VM records. All state is in the records, so the next coordinator continues where this one stopped.
  */
 public final class MoveSteps {
+
+    /** A guest that never becomes ready must not stop an update. */
+    private static final Duration READINESS_WAIT = Duration.ofMinutes(3);
 
     private MoveSteps() {}
 
@@ -279,6 +286,15 @@ public final class MoveSteps {
         return away ? Optional.of("it is on " + placed.owner() + " already") : Optional.empty();
     }
 
+    /** Only the host that has started a guest knows when it is ready, and a rolling update goes by that. */
+    static boolean awaitsReadiness(Round round, Operation operation, VmId vm) {
+        return operation.purpose() == Purpose.ROLLING_UPDATE
+                && round.view().now().isBefore(operation.createdAt().plus(READINESS_WAIT))
+                && round.vm(vm)
+                        .flatMap(record -> StartOrder.whyNotReady(round.view(), record))
+                        .isPresent();
+    }
+
     private static OperationStep startLive(
             Round round, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
         NodeId owner = placed.owner();
@@ -293,6 +309,9 @@ public final class MoveSteps {
                             ? Obstacles.paused(vm.id())
                             : Obstacles.notReported(vm.id(), owner);
             return round.holdUp(operation, step, obstacle);
+        }
+        if (awaitsReadiness(round, operation, vm.id())) {
+            return round.holdUp(operation, step, Obstacles.busy(vm.id(), "it to be ready after its start"));
         }
         if (operation.isAutomatic() && LostInMigration.isRecent(round.view(), vm)) {
             return LostInMigration.refuse(round, operation, step, vm, placed);

@@ -209,6 +209,7 @@ public final class Operations {
                 || ShutdownRules.isOverridden(round, operation, step.vm())
                 || HostActivity.awaited(round, step.vm()).isPresent()
                 || MovePlanner.isRoomComing(round, step.vm())
+                || MoveSteps.awaitsReadiness(round, operation, step.vm())
                 || MoveSteps.isQueued(round, operation, step);
     }
 
