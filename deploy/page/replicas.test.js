@@ -43,17 +43,18 @@ async function cutPower() {
   await emulate("power-off", { host: "hv1" });
 }
 
-test("a host's page warns once about the old copies, until the VMs are prepared", async () => {
+test("the old copies start late without any setting, and not at all once the VMs are prepared", async () => {
   await open("Hosts");
   await open("node1");
-  await shows(`${RECOVERY} .caution`, "Each VM: Hyper-V will start the old copy");
+  await eventually(async () => assert.deepEqual([...new Set((await recoveries()).map((each) => each.startAction))], ["delayed"]));
+  await shows(`${RECOVERY} tbody`, "wiki");
+  await page.locator(`${RECOVERY} .caution`, { hasText: "old copy" }).first().waitFor({ state: "detached" });
   assert.equal(await button("Fail over to replicas: node1").count(), 0);
   await inspect("replicas-unprepared");
   await page.getByLabel("Select all").check();
   await button("Change 10 VMs").click();
   await field("Prepared for Replica failover").selectOption("Yes");
   await confirm("Change");
-  await page.locator(`${RECOVERY} .caution`, { hasText: "old copy" }).first().waitFor({ state: "detached" });
   await eventually(async () => {
     const copies = Object.values(JSON.parse(await report("vms"))).flat();
     assert.deepEqual(
