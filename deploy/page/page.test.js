@@ -162,7 +162,7 @@ test("automatic failover is suspended and resumed", async () => {
   await confirm("Suspend");
   await page.locator("#problems summary", { hasText: "Automatic failover is suspended" }).click();
   await shows("#problems p", MARKUP);
-  await shows("#problems p", (await drover("status")).toDo[0]);
+  await shows("#problems p", "When the work is done, resume automatic failover");
   await shows("[aria-labelledby=automatic] .badge", "suspended");
   await inspect("settings");
   await page.locator("#problems").getByRole("button").click();
