@@ -165,7 +165,7 @@ test("automatic failover is suspended and resumed", async () => {
   await shows("#problems p", "When the work is done, resume automatic failover");
   await shows("[aria-labelledby=automatic] .badge", "suspended");
   await inspect("settings");
-  await page.locator("#problems").getByRole("button").click();
+  await page.locator("#problems").getByRole("button").last().click();
   await confirm("Resume");
   await shows("#verdict", "No problems");
 });
