@@ -11,11 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,26 +105,49 @@ public final class ClusteredFile {
      * @throws IOException if the write fails; the names stay as they were
      */
     public void write(ProtectedGuests guests) throws IOException {
-        write(
-                IDENTITIES,
+        write(IDENTITIES, identities(guests));
+        write(NAMES, names(guests));
+    }
+
+    /** Writes a list that has been deleted again, for the next guard. Never replaces what an agent has written. */
+    public void restore(ProtectedGuests guests) {
+        restore(IDENTITIES, () -> identities(guests));
+        restore(NAMES, () -> names(guests));
+    }
+
+    private void restore(String name, Supplier<List<String>> lines) {
+        Path file = folder.resolve(name);
+        try {
+            if (Files.notExists(file)) {
+                Files.write(file, lines.get(), StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
+            }
+        } catch (IOException e) {
+            LOG.debug("{} cannot be restored: {}", file, e.toString());
+        }
+    }
+
+    private static List<String> names(ProtectedGuests guests) {
+        return framed(NAMES_FIRST, guests.entries().keySet().stream().map(VmId::value));
+    }
+
+    private static List<String> identities(ProtectedGuests guests) {
+        return framed(
                 IDENTITIES_FIRST,
                 guests.entries().entrySet().stream()
                         .map(each -> String.join(
                                 "\t",
                                 each.getKey().value(),
                                 each.getValue().identifier(),
-                                each.getValue().disk()))
-                        .toList());
-        write(
-                NAMES,
-                NAMES_FIRST,
-                guests.entries().keySet().stream().map(VmId::value).toList());
+                                each.getValue().disk())));
     }
 
-    private void write(String name, String first, List<String> contents) throws IOException {
-        List<String> lines = new ArrayList<>(List.of(first));
-        lines.addAll(contents);
-        lines.add(LAST);
+    private static List<String> framed(String first, Stream<String> contents) {
+        return Stream.of(Stream.of(first), contents, Stream.of(LAST))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private void write(String name, List<String> lines) throws IOException {
         Path next = Files.write(folder.resolve(name + NEXT), lines, StandardCharsets.UTF_8);
         try {
             replacing.replace(next, folder.resolve(name));

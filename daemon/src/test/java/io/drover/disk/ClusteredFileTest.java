@@ -53,6 +53,20 @@ class ClusteredFileTest {
     }
 
     @Test
+    void aLostListIsRestoredAndANewerOneStays() throws IOException {
+        ClusteredFile file = new ClusteredFile(folder);
+        ProtectedGuests lost = ProtectedGuests.NONE.with(new VmId("web"), new ProtectedGuests.Entry("1A", "web.vhdx"));
+
+        file.restore(lost);
+        assertThat(file.read()).contains(lost);
+
+        ProtectedGuests newer = ProtectedGuests.named(new VmId("db"));
+        file.write(newer);
+        file.restore(lost);
+        assertThat(file.read()).contains(newer);
+    }
+
+    @Test
     void aListThatCannotBeReplacedStays() throws IOException {
         ClusteredFile file = new ClusteredFile(folder);
         file.write(ProtectedGuests.NONE);

@@ -41,18 +41,13 @@ final class SimGuard {
         program.start();
         JournalLog log = new JournalLog(world.journal(), "guard of " + machine.id(), reason -> {});
         VirtualLoop loop = new VirtualLoop(program);
-        Guard guard = new Guard(
-                loop,
-                machine.page(),
-                new SimRestraint(machine, this::send),
-                Watchdog.NONE,
-                Duration.ZERO,
-                VERSION,
-                log);
+        SimRestraint restraint = new SimRestraint(machine, this::send);
+        Guard guard = new Guard(loop, machine.page(), restraint, Watchdog.NONE, Duration.ZERO, VERSION, log);
         standIn = agentHost.map(host -> new StandIn(machine.id(), loop, machine.page(), host.apply(program), log));
         loop.every(LOOK_EVERY, () -> {
             guard.poll();
             standIn.ifPresent(StandIn::poll);
+            restraint.restoreList();
         });
         poll = guard::poll;
     }

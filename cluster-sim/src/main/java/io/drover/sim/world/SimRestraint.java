@@ -38,6 +38,14 @@ public final class SimRestraint implements AsyncRestraint {
         this.list = new GuardList(machine.disk()::protectedGuests);
     }
 
+    /** Writes the list again if the host has lost it. */
+    void restoreList() {
+        SimDisk disk = host.machine.disk();
+        if (disk.protectedGuests().isEmpty() && disk.isWell()) {
+            list.last().ifPresent(disk::keep);
+        }
+    }
+
     @Override
     public CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests() {
         long time = host.calls().queue();

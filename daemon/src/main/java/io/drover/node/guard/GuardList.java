@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  */
 public final class GuardList {
     private final Supplier<Optional<ProtectedGuests>> agents;
-    private volatile ProtectedGuests last;
+    private volatile Optional<ProtectedGuests> last;
 
     /**
      * Creates a list that follows the agent's, and reads it: the data folder may be lost before the first poll.
@@ -19,13 +19,18 @@ public final class GuardList {
      */
     public GuardList(Supplier<Optional<ProtectedGuests>> agents) {
         this.agents = agents;
-        this.last = agents.get().orElse(ProtectedGuests.NONE);
+        this.last = agents.get();
     }
 
     /** Reads the list anew. */
     public ProtectedGuests read() {
-        ProtectedGuests found = agents.get().orElse(last);
+        Optional<ProtectedGuests> found = agents.get().or(this::last);
         last = found;
-        return found;
+        return found.orElse(ProtectedGuests.NONE);
+    }
+
+    /** Returns the list in force, from which a lost one is restored for the next guard. Empty if there never was one. */
+    public Optional<ProtectedGuests> last() {
+        return last;
     }
 }

@@ -129,6 +129,8 @@ public final class GuardProcess {
         });
         Duration timeout = config.watchdog().map(GuardProcess::timeout).orElse(Duration.ZERO);
         HostTime time = new HostTime();
+        ClusteredFile listFile = new ClusteredFile(memory.folder());
+        GuardList list = new GuardList(listFile::read);
         try (Restraint restraint = restraint(config);
                 EventLoop loop =
                         new EventLoop("drover-guard", new AgentClock(), time, time.sleep(), Thread.MAX_PRIORITY);
@@ -137,11 +139,7 @@ public final class GuardProcess {
             Guard guard = new Guard(
                     loop,
                     page,
-                    new ThreadedRestraint(
-                            restraint,
-                            new GuardList(new ClusteredFile(memory.folder())::read),
-                            new DiskRequests(mounts(config)::localPath),
-                            threads),
+                    new ThreadedRestraint(restraint, list, new DiskRequests(mounts(config)::localPath), threads),
                     watchdog(config),
                     timeout,
                     Version.build(),
@@ -157,7 +155,7 @@ public final class GuardProcess {
                 LOG.info("watches the guests of {}", config.node());
                 rehearseRenewal(host);
             });
-            threads.execute(() -> watchFolder(memory, folder));
+            threads.execute(() -> watchFolder(memory, folder, () -> list.last().ifPresent(listFile::restore)));
             if (config.hypervisor() instanceof HypervisorConfig.Hyperv
                     && File.separatorChar == '\\'
                     && restraint instanceof PortRestraint port) {
@@ -215,12 +213,16 @@ public final class GuardProcess {
         }
     }
 
-    /** Limits the log, and notices when the agent abandons this guard. Has its own thread, because the disk may hang. */
-    private void watchFolder(GuardMemory memory, Path folder) {
+    /**
+     * Limits the log, restores a deleted list, and notices when the agent abandons this guard. Has its own thread,
+     * because the disk may hang.
+     */
+    private void watchFolder(GuardMemory memory, Path folder, Runnable restoreList) {
         LogFile log = LogFile.asFallback(folder.resolve(Supervisor.LOG_NAME));
         while (!isAbandoned && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(ASK_EVERY.toNanos());
             isAbandoned = memory.isAbandoned(folder);
+            restoreList.run();
             log.rotateIfFull();
         }
     }
