@@ -24,6 +24,9 @@ final class VoterPaths {
     /** How often a further address is tried until it first answers. It may be in a network that only looks shared. */
     private static final Duration TRY_EVERY = Duration.ofSeconds(10);
 
+    /** A voter answers twice a second. Once it has not for this long, its further addresses are needed at once. */
+    private static final Duration SILENT = Duration.ofMillis(750);
+
     private final Map<NodeId, Map<String, Path>> byVoter = new TreeMap<>();
     private final Consumer<List<VoterPath>> onChange;
     private volatile List<VoterPath> further;
@@ -70,15 +73,26 @@ final class VoterPaths {
         Map<String, Path> paths = of(voter);
         paths.entrySet().removeIf(each -> each.getValue().isMain && !main.equals(Optional.of(each.getKey())));
         main.ifPresent(address -> paths.computeIfAbsent(address, unused -> new Path()).isMain = true);
+        boolean hasFallenSilent = hasAnswered(paths, now, TRY_EVERY) && !hasAnswered(paths, now, SILENT);
         List<String> due = new ArrayList<>();
         paths.forEach((address, path) -> {
             if (path.isProved()
+                    || hasFallenSilent
                     || path.askedAt.filter(at -> now - at < TRY_EVERY.toNanos()).isEmpty()) {
                 path.askedAt = Optional.of(now);
                 due.add(address);
             }
         });
         return due;
+    }
+
+    private static boolean hasAnswered(Map<String, Path> paths, long now, Duration within) {
+        for (Path path : paths.values()) {
+            if (path.answeredAt.isPresent() && now - path.answeredAt.get() < within.toNanos()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

@@ -49,9 +49,20 @@ class VoterPathsTest {
     void anAddressThatNeverAnswersIsSeldomTriedAndNotReported() {
         LongStream.range(1, 9).forEach(second -> paths.missed(FURTHER, second * SECOND));
 
+        paths.answered(MAIN, 9 * SECOND, from(VOTER));
         assertThat(due(9 * SECOND)).containsExactly(MAIN.address());
+        paths.answered(MAIN, 11 * SECOND, from(VOTER));
         assertThat(due(11 * SECOND)).hasSize(2);
         assertThat(paths.broken()).isEmpty();
+    }
+
+    @Test
+    void anUntestedAddressIsTriedWithEachRenewalWhenItsVoterFallsSilent() {
+        paths.missed(FURTHER, SECOND);
+
+        assertThat(due(2 * SECOND)).hasSize(2);
+        assertThat(due(9 * SECOND)).hasSize(2);
+        assertThat(due(12 * SECOND)).as("the voter is gone").containsExactly(MAIN.address());
     }
 
     @Test
