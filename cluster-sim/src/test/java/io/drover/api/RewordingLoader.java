@@ -1,6 +1,7 @@
 package io.drover.api;
 
 import io.drover.model.problem.LegacyMessages;
+import io.drover.model.windows.PartLabels;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -43,6 +44,7 @@ final class RewordingLoader extends ClassLoader {
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         boolean isKept = name.startsWith("io.drover.sim.")
                 || name.startsWith(LegacyMessages.class.getName())
+                || name.equals(PartLabels.class.getName())
                 || name.startsWith(Onlooker.class.getName());
         try (InputStream in = getResourceAsStream(name.replace('.', '/') + ".class")) {
             if (in == null) {

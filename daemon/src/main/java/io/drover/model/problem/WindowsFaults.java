@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.text.Printable;
 import io.drover.model.text.Summaries;
+import io.drover.model.windows.PartLabels;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds and words what is wrong in a Windows failover cluster. An offline role, a redirected volume and a paused node are
- * normal. Each subject names the part and the cluster, and keeps its form because metrics show it. Pure.
+ * normal. Pure.
  */
 public final class WindowsFaults {
     private WindowsFaults() {}
@@ -33,7 +34,7 @@ public final class WindowsFaults {
                 + (stranded.isEmpty() ? "" : owed + Summaries.names(stranded));
         return fault(
                         cluster,
-                        "node " + node.name(),
+                        PartLabels.node(node.name()),
                         isQuarantined ? Cause.WINDOWS_QUARANTINE : Cause.WINDOWS_NODE_OUT,
                         text)
                 .affecting(List.of(), stranded)
@@ -64,7 +65,7 @@ public final class WindowsFaults {
                 .filter(volume -> volume.state() == VolumeState.NO_ACCESS)
                 .map(volume -> fault(
                                 cluster,
-                                "volume " + volume.name(),
+                                PartLabels.volume(volume.name()),
                                 Cause.VOLUME_WITHOUT_ACCESS,
                                 "the Windows cluster " + cluster.name() + " has no access to the Cluster Shared Volume "
                                         + volume.name() + ", so the VMs on it cannot run")
@@ -73,7 +74,7 @@ public final class WindowsFaults {
                 .filter(role -> role.state() == RoleState.FAILED)
                 .map(role -> fault(
                                 cluster,
-                                "role " + role.group(),
+                                PartLabels.role(role.group()),
                                 Cause.ROLE_FAILED,
                                 "the Windows cluster " + cluster.name() + " could not keep " + role.name()
                                         + " running on " + role.owner())
@@ -87,7 +88,7 @@ public final class WindowsFaults {
     }
 
     static Fault fault(WindowsCluster cluster, String part, Cause cause, String text) {
-        return Fault.of(FaultKind.WINDOWS_CLUSTER_DEGRADED, part + " of " + cluster.name(), Printable.line(text))
+        return Fault.of(FaultKind.WINDOWS_CLUSTER_DEGRADED, PartLabels.subject(part, cluster), Printable.line(text))
                 .because(cause);
     }
 

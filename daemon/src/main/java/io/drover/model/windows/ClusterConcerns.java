@@ -28,7 +28,7 @@ public record ClusterConcerns(WindowsPicture picture) {
 
     private Stream<Concern> nodes() {
         return cluster().nodes().stream().flatMap(node -> {
-            String part = "node " + node.name();
+            String part = PartLabels.node(node.name());
             String name = part + " of its Windows cluster";
             if (node.state().isOut()) {
                 return Stream.of(new Concern(
@@ -51,7 +51,7 @@ public record ClusterConcerns(WindowsPicture picture) {
                     return of(
                             witness,
                             isNeeded ? ConcernKind.NEEDED_WITNESS_FAILED : ConcernKind.WITNESS_FAILED,
-                            "witness",
+                            PartLabels.WITNESS,
                             "the witness of " + name() + " (" + witness.name() + ") is not online"
                                     + (isNeeded ? ", so the loss or reboot of one node can stop all roles" : ""));
                 });
@@ -60,10 +60,11 @@ public record ClusterConcerns(WindowsPicture picture) {
                 .map(none -> of(
                         none,
                         ConcernKind.NO_WITNESS,
-                        "witness",
+                        PartLabels.WITNESS,
                         name() + " has two nodes and no witness, so the failure of one node can stop all roles"));
         Stream<Concern> forced = picture.parts(PartState.QUORUM_FORCED).stream()
-                .map(part -> of(part, ConcernKind.QUORUM_FORCED, "quorum", name() + " runs with forced quorum"));
+                .map(part ->
+                        of(part, ConcernKind.QUORUM_FORCED, PartLabels.QUORUM, name() + " runs with forced quorum"));
         return Stream.concat(Stream.concat(failed, missing).limit(1), forced.limit(1));
     }
 
@@ -78,7 +79,7 @@ public record ClusterConcerns(WindowsPicture picture) {
                 .filter(volume -> volume.state() == VolumeState.NO_ACCESS)
                 .map(volume -> new Concern(
                         ConcernKind.VOLUME_WITHOUT_ACCESS,
-                        "volume " + volume.name(),
+                        PartLabels.volume(volume.name()),
                         name() + " has no access to the Cluster Shared Volume " + volume.name()
                                 + ", so the VMs on it cannot run",
                         true));
@@ -88,7 +89,7 @@ public record ClusterConcerns(WindowsPicture picture) {
                 .map(volume -> of(
                         volume,
                         ConcernKind.VOLUME_FULL,
-                        "space of volume " + volume.name(),
+                        PartLabels.spaceOf(volume.name()),
                         "the Cluster Shared Volume " + volume.name() + " of "
                                 + cluster().name() + " has only "
                                 + SizeText.format(Math.max(0, volume.totalBytes() - volume.usedBytes())) + " of "
@@ -117,7 +118,7 @@ public record ClusterConcerns(WindowsPicture picture) {
     /** Without Storage Spaces Direct the storage and the pool need no query, so they are unknown only if that is too. */
     private Stream<Concern> unknownSignals() {
         return Stream.of(Signal.values()).flatMap(signal -> {
-            String part = "signal " + Words.of(signal);
+            String part = PartLabels.of(signal);
             String unchecked = "the " + signal.subject() + " of " + cluster().name() + " could not be checked: ";
             if (picture.ignored().has(signal)) {
                 return Stream.of(new Concern(
@@ -139,7 +140,7 @@ public record ClusterConcerns(WindowsPicture picture) {
     }
 
     private Concern inState(ObservedPart part, ConcernKind kind) {
-        String named = part.state().part() + " " + part.name();
+        String named = PartLabels.of(part);
         return of(
                 part,
                 kind,

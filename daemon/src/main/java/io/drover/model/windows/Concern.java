@@ -5,7 +5,7 @@ import io.drover.model.text.Printable;
 /**
  * Something in a Windows failover cluster that speaks against a drain, a reboot or a healthy status.
  *
- * @param part names it for as long as it lasts, such as "witness" or "network Cluster Network 1"
+ * @param part names it for as long as it lasts; one of {@link PartLabels}
  * @param why for people, worded to follow "because"
  * @param isLasting whether it has been seen for long enough to be a problem of the status
  * @param exempt the node that it does not hold up, because that node is its cause; empty if there is none

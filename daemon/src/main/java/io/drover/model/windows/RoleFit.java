@@ -122,6 +122,9 @@ public record RoleFit(WindowsCluster.Role role, long memoryBytes, Optional<Strin
 
     private static RoleFit without(WindowsCluster.Role role, long memory, ConcernKind kind, String why) {
         return new RoleFit(
-                role, memory, Optional.empty(), Optional.of(new Concern(kind, "role " + role.group(), why, false)));
+                role,
+                memory,
+                Optional.empty(),
+                Optional.of(new Concern(kind, PartLabels.role(role.group()), why, false)));
     }
 }

@@ -13,14 +13,17 @@ record StorageConcerns(WindowsPicture picture) {
 
     Stream<Concern> all() {
         return Stream.of(
-                        named(PartState.VIRTUAL_DISK_INACCESSIBLE, ConcernKind.STORAGE_INACCESSIBLE, "virtual disks"),
-                        named(PartState.POOL_READ_ONLY, ConcernKind.STORAGE_INACCESSIBLE, "pool"),
+                        named(
+                                PartState.VIRTUAL_DISK_INACCESSIBLE,
+                                ConcernKind.STORAGE_INACCESSIBLE,
+                                PartLabels.VIRTUAL_DISKS),
+                        named(PartState.POOL_READ_ONLY, ConcernKind.STORAGE_INACCESSIBLE, PartLabels.POOL),
                         lackOfRedundancy(),
                         lostDisks(),
                         named(
                                         PartState.POOL_DISK_IN_MAINTENANCE,
                                         ConcernKind.DISKS_LEFT_IN_MAINTENANCE,
-                                        "maintenance mode")
+                                        PartLabels.MAINTENANCE_MODE)
                                 .filter(unused -> absentNodes().isEmpty()),
                         warning())
                 .flatMap(Optional::stream);
@@ -37,8 +40,8 @@ record StorageConcerns(WindowsPicture picture) {
         String why = "the storage of " + picture.cluster().name() + " lacks redundancy"
                 + (disks.isEmpty() ? "" : " on " + names(disks)) + progress(damaged);
         boolean isLasting = damaged.stream().map(ObservedPart::state).anyMatch(picture::isLasting);
-        return Optional.of(
-                new Concern(kindOfLack(), "storage", why, isLasting, onlyCause().orElse("")));
+        return Optional.of(new Concern(
+                kindOfLack(), PartLabels.STORAGE, why, isLasting, onlyCause().orElse("")));
     }
 
     private ConcernKind kindOfLack() {
@@ -102,15 +105,15 @@ record StorageConcerns(WindowsPicture picture) {
         List<ObservedPart> lost = picture.parts(PartState.POOL_DISK_LOST).stream()
                 .filter(disk -> out.stream().noneMatch(node -> disk.nodes().isEmpty() || disk.has(node)))
                 .toList();
-        return named(lost, ConcernKind.POOL_DISK_LOST, "pool disks");
+        return named(lost, ConcernKind.POOL_DISK_LOST, PartLabels.POOL_DISKS);
     }
 
     private Optional<Concern> warning() {
         boolean isExplained = lackOfRedundancy().isPresent()
                 || picture.has(PartState.POOL_DISK_LOST)
                 || picture.has(PartState.POOL_DISK_IN_MAINTENANCE);
-        return named(PartState.POOL_DISK_WARNING, ConcernKind.POOL_WARNING, "pool health")
-                .or(() -> named(PartState.POOL_WARNING, ConcernKind.POOL_WARNING, "pool health")
+        return named(PartState.POOL_DISK_WARNING, ConcernKind.POOL_WARNING, PartLabels.POOL_HEALTH)
+                .or(() -> named(PartState.POOL_WARNING, ConcernKind.POOL_WARNING, PartLabels.POOL_HEALTH)
                         .filter(unused -> !isExplained))
                 .filter(Concern::isLasting);
     }

@@ -9,6 +9,7 @@ import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.ActionOption;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.PartLabels;
 import io.drover.model.windows.PartState;
 import io.drover.model.windows.WindowsPicture;
 import java.util.Optional;
@@ -46,7 +47,7 @@ final class WindowsNotices {
                                         ConcernKind.Effect.UNCHECKED,
                                         ConcernKind.Effect.WARNS)
                                 .stream())
-                .filter(concern -> !concern.part().equalsIgnoreCase("node " + WindowsClusters.nameOf(host)))
+                .filter(concern -> !concern.part().equalsIgnoreCase(PartLabels.node(WindowsClusters.nameOf(host))))
                 .map(concern -> (concern.kind().onReboot() == ConcernKind.Effect.BLOCKS
                                 ? "do not reboot it yet: "
                                 : "warning: ")
