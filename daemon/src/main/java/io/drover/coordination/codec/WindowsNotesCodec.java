@@ -19,7 +19,9 @@ final class WindowsNotesCodec {
                 .setNode(notes.node())
                 .setIncarnation(notes.incarnation())
                 .addAllRoles(toProto(notes.roles()))
-                .setEmptied(notes.isEmptied());
+                .setEmptied(notes.isEmptied())
+                .setBootId(notes.bootId())
+                .setIsolated(notes.isIsolated());
         notes.away()
                 .forEach(away ->
                         message.addAwayBuilder().setRole(toProto(away.role())).setNode(away.node()));
@@ -61,7 +63,9 @@ final class WindowsNotesCodec {
                 message.getAwayList().stream()
                         .map(away -> new WindowsNotes.AwayRole(fromProto(away.getRole()), away.getNode()))
                         .toList(),
-                message.getEmptied());
+                message.getEmptied(),
+                message.getBootId(),
+                message.getIsolated());
     }
 
     private static List<WindowsNotes.NotedRole> fromProto(List<NotedRole> roles) {

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * @param loss the last time that roles went down with the host
  * @param away the roles that had to leave the host, and that a failback brings back
  * @param isEmptied whether the node was paused there, and ran no role, when it last took part
+ * @param bootId that of the host when the roles were noted; empty if unknown
+ * @param isIsolated whether Windows has isolated the node since, so that the roles could not be live migrated
  */
 public record WindowsNotes(
         String node,
@@ -27,8 +29,11 @@ public record WindowsNotes(
         List<NotedRole> roles,
         Optional<RoleLoss> loss,
         List<AwayRole> away,
-        boolean isEmptied) {
-    public static final WindowsNotes NONE = new WindowsNotes("", 0, List.of(), Optional.empty(), List.of(), false);
+        boolean isEmptied,
+        String bootId,
+        boolean isIsolated) {
+    public static final WindowsNotes NONE =
+            new WindowsNotes("", 0, List.of(), Optional.empty(), List.of(), false, "", false);
 
     /** A role, by the name of its VM and by its own. */
     public record NotedRole(VmId vm, String group) {}

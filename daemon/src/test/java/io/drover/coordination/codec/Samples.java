@@ -308,6 +308,8 @@ final class Samples {
                         Optional.of(new WindowsNotes.RoleLoss(
                                 AT, true, List.of(role("sql2")), List.of(role("sql3")), Map.of("sql3", HV2))),
                         List.of(new WindowsNotes.AwayRole(role("sql3"), "HV2")),
+                        true,
+                        "b007",
                         true));
     }
 

@@ -10,7 +10,9 @@ import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeMode;
+import io.drover.model.operation.StepState;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.windows.WindowsCluster;
@@ -31,7 +33,8 @@ import java.util.stream.Stream;
 /**
  * Records which roles of a Windows failover cluster run on each host, and which went down with it. A role that leaves a
  * node while that takes part in its cluster has been moved. One that is still there when the node is out fails over,
- * unless the node is quarantined or shuts down: Windows live migrates the roles of such a node.
+ * unless the node is quarantined or shuts down: Windows live migrates the roles of such a node. The guests of an isolated
+ * node may run on, so they count as down only once the host, its boot or Windows shows that.
  */
 public final class RoleNotes {
     /** A new agent reports no Windows cluster until it has asked. */
@@ -91,24 +94,33 @@ public final class RoleNotes {
                 .orElseGet(() -> before.roles().stream().filter(role -> !isElsewhere(role)))
                 .sorted(Comparator.comparing(NotedRole::group))
                 .toList();
+        boolean hasLostRoles = answer.isPresent()
+                && hasRebootedInIsolation()
+                && !before.roles().isEmpty();
+        Optional<RoleLoss> loss = hasLostRoles ? Optional.of(lose(before.roles())) : before.loss();
         return new WindowsNotes(
                 WindowsClusters.nameOf(host),
                 answer.isPresent() ? host.record().incarnation() : before.incarnation(),
                 roles,
-                before.loss().map(loss -> followed(loss, false)),
+                loss.map(known -> followed(known, false)),
                 new AwayRoles(view, windows).of(host, roles),
-                state.isPaused() && roles.isEmpty());
+                state.isPaused() && roles.isEmpty(),
+                answer.isPresent() ? bootId() : before.bootId(),
+                answer.isEmpty() && before.isIsolated());
     }
 
     private WindowsNotes whileOut(WindowsNodeState state) {
         // Of a host that has restarted since, nobody knows when and how its roles left.
-        List<NotedRole> had = before.incarnation() == host.record().incarnation() ? before.roles() : List.of();
-        // The VMs of a node that Windows has isolated go on running for a while.
+        boolean isKnown = before.incarnation() == host.record().incarnation() || before.isIsolated();
+        List<NotedRole> had = isKnown ? before.roles() : List.of();
         List<NotedRole> kept = had.stream()
-                .filter(role -> (isRunningHere(role) || isLeavingLive(role, state)) && !isElsewhere(role))
+                .filter(role -> !hasRebootedInIsolation() && !isElsewhere(role))
+                .filter(role -> isRunningHere(role) || mayRunUnheard(role, state) || isLeavingLive(role, state))
                 .toList();
         List<NotedRole> lost = had.stream()
-                .filter(role -> !kept.contains(role) && !isLeavingLive(role, state) && !hasLeftUnseen(role))
+                .filter(role -> !kept.contains(role))
+                .filter(role -> hasRebootedInIsolation()
+                        || (!isLeavingLive(role, state) && !hasLeftUnseen(role) && !mayHaveArrivedLive(role)))
                 .toList();
         Optional<RoleLoss> loss = lost.isEmpty() ? before.loss() : Optional.of(lose(lost));
         return new WindowsNotes(
@@ -117,7 +129,33 @@ public final class RoleNotes {
                 kept,
                 loss.map(known -> followed(known, known.isNodeOut())),
                 new AwayRoles(view, windows).of(host, kept),
-                before.isEmptied());
+                before.isEmptied(),
+                before.bootId(),
+                !kept.isEmpty() && (before.isIsolated() || state == WindowsNodeState.ISOLATED));
+    }
+
+    /** Windows waits minutes for an isolated node, which joins again with its guests if it has only lost its network. */
+    private boolean mayRunUnheard(NotedRole role, WindowsNodeState state) {
+        boolean isAwaited =
+                state == WindowsNodeState.ISOLATED || (before.isIsolated() && state == WindowsNodeState.JOINING);
+        return isAwaited && !NodeStates.isHeard(host, view.now()) && !isAtRest(role);
+    }
+
+    private boolean hasRebootedInIsolation() {
+        return before.isIsolated()
+                && !before.bootId().isEmpty()
+                && !bootId().isEmpty()
+                && !bootId().equals(before.bootId());
+    }
+
+    private String bootId() {
+        return host.live().map(LiveNode::bootId).orElse("");
+    }
+
+    private boolean isAtRest(NotedRole role) {
+        return windows.role(role, host)
+                .filter(found -> found.state().isAtRest())
+                .isPresent();
     }
 
     /**
@@ -129,9 +167,7 @@ public final class RoleNotes {
                 || (state == WindowsNodeState.QUARANTINED && NodeStates.isHeard(host, view.now()));
         return isEmptiedByWindows
                 && host.guest(role.vm()).map(GuestReport::isInMemory).orElse(true)
-                && windows.role(role, host)
-                        .filter(found -> found.state().isAtRest())
-                        .isEmpty();
+                && !isAtRest(role);
     }
 
     /**
@@ -147,12 +183,26 @@ public final class RoleNotes {
                         .isPresent();
     }
 
+    /** A role that was being moved, and already runs elsewhere, may have arrived just before its host failed. */
+    private boolean mayHaveArrivedLive(NotedRole role) {
+        return isElsewhere(role)
+                && windows.role(role, host).flatMap(windows::runsOn).isPresent()
+                && view.operations().values().stream()
+                        .flatMap(operation -> operation.roles().stream())
+                        .anyMatch(step -> step.is(StepState.RUNNING)
+                                && step.role().equals(role)
+                                && step.source().equals(host.id()));
+    }
+
     private Instant reportingSince() {
         return view.findings().reportingSince().getOrDefault(host.id(), view.now());
     }
 
     private RoleLoss lose(List<NotedRole> lost) {
-        String text = "went down: " + host.id() + " is out of its Windows cluster, which fails the role over";
+        String text = "went down: " + host.id()
+                + (hasRebootedInIsolation()
+                        ? " has rebooted while it was isolated"
+                        : " is out of its Windows cluster, which fails the role over");
         lost.forEach(role -> events.add(Reason.of(Severity.WARNING, EventKind.VM_LOST_ITS_HOST, role.vm(), text)
                 .on(host.id())));
         RoleLoss soFar = before.loss()
