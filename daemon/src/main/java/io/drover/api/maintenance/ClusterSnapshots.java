@@ -36,6 +36,7 @@ import io.drover.proto.v1.OperationStep;
 import io.drover.proto.v1.Purpose;
 import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.Tie;
+import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.VoterStatus;
 import java.util.List;
@@ -192,10 +193,14 @@ public final class ClusterSnapshots {
                 : Labelled.find(Cause.class, vm.getCause()).orElse(Cause.NONE);
         boolean hasOneOwner = vm.getSpec().getPossibleOwnersList().equals(List.of(vm.getNode()));
         boolean isPinned = hasOneOwner || !vm.getSpec().getLiveMigratable();
+        boolean isWatched = vm.getCare() == Care.CARE_WATCHED;
+        boolean movesLive = !isPinned && vm.getObstacle().isEmpty();
+        Optional<NodeId> host = given(vm.getNode()).map(NodeId::new);
         return new ClusterSnapshot.Vm(
                 vm.getName(),
-                vm.getCare() == Care.CARE_WATCHED ? given(vm.getNode()).map(NodeId::new) : Optional.empty(),
-                (!isPinned && vm.getObstacle().isEmpty()) || (vm.getSpec().getPlannedFailover() && !hasOneOwner),
+                host.filter(unused -> isWatched),
+                host.filter(unused -> movesLive && !isWatched && vm.getState() == VmState.VM_STATE_RUNNING),
+                movesLive || (vm.getSpec().getPlannedFailover() && !hasOneOwner),
                 isPinned,
                 vm.getSpec().getPlannedFailover(),
                 !vm.getSpec().getTraits().getTiesList().contains(Tie.TIE_ASSIGNED_DEVICE),

@@ -105,7 +105,7 @@ public final class MaintenanceCommand {
                 names = "--nodes",
                 split = ",",
                 paramLabel = "NODE",
-                description = "The hosts to update, in this order. Default: all hosts that are up.")
+                description = "The hosts to update, in this order. Default: all hosts that are up, empty ones last.")
         private List<String> nodes = List.of();
 
         @Override

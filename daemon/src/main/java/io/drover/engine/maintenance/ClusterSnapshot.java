@@ -11,6 +11,7 @@ import io.drover.model.problem.Cause;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The state of the cluster on which a rolling update bases its next step. */
 public sealed interface ClusterSnapshot {
@@ -42,12 +43,18 @@ public sealed interface ClusterSnapshot {
             withoutStorage = Set.copyOf(withoutStorage);
         }
 
-        /** Returns the hosts that a new run may work on. */
+        /** Returns the hosts that a new run may work on, in its default order. */
         public List<NodeId> hostsInService() {
-            return nodes.stream()
+            List<NodeId> hosts = nodes.stream()
                     .filter(node -> !node.isWitness() && node.state() == NodeState.UP)
                     .map(Node::id)
                     .toList();
+            Set<NodeId> withVms =
+                    vms.stream().flatMap(vm -> vm.movesLiveFrom().stream()).collect(Collectors.toSet());
+            return PatchGuard.inOrder(
+                    hosts,
+                    host -> withVms.contains(host)
+                            || !node(host).windows().roles().isEmpty());
         }
 
         /** A node that was removed counts as down. */
@@ -170,12 +177,14 @@ public sealed interface ClusterSnapshot {
      * A clustered VM.
      *
      * @param watchedOn its node, if the cluster only watches it
+     * @param movesLiveFrom its node, if it runs and a drain would migrate it live
      * @param isMobile whether nothing about the VM itself keeps it on its host
      * @param isPinned whether its settings rule out every live migration
      */
     record Vm(
             String name,
             Optional<NodeId> watchedOn,
+            Optional<NodeId> movesLiveFrom,
             boolean isMobile,
             boolean isPinned,
             boolean mayUsePlannedFailover,

@@ -4,8 +4,10 @@ import io.drover.model.NodeId;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Keeps a patch that has broken one host from the next, until a person has dealt with that host. A suspect itself may be
@@ -16,6 +18,16 @@ import java.util.Optional;
 public record PatchGuard(List<NodeId> suspects) {
     public PatchGuard {
         suspects = List.copyOf(suspects);
+    }
+
+    /**
+     * Orders the hosts of a run whose order nobody has chosen. Only a VM that returns shows that a patched host takes live
+     * migrations, so the hosts without one come last.
+     */
+    public static List<NodeId> inOrder(List<NodeId> hosts, Predicate<NodeId> hasVmThatReturns) {
+        return hosts.stream()
+                .sorted(Comparator.comparing(host -> !hasVmThatReturns.test(host)))
+                .toList();
     }
 
     /** The host that keeps others from being updated. */

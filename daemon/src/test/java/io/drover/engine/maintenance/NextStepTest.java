@@ -368,8 +368,10 @@ class NextStepTest {
     @Test
     void whileAHostIsMissingOnlyAVmThatCouldMoveHoldsTheRunUp() {
         others.add(other(new NodeId("hv4"), NodeState.DOWN));
-        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, false, true, Cause.NONE));
-        vms.add(new ClusterSnapshot.Vm("dongle", Optional.empty(), false, true, false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm(
+                "web", Optional.empty(), Optional.empty(), true, false, false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm(
+                "dongle", Optional.empty(), Optional.empty(), false, true, false, true, Cause.NONE));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("web"))).isEqualTo(new Wait());
         assertThat(poll()).isInstanceOf(TryDrain.class);
@@ -379,14 +381,16 @@ class NextStepTest {
     @Test
     void aVmThatCannotLeaveDuringAStorageOutageIsWaitedFor() {
         withoutStorage = Set.of(HV2, HV3);
-        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm(
+                "web", Optional.empty(), Optional.empty(), true, false, false, true, Cause.NONE));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("web"))).isEqualTo(new Wait());
     }
 
     @Test
     void nothingMovesIfAWatchedVmWouldStay() {
-        vms.add(new ClusterSnapshot.Vm("lab", Optional.of(HV1), true, false, false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm(
+                "lab", Optional.of(HV1), Optional.empty(), true, false, false, true, Cause.NONE));
         assertThat(takeUp(Stage.DRAINING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("lab"))).isEqualTo(FAILED);
     }

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.maintenance.PatchGuard;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
@@ -27,6 +28,7 @@ import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.MaintenancePolicy;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.DesiredState;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -116,10 +118,21 @@ public final class MaintenanceOrders {
 
     /** The hosts that the last run did not get to come first. */
     private static List<NodeId> inTurn(MaintenanceState last) {
-        List<NodeId> up = inService(last.view());
+        ClusterView view = last.view();
+        List<NodeId> up = PatchGuard.inOrder(inService(view), host -> hasVmThatReturns(view, host));
         return Stream.concat(last.run().pending().stream().filter(up::contains), up.stream())
                 .distinct()
                 .toList();
+    }
+
+    private static boolean hasVmThatReturns(ClusterView view, NodeId host) {
+        return view.node(host)
+                        .filter(node -> !node.record().windows().roles().isEmpty())
+                        .isPresent()
+                || view.vms().placedOn(host).stream()
+                        .anyMatch(vm -> vm.desired() == DesiredState.RUNNING
+                                && !vm.spec().isWatched()
+                                && vm.spec().leavesLive());
     }
 
     private static List<NodeId> inService(ClusterView view) {
