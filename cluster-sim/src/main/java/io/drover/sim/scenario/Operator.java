@@ -31,8 +31,10 @@ import io.drover.sim.world.SimDefinitions;
 import io.drover.sim.world.SimWindowsCluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -171,8 +173,10 @@ final class Operator {
                                 && host.memoryFree() < vm.memory());
     }
 
-    private Stream<Act> remedyForRegistration(VmRecord vm) {
-        if (vm.desired() == DesiredState.OFF
+    private Stream<Act> remedyForRegistration(VmRecord vm, Fault problem) {
+        if (vm.spec().isWatched() && problem.vms().contains(vm.id())) {
+            return Stream.of(new Act.SetVm(vm.id(), new TreeMap<>(Map.of("care", "moved"))));
+        } else if (vm.desired() == DesiredState.OFF
                 && cluster.world()
                         .storage()
                         .fileServer()
@@ -215,7 +219,8 @@ final class Operator {
             case MAINTENANCE_STOPPED -> Stream.of(new Act.CancelMaintenance());
             case NO_QUORUM -> Stream.<Act>of(new Act.ForceQuorum()).filter(force -> unaided.areVotersLost());
             case STALE_REGISTRATION ->
-                cluster.world().ensemble().truth(RecordKind.VMS).stream().flatMap(this::remedyForRegistration);
+                cluster.world().ensemble().truth(RecordKind.VMS).stream()
+                        .flatMap(vm -> remedyForRegistration(vm, problem));
             case CONFLICTING_COPY -> vmOf(problem, view).stream().flatMap(vm -> keepOriginal(vm, view));
             case REPLICATION_FAILING -> vmOf(problem, view).stream().map(vm -> new Act.ReverseReplication(vm.id()));
             case WINDOWS_CLUSTER_DEGRADED ->

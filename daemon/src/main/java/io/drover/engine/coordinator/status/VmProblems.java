@@ -258,14 +258,19 @@ final class VmProblems {
         SortedMap<VmId, String> reasons = new TreeMap<>(node.abilities().retired());
         // The agent gives a reason once the removal is overdue.
         reasons.values().removeIf(String::isEmpty);
-        String remedy = view.settings().featureLevel() < FeatureLevel.OWN_DEFINITIONS
-                ? "Drover removes it once the upgrade is committed"
-                : "it is removed once the VM's host has moved the configuration; if that fails, the VM's"
-                        + " events say why";
-        StaleRegistrations.sharing(node, view).forEach(vm -> reasons.put(vm.id(), remedy));
+        StaleRegistrations.sharing(node, view).forEach(vm -> reasons.put(vm.id(), whenRemoved(vm, view)));
         return reasons.entrySet().stream()
                 .filter(unused -> NodeStates.isHeard(node, view.now()))
                 .map(each -> FaultCatalog.staleRegistration(each.getKey(), node.id(), each.getValue()))
                 .toList();
+    }
+
+    private static String whenRemoved(VmRecord vm, ClusterView view) {
+        if (view.settings().featureLevel() < FeatureLevel.OWN_DEFINITIONS) {
+            return "Drover removes it once the upgrade is committed";
+        }
+        return vm.spec().isWatched()
+                ? "Drover changes nothing of a monitor-only VM, so it stays until you raise the VM's protection level"
+                : "it is removed once the VM's host has moved the configuration; if that fails, the VM's events say why";
     }
 }
