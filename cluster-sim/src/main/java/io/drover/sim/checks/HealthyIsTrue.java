@@ -7,7 +7,9 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.VmRecord;
+import io.drover.model.windows.RoleState;
 import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.WindowsRoles;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,7 @@ final class HealthyIsTrue extends Invariant {
         List<VmId> idle = cluster.world().ensemble().truth(RecordKind.VMS).stream()
                 .filter(vm -> vm.desired() == DesiredState.RUNNING && !cluster.isWorking(vm.id()))
                 .map(VmRecord::id)
+                .filter(vm -> !isOfflineRole(vm))
                 .toList();
         idleSince.keySet().retainAll(idle);
         idle.forEach(vm -> idleSince.putIfAbsent(vm, now));
@@ -68,6 +71,14 @@ final class HealthyIsTrue extends Invariant {
                 toldAt.put(vm, now);
             }
         });
+    }
+
+    /** Windows decides whether a role is wanted, whatever its record says. */
+    private boolean isOfflineRole(VmId vm) {
+        WindowsRoles roles = cluster.world().windows().roles();
+        return roles.contains(vm)
+                && roles.state(vm) == RoleState.OFFLINE
+                && !cluster.world().windows().state(roles.owner(vm)).isOut();
     }
 
     private static boolean bearsOn(Fault fault, VmId vm) {

@@ -44,7 +44,7 @@ final class MemoryIsKept extends Invariant {
     /** The halts during which the host was being fenced, and another host could have started the VM. */
     private final Set<Halt> wanted = new HashSet<>();
 
-    private record Halt(VmId vm, NodeId host, long at, long generation) {}
+    private record Halt(VmId vm, NodeId host, long at, long generation, boolean mayBeReset) {}
 
     MemoryIsKept(SimCluster cluster, Executions executions, Judgements judgements) {
         super("memory is kept", cluster, judgements);
@@ -63,7 +63,9 @@ final class MemoryIsKept extends Invariant {
             halts.remove(vm);
         } else if (change.before().isExecuting()) {
             judges();
-            owned.ifPresent(record -> halts.put(vm, new Halt(vm, change.host(), now, record.generation())));
+            owned.ifPresent(record -> halts.put(
+                    vm,
+                    new Halt(vm, change.host(), now, record.generation(), executions.mayBeReset(vm, change.host()))));
         }
         Halt halt = halts.get(vm);
         boolean isLost = (change.before() == GuestState.PAUSED || change.before() == GuestState.SAVED)
@@ -77,6 +79,8 @@ final class MemoryIsKept extends Invariant {
                         .isPresent()
                 && !executions.wasAskedToStop(vm, AFTERMATH)
                 && !excuses(Excuse.LATE_TURN_OFF, change.isLate())
+                // No agent can take back a reset that it sent before the guest stalled.
+                && !excuses(Excuse.RESET_WHEN_HUNG, halt.mayBeReset && now - halt.at < TURNING_OFF)
                 && !excuses(Excuse.PAUSE_NOT_SEEN, isUnseen(change))) {
             broken(vm + " was " + change.before() + " on " + change.host() + ", which still owns it, and "
                     + change.why());

@@ -1,5 +1,6 @@
 package io.drover.sim.checks;
 
+import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
@@ -7,6 +8,7 @@ import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.Eras;
 import io.drover.sim.world.GuestEvent;
 import java.util.List;
 import java.util.Optional;
@@ -49,10 +51,21 @@ final class OwnerExecutes extends Invariant {
                     && move.target().equals(host)
                     && !move.storage().isEmpty()
                     && !cluster.world().isAtomic();
-            if ((isOnNewDisks || !record.phase().nodes().contains(host)) && !execution.isUnforeseen()) {
+            if ((isOnNewDisks || !isOwner(host, record)) && !execution.isUnforeseen()) {
                 broken(vm + " on " + host + " " + what + ", its record says " + record.phase() + "; "
                         + cluster.console().describe(host));
             }
         });
+    }
+
+    /** A host that a forced quorum has left behind has only its own ensemble's records. {@link NeverTwo} still judges it. */
+    private boolean isOwner(NodeId host, VmRecord latest) {
+        Eras eras = cluster.world().eras();
+        return latest.phase().nodes().contains(host)
+                || (eras.isLeftBehind(host)
+                        && eras.of(cluster.machine(host))
+                                .truth(RecordKey.of(latest.id()))
+                                .filter(own -> own.phase().nodes().contains(host))
+                                .isPresent());
     }
 }

@@ -45,6 +45,9 @@ final class LastRequests {
     /** An agent reads the configurations of its VMs once a minute, and then has to record them. */
     private static final long SETTLED = 65 * SECOND;
 
+    /** A cluster is unchanged only once its hosts have polled and reported what the last operation left. */
+    private static final long REPORTED = 3 * SECOND;
+
     private static final String NAME = "previews are true";
 
     private final SimCluster cluster;
@@ -86,6 +89,7 @@ final class LastRequests {
         if (!await(this::isAtRest)) {
             return Optional.empty();
         }
+        cluster.runUntil(kernel.now() + REPORTED, checks::isBroken);
         Optional<Plan> preview = preview(command);
         int answered = stage.answers().size();
         Set<OperationId> earlier = operations().map(Operation::id).collect(Collectors.toSet());
