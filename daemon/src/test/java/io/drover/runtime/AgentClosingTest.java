@@ -46,7 +46,7 @@ class AgentClosingTest {
         assertThat(closingOrder(ensemble, "role: witness"))
                 .isEqualTo("loop watch, integration follower, integrations, node, new VMs, problem events, guest "
                         + "log, event copier, history keeper, backups, ensemble, zookeeper, supervisor thread, "
-                        + "http, grpc, rehearsal leaders, rehearsal acts, integration tests, histories, fencing, "
+                        + "http, grpc, rehearsal leaders, rehearsal acts, integration tests, histories, last known records, fencing, "
                         + "fencing workers, coordination, channels, hypervisor, workers, event loop, lease, lease "
                         + "loop, lease channels, disk, events, data directory");
     }
@@ -58,7 +58,7 @@ class AgentClosingTest {
                         "hypervisor: {type: simulated, memory: 1GiB, directory: '" + folder.resolve("guests") + "'}"))
                 .isEqualTo("loop watch, integration follower, integrations, node, new VMs, problem events, guest "
                         + "log, event copier, history keeper, backups, ensemble, zookeeper, guard, supervisor "
-                        + "thread, http, grpc, rehearsal leaders, rehearsal acts, integration tests, histories, "
+                        + "thread, http, grpc, rehearsal leaders, rehearsal acts, integration tests, histories, last known records, "
                         + "fencing, fencing workers, coordination, channels, hypervisor, workers, event loop, "
                         + "lease, lease loop, lease channels, disk, events, data directory");
     }
