@@ -178,10 +178,7 @@ public final class Checks implements Truth, Ensemble.Observer {
     /** Also checks the availability report, in {@link #conclude}. */
     public void compare(Availability availability) {
         invariants.add(new UptimeIsTrue(cluster, availability, judgements));
-        // About one history in sixty still breaks it, which would hide what the other checks find.
-        if (Boolean.getBoolean("drover.outages.exact")) {
-            invariants.add(new OutagesAreTrue(cluster, availability, judgements));
-        }
+        invariants.add(new OutagesAreTrue(cluster, availability, judgements));
         invariants.add(new GoodUpdateIsPlanned(cluster, availability, judgements));
     }
 

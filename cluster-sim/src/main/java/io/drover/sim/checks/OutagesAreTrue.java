@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A guest has really been down in each unplanned outage that is reported, and an outage that was reported rightly never
@@ -36,6 +37,7 @@ final class OutagesAreTrue extends Invariant {
     /** Looks are further apart only where the simulator has skipped idle time, in which real hosts would have polled. */
     private static final long SKIP = Duration.ofSeconds(3).toNanos();
 
+    private static final long MOMENT = Duration.ofMillis(100).toNanos();
     private static final long LOOK_EVERY = 950_000_000L;
     private static final long ASK_EVERY = Duration.ofSeconds(20).toNanos();
 
@@ -104,7 +106,7 @@ final class OutagesAreTrue extends Invariant {
         }
         outages.stream()
                 .filter(outage -> outage.to() + SETTLING < report.until()
-                        && isWhole(outage)
+                        && isWhole(outage, report)
                         && workingTime(outage.vm(), outage.from(), outage.to()) < POLLS)
                 .forEach(told::add);
     }
@@ -118,9 +120,10 @@ final class OutagesAreTrue extends Invariant {
     }
 
     /** Beside unknown time, a host's log may still show that the guest was down for longer. */
-    private boolean isWhole(Checks.Availability.Outage outage) {
-        return workingTime(outage.vm(), outage.from() - POLLS, outage.from()) > 0
-                && workingTime(outage.vm(), outage.to(), outage.to() + POLLS) > 0;
+    private boolean isWhole(Checks.Availability.Outage outage, Checks.Availability.Report report) {
+        return Stream.of(outage.from() - MOMENT, outage.to())
+                .allMatch(from -> workingTime(outage.vm(), from, from + MOMENT) > 0
+                        && !report.uptime(outage.vm(), from, from + MOMENT).isZero());
     }
 
     private boolean isOverstated(Checks.Availability.Outage outage) {

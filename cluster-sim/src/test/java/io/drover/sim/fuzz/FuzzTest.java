@@ -58,7 +58,7 @@ class FuzzTest {
     @Timeout(value = 25, unit = TimeUnit.MINUTES)
     void everyCheckJudgesAndFewPausesAreExcused() {
         Tally tally = new Tally();
-        Map.of(Profile.PLANS, 60, Profile.SHARES, 10, Profile.OUTSIDER, 10, Profile.HARM, 40, Profile.FILES, 30)
+        Map.of(Profile.PLANS, 60, Profile.SHARES, 10, Profile.OUTSIDER, 15, Profile.HARM, 40, Profile.FILES, 30)
                 .forEach((profile, seeds) -> tally.add(play(profile, 1, seeds)));
         tally.add(play(Profile.SLOW, 1, 20));
         tally.add(play(Profile.REPLICAS, 1, 10));

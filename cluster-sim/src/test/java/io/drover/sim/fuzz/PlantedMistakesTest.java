@@ -68,8 +68,8 @@ class PlantedMistakesTest {
                 mistake(
                         "a returning host's last poll moves an outage",
                         "api.history.VmTimeline",
-                        "aligned.setUntil(Times.toProto(lost))",
-                        "aligned.getUntil()",
+                        ".setUntil(Times.toProto(until))",
+                        "",
                         Profile.CRASHES,
                         100));
     }
@@ -572,15 +572,10 @@ class PlantedMistakesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mistakesInHistory")
     void aMistakeInTheHistoryIsFound(PlantedMistake mistake, String histories) throws Exception {
-        System.setProperty("drover.outages.exact", "true");
-        try {
-            assertThat(mistake.run(folder, Search.class, histories))
-                    .get()
-                    .asString()
-                    .contains("outages are true and final");
-        } finally {
-            System.clearProperty("drover.outages.exact");
-        }
+        assertThat(mistake.run(folder, Search.class, histories))
+                .get()
+                .asString()
+                .contains("outages are true and final");
     }
 
     @ParameterizedTest(name = "{0}")

@@ -115,14 +115,18 @@ public final class GuestLog {
         if (found != null && found.isEndingUnknown()) {
             return OutageCause.UNSEEN;
         } else if (found == null) {
-            // A guest that disappears while its agent runs has usually migrated.
-            return isFirstPoll ? OutageCause.HOST_LOST : OutageCause.UNSEEN;
+            // A guest that disappears from a host which has not rebooted may have migrated.
+            return isFirstPoll && !isSameBoot() ? OutageCause.HOST_LOST : OutageCause.UNSEEN;
         }
         return VmWork.ailment(found.vitals()).orElseGet(() -> switch (found.state()) {
             case PAUSED, SAVED -> found.isSending() ? OutageCause.UNSEEN : OutageCause.PAUSED;
             case OFF -> found.isShutDown() ? OutageCause.STOPPED : OutageCause.CRASHED;
             case RUNNING, INCOMING, ARRIVED, DEPARTED -> OutageCause.UNSEEN;
         });
+    }
+
+    private boolean isSameBoot() {
+        return !bootId.isEmpty() && bootId.equals(polledBootId);
     }
 
     private void end(VmId vm, OutageCause cause, Optional<Instant> bootedAt) {

@@ -26,6 +26,7 @@ final class GuestLogRequests {
 
     private final Map<NodeId, Instant> dueAt = new TreeMap<>();
     private final Map<NodeId, Set<GuestRun>> fetched = new HashMap<>();
+    private Set<NodeId> members = Set.of();
 
     /** Notes that the host may have seen something that the coordinator has missed. */
     void missed(NodeId host, Instant now) {
@@ -37,7 +38,10 @@ final class GuestLogRequests {
         dueAt.put(host, now.plus(DELAY));
     }
 
-    void retain(Set<NodeId> hosts) {
+    /** Follows the cluster's nodes. One that joins may have been a member before. */
+    void hostsAre(Set<NodeId> hosts, Instant now) {
+        hosts.stream().filter(host -> !members.contains(host)).forEach(host -> missed(host, now));
+        members = Set.copyOf(hosts);
         dueAt.keySet().retainAll(hosts);
         fetched.keySet().retainAll(hosts);
     }

@@ -1,10 +1,12 @@
 package io.drover.api.history;
 
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.OutageCause;
+import io.drover.model.node.FencingState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
@@ -56,9 +58,7 @@ final class LapseTracker {
     }
 
     void poll(VmRecord vm, ClusterView view, WindowsClusters windows, Instant now) {
-        lapse.filter(open -> !open.isPresumedDown)
-                .flatMap(open -> VmWork.sinceSignOfLife(open.host, view))
-                .ifPresent(age -> hostAliveAt = now.minus(age));
+        noteSignOfLife(vm, view, now);
         if (vm.spec().isRole()) {
             pollRole(vm, view, windows, now);
             return;
@@ -68,7 +68,8 @@ final class LapseTracker {
                 confirmation.isEmpty() && (isFirst || isDownForHostWork()) && VmWork.isStoppedByUpdate(vm, view);
         noteIntent(
                 VmWork.intent(vm, view)
-                        .or(() -> Optional.of(OutageCause.HOST_WORK).filter(unused -> awaitsUpdate)),
+                        .or(() -> Optional.of(OutageCause.HOST_WORK).filter(unused -> awaitsUpdate))
+                        .or(() -> isFirst && confirmation.isEmpty() ? VmWork.moveWithStop(vm, view) : Optional.empty()),
                 now);
         Optional<OutageCause> lack = confirmation.isPresent() ? Optional.empty() : Optional.of(VmWork.lack(vm, view));
         if (isFirst || lapse.isPresent()) {
@@ -82,6 +83,16 @@ final class LapseTracker {
         confirmation.ifPresent(found -> confirmed(found.host(), now.minus(found.age())));
         lack.ifPresent(cause -> lacks(vm, view, cause, now));
         isFirst = false;
+    }
+
+    /** A new coordinator takes the last sign that the voters have seen, also of a host that it already presumes dead. */
+    private void noteSignOfLife(VmRecord vm, ClusterView view, Instant now) {
+        Optional<NodeView> silent = isFirst
+                ? vm.phase().node().flatMap(view::node)
+                : lapse.filter(open -> !open.isPresumedDown && !open.host.isEmpty())
+                        .flatMap(open -> view.node(new NodeId(open.host)))
+                        .filter(node -> node.record().fencing() == FencingState.CLEAR);
+        silent.flatMap(node -> VmWork.sinceSignOfLife(node, view)).ifPresent(age -> hostAliveAt = now.minus(age));
     }
 
     /** A confirmation or a failure ends the intent. */
@@ -101,6 +112,10 @@ final class LapseTracker {
         } else if (confirmation.isEmpty() && (isFirst || lapse.isPresent() || isOverdue(now))) {
             // A shorter gap may be the end of a live migration, and Windows has yet to give its reason for any other.
             OutageCause cause = RoleWork.lack(vm, view, windows);
+            if (lapse.isEmpty() && cause != OutageCause.UNSEEN) {
+                lapse = Optional.of(new Open(confirmedAt, cause, host, false));
+                downAt = now;
+            }
             change(cause, host, cause == OutageCause.UNSEEN && VmWork.isPresumedDown(vm, view), now);
         }
         confirmation.ifPresent(found -> confirmed(found.host(), now.minus(found.age())));
@@ -171,7 +186,10 @@ final class LapseTracker {
         if ((mayBeBlackout || found == OutageCause.UNSEEN) && !isFirst && lapse.isEmpty() && !isOverdue(now)) {
             return;
         }
-        boolean isTakenFromHost = !(vm.phase() instanceof Phase.Placed)
+        // A whole failover may fall between two looks.
+        boolean hasNewOwner = lapse.filter(open -> !open.host.isEmpty() && !open.host.equals(host))
+                .isPresent();
+        boolean isTakenFromHost = (hasNewOwner || !(vm.phase() instanceof Phase.Placed))
                 && lapse.map(open -> open.cause == OutageCause.UNSEEN).orElse(!isFirst);
         OutageCause cause = switch (found) {
             case NOT_STARTED -> intent.orElse(isTakenFromHost ? OutageCause.HOST_LOST : found);
@@ -230,7 +248,9 @@ final class LapseTracker {
 
     /** A host outlives its agent, whose watchdog process renews the lease for a while. */
     private Lapse.Builder withSignOfLife(Open open) {
-        return open.cause == OutageCause.UNSEEN && hostAliveAt.isAfter(open.since.plus(Watcher.GAP_MAX))
+        boolean tellsMore = hostAliveAt.isAfter(open.since.plus(Watcher.GAP_MAX))
+                || (!wasConfirmed && hostAliveAt.isAfter(Instant.MIN));
+        return open.cause == OutageCause.UNSEEN && tellsMore
                 ? toProto(open).setHostAliveUntil(Times.toProto(hostAliveAt))
                 : toProto(open);
     }

@@ -22,18 +22,26 @@ import java.util.function.Function;
 public final class Outages {
     private final List<String> vms;
     private final Function<String, VmTimeline> timelines;
+    private final Function<String, PeriodMap<Boolean>> memberships;
     private final Instant until;
     private final Instant lastSeen;
 
     /**
      * Reads timelines.
      *
+     * @param memberships when each VM was in the cluster
      * @param until outages that begin later are left out
      * @param lastSeen the end of the history
      */
-    Outages(List<String> vms, Function<String, VmTimeline> timelines, Instant until, Instant lastSeen) {
+    Outages(
+            List<String> vms,
+            Function<String, VmTimeline> timelines,
+            Function<String, PeriodMap<Boolean>> memberships,
+            Instant until,
+            Instant lastSeen) {
         this.vms = vms;
         this.timelines = timelines;
+        this.memberships = memberships;
         this.until = until;
         this.lastSeen = lastSeen;
     }
@@ -88,7 +96,7 @@ public final class Outages {
                 Comparator.comparingLong(lapse -> lapse.getSince().getSeconds()));
         for (String vm : vms) {
             VmTimeline timeline = timelines.apply(vm);
-            for (PeriodMap.Part<DownReason> part : outages.apply(timeline)) {
+            for (PeriodMap.Part<DownReason> part : whileMember(vm, outages.apply(timeline))) {
                 if (part.from().isBefore(until)) {
                     latest.add(lapse(vm, timeline, part));
                 }
@@ -100,6 +108,18 @@ public final class Outages {
         return latest.stream()
                 .sorted(Comparator.comparing(Lapse::getVm, NameOrder::compare)
                         .thenComparing(lapse -> Times.fromProto(lapse.getSince())))
+                .toList();
+    }
+
+    /** A VM may be removed while no coordinator watches, and its host's log then says no more of it. */
+    private List<PeriodMap.Part<DownReason>> whileMember(String vm, List<PeriodMap.Part<DownReason>> outages) {
+        if (outages.isEmpty()) {
+            return outages;
+        }
+        PeriodMap<Boolean> membership = memberships.apply(vm);
+        return outages.stream()
+                .flatMap(outage -> membership.parts(outage.from(), outage.to()).stream()
+                        .map(part -> new PeriodMap.Part<>(part.from(), part.to(), outage.value())))
                 .toList();
     }
 

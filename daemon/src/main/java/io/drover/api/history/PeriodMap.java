@@ -22,6 +22,12 @@ final class PeriodMap<T> {
         }
     }
 
+    PeriodMap<T> copy() {
+        PeriodMap<T> copy = new PeriodMap<>();
+        copy.changes.putAll(changes);
+        return copy;
+    }
+
     /** Overwrites a period. An empty or negative period is ignored. */
     void put(Instant from, Instant to, T value) {
         set(from, to, Optional.of(value));
@@ -66,6 +72,14 @@ final class PeriodMap<T> {
     /** Returns all parts in order. Adjacent parts have different values. */
     List<Part<T>> parts() {
         return parts(Instant.MIN, Instant.MAX);
+    }
+
+    /** Returns the times without a value within a period. */
+    List<Part<Boolean>> gaps(Instant from, Instant to) {
+        PeriodMap<Boolean> gaps = new PeriodMap<>();
+        gaps.put(from, to, true);
+        parts(from, to).forEach(part -> gaps.remove(part.from, part.to));
+        return gaps.parts();
     }
 
     /** Returns the parts within a period, cut to it. */

@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -20,11 +21,15 @@ import java.util.TreeMap;
  * rest is downtime if something indicates an outage, and stays unknown otherwise. Not thread-safe.
  */
 final class UnseenTime {
-    /** A VM that is found down after a gap up to this length counts as down from its start: an election takes seconds. */
+    /** A planned stop that is found after a gap up to this length counts from its start: an election takes seconds. */
     static final Duration SHORT = Duration.ofMinutes(1);
 
     /** How far a host's and a coordinator's times for one change may differ, by their clocks and unwritten data. */
     static final Duration TOLERANCE = Duration.ofSeconds(15);
+
+    /** What a coordinator may take a running guest for, because records and reports lag behind. */
+    private static final Set<OutageCause> OUTDATED =
+            Set.of(OutageCause.HOST_LOST, OutageCause.NOT_STARTED, OutageCause.PAUSED);
 
     private final PeriodMap<DownReason> down;
     private final PeriodMap<DownReason> presumed;
@@ -62,8 +67,19 @@ final class UnseenTime {
 
     void resolve() {
         unknown().forEach(this::removeOutageAfterStart);
-        unknown().forEach(gap -> running.parts(gap.from(), gap.to()).forEach(run -> down.remove(run.from(), run.to())));
+        running.parts().forEach(this::countAsUptime);
         unknown().forEach(this::resolve);
+    }
+
+    /** A host's log may miss a crash or a hang that the coordinator knows of, so it does not contradict those. */
+    private void countAsUptime(PeriodMap.Part<Boolean> run) {
+        for (PeriodMap.Part<DownReason> part : down.parts(run.from(), run.to())) {
+            boolean isOutdated =
+                    OUTDATED.contains(part.value().cause()) && part.length().compareTo(VmTimeline.UNREPORTED) >= 0;
+            if (isOutdated || part.value().isUnknown()) {
+                down.remove(part.from(), part.to());
+            }
+        }
     }
 
     /** A new coordinator takes a VM for down until it gets a report, although the guest may have started before. */
@@ -98,7 +114,7 @@ final class UnseenTime {
                 .orElse(gap.to());
         // A host that has outlived its agent did not fail with its last report.
         Instant hostLostAt = Objects.requireNonNullElse(
-                signsOfLife.subSet(gap.from(), true, gap.to(), true).ceiling(gap.from()), gap.from());
+                signsOfLife.headSet(gap.to(), true).higher(gap.from().plus(Watcher.GAP_MAX)), gap.from());
         outage.ifPresent(
                 found -> down.put(isHostLost(found) && before.isEmpty() ? hostLostAt : gap.from(), end, found));
     }
@@ -118,14 +134,16 @@ final class UnseenTime {
 
     private Optional<DownReason> afterUptime(PeriodMap.Part<DownReason> gap, Optional<DownReason> reported) {
         Optional<DownReason> next = down.at(gap.to()).or(() -> Optional.ofNullable(downUntilStart.get(gap.to())));
-        Optional<DownReason> evidence = reported.or(() -> presumption(gap)).filter(found -> !found.isUnknown());
-        Optional<DownReason> foundSoon = next.filter(found -> isShort(gap));
+        boolean isDisproved = presumed.before(gap.from()).isPresent()
+                && running.before(gap.from()).isPresent();
+        Optional<DownReason> evidence = reported.or(() -> presumption(gap).filter(unused -> !isDisproved))
+                .filter(found -> !found.isUnknown());
         return evidence.filter(UnseenTime::isHostLost)
                 .or(() -> next.filter(UnseenTime::isHostLost))
                 // Only the coordinator knows whether a stop was requested.
-                .or(() -> foundSoon.filter(found -> found.cause().isPlanned()))
-                .or(() -> evidence)
-                .or(() -> foundSoon);
+                .or(() -> next.filter(found -> isShort(gap) && found.cause().isPlanned()))
+                // Without evidence, the guest may have run until just before it was found down.
+                .or(() -> evidence);
     }
 
     private Optional<DownReason> afterDowntime(PeriodMap.Part<DownReason> gap, DownReason before) {
@@ -135,7 +153,7 @@ final class UnseenTime {
         // A host that boots late after a planned stop of the cluster does not make that stop unplanned.
         Optional<DownReason> presumption =
                 presumption(gap).filter(found -> before.cause() != OutageCause.CLUSTER_STOPPED);
-        if (!isStillDown && !isStartReported && !isShort(gap)) {
+        if (!isStillDown && !isStartReported) {
             return presumption;
         }
         boolean isMoveInterrupted = before.cause() == OutageCause.HOST_WORK

@@ -93,7 +93,8 @@ public final class Uptimes {
 
     /** Returns the outages that began before the end of the period. */
     public Outages outages() {
-        return new Outages(index.names(), this::timeline, until, lastSeen);
+        return new Outages(
+                index.names(), this::timeline, vm -> VmMemberships.of(index.vm(vm), watches, true), until, lastSeen);
     }
 
     /** Sums up how these VMs have spent the period. */

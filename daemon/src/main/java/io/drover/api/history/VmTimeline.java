@@ -1,5 +1,6 @@
 package io.drover.api.history;
 
+import io.drover.model.TimeOrder;
 import io.drover.model.event.OutageCause;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.DecidedFailover;
@@ -20,7 +21,7 @@ import java.util.TreeSet;
 /** When one VM was down, where it came back, and which failovers were decided for it. Not changed once it is built. */
 final class VmTimeline {
     /** A host polls its guests, and the coordinator its reports, once a second each. */
-    private static final Duration UNREPORTED = Duration.ofSeconds(2);
+    static final Duration UNREPORTED = Duration.ofSeconds(2);
 
     private final PeriodMap<DownReason> down = new PeriodMap<>();
 
@@ -56,50 +57,56 @@ final class VmTimeline {
                 }
             }
         }
-        List<GuestRun> aligned = runs.all().stream().map(this::aligned).toList();
-        aligned.forEach(this::endOutageAtStart);
+        returns.keySet().forEach(this::keepOutagesApart);
+        PeriodMap<DownReason> told = down.copy();
+        new UnseenTime(told, presumed, signsOfLife, List.of()).resolve();
+        told.parts().stream()
+                .filter(part -> part.value().isUnknown())
+                .forEach(part -> told.remove(part.from(), part.to()));
+        List<GuestRun> aligned =
+                runs.all().stream().map(run -> aligned(run, told)).toList();
         aligned.forEach(run -> returns.putIfAbsent(Times.fromProto(run.getSince()), run.getHost()));
         new UnseenTime(down, presumed, signsOfLife, aligned).resolve();
+    }
+
+    /** A VM that came back has worked for a moment, even if it was never seen again. */
+    private void keepOutagesApart(Instant back) {
+        if (down.at(back).filter(DownReason::isUnknown).isPresent()) {
+            down.remove(back, back.plusMillis(1));
+        }
     }
 
     /**
      * A host's log may come much later than the coordinator's own record of a start or a stop. It corrects that record if
      * the guest had run unseen, but not for the moments between a poll and its report.
+     *
+     * @param told the outages as they are without any log
      */
-    private GuestRun aligned(GuestRun run) {
-        Instant since = Times.fromProto(run.getSince());
+    private GuestRun aligned(GuestRun run, PeriodMap<DownReason> told) {
+        Instant start = Times.fromProto(run.getSince());
+        Instant since = told.gaps(start, start.plus(UNREPORTED)).stream()
+                .findFirst()
+                .map(PeriodMap.Part::from)
+                .orElse(start);
+        Instant end = TimeOrder.later(since, knownUntil(run));
+        Instant until = told.gaps(TimeOrder.later(since, end.minus(UNREPORTED)), end).stream()
+                .reduce((earlier, later) -> later)
+                .map(PeriodMap.Part::to)
+                .orElse(end);
+        return run.toBuilder()
+                .setSince(Times.toProto(since))
+                .setUntil(Times.toProto(until))
+                .build();
+    }
+
+    /** A log that was fetched during a run may end just before the report that has brought the VM back. */
+    private Instant knownUntil(GuestRun run) {
         Instant until = Times.fromProto(run.getUntil());
-        GuestRun.Builder aligned = run.toBuilder();
-        Instant confirmed = returns.subMap(since, since.plus(UNREPORTED)).entrySet().stream()
-                .filter(back -> back.getValue().equals(run.getHost()))
+        return returns.subMap(until, until.plus(UNREPORTED)).entrySet().stream()
+                .filter(back -> run.getEnd().isEmpty() && back.getValue().equals(run.getHost()))
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .orElse(knownAgainAt(since));
-        if (confirmed.isBefore(since.plus(UNREPORTED))
-                && (returns.containsKey(confirmed) || down.at(confirmed).isEmpty())) {
-            aligned.setSince(Times.toProto(confirmed));
-        }
-        down.parts(until.minus(UNREPORTED), until).stream()
-                .filter(part -> part.value().isUnknown() && part.to().equals(until))
-                .map(PeriodMap.Part::from)
-                .filter(until.minus(UNREPORTED)::isBefore)
-                .findFirst()
-                .ifPresent(lost -> aligned.setUntil(Times.toProto(lost)));
-        return aligned.build();
-    }
-
-    /** A coordinator takes a VM for down until it gets a report, which may be held up long after the start. */
-    private void endOutageAtStart(GuestRun run) {
-        Instant since = Times.fromProto(run.getSince());
-        Optional.ofNullable(returns.ceilingEntry(since))
-                .filter(back -> back.getValue().equals(run.getHost())
-                        && !back.getKey().isAfter(Times.fromProto(run.getUntil())))
-                .filter(back -> down.at(since).filter(VmTimeline::awaitsStart).isPresent())
-                .ifPresent(back -> down.remove(since, back.getKey()));
-    }
-
-    private static boolean awaitsStart(DownReason reason) {
-        return reason.cause() == OutageCause.HOST_LOST || reason.cause() == OutageCause.NOT_STARTED;
+                .orElse(until);
     }
 
     /** Returns a timeline that has no value where the VM was up. Do not change it. */

@@ -15,10 +15,13 @@ import io.drover.model.event.OutageCause;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeState;
 import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.Purpose;
+import io.drover.model.operation.StepState;
 import io.drover.model.report.GuestReport;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
@@ -91,13 +94,10 @@ final class VmWork {
                         || Suspicion.of(host, view).isPresent());
     }
 
-    /** Returns how long ago a host that sends no reports last showed that it runs, and held its lease. */
-    static Optional<Duration> sinceSignOfLife(String host, ClusterView view) {
+    /** Returns how long ago a host that sends no reports last showed that it runs. */
+    static Optional<Duration> sinceSignOfLife(NodeView host, ClusterView view) {
         return Optional.of(host)
-                .filter(name -> !name.isEmpty())
-                .flatMap(name -> view.node(new NodeId(name)))
-                .filter(node ->
-                        !NodeStates.isHeard(node, view.now()) && node.record().fencing() == FencingState.CLEAR)
+                .filter(node -> !NodeStates.isHeard(node, view.now()))
                 .flatMap(node -> SignsOfLife.last(node, view))
                 .map(at -> Duration.between(at, view.now()));
     }
@@ -144,14 +144,29 @@ final class VmWork {
                         && ShutdownRules.keptFor(view, vm).isPresent())) {
             return Optional.of(OutageCause.HOST_WORK);
         }
-        return vm.stopRequest().map(request -> {
-            Operation operation = view.operations().get(request.operation());
-            if (operation != null && operation.isRestart()) {
-                return OutageCause.STOPPED;
-            }
-            boolean isForced = operation != null
-                    && (operation.purpose() == Purpose.FAILING_HOST || operation.purpose() == Purpose.PREEMPTION);
-            return isForced ? OutageCause.DISPLACED : OutageCause.HOST_WORK;
-        });
+        return vm.stopRequest()
+                .map(request -> Optional.ofNullable(view.operations().get(request.operation()))
+                        .map(VmWork::causeOfStop)
+                        .orElse(OutageCause.HOST_WORK));
+    }
+
+    /** Returns why a VM is down that an operation has stopped to move it. Its record forgets that once it has left. */
+    static Optional<OutageCause> moveWithStop(VmRecord vm, ClusterView view) {
+        return view.operations().values().stream()
+                .filter(operation -> operation.kind() == OperationKind.MIGRATE || operation.emptiesNode())
+                .filter(operation -> operation
+                        .step(vm.id())
+                        .filter(step -> step.state() == StepState.RUNNING && step.kind() != MoveKind.LIVE)
+                        .isPresent())
+                .findFirst()
+                .map(VmWork::causeOfStop);
+    }
+
+    private static OutageCause causeOfStop(Operation operation) {
+        if (operation.isRestart()) {
+            return OutageCause.STOPPED;
+        }
+        boolean isForced = operation.purpose() == Purpose.FAILING_HOST || operation.purpose() == Purpose.PREEMPTION;
+        return isForced ? OutageCause.DISPLACED : OutageCause.HOST_WORK;
     }
 }

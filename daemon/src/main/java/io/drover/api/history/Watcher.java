@@ -170,8 +170,13 @@ public final class Watcher {
                     && !lapse.getHost().isEmpty()) {
                 logs.missed(new NodeId(lapse.getHost()), last);
             }
+            // The report of its return may have been held up.
+            if (!lapse.getBackOn().isEmpty()
+                    && DownReason.of(lapse.getCause(), "").cause().isUnplanned()) {
+                logs.missed(new NodeId(lapse.getBackOn()), last);
+            }
         }
-        logs.retain(view.nodes().keySet());
+        logs.hostsAre(view.nodes().keySet(), last);
     }
 
     /** Returns the hosts whose logs to fetch now. Pass each result to {@link #addLog} or {@link #logFailed}. */
