@@ -54,8 +54,8 @@ final class OutagesAreTrue extends Invariant {
     private long lookedAt;
     private long askedAt;
 
-    /** Whether a guest works, and the host whose agent sees it. */
-    private record Work(boolean isWorking, Optional<NodeId> witness) {}
+    /** Whether a guest works, where it executes, and the host whose agent sees it. */
+    private record Work(boolean isWorking, Set<NodeId> hosts, Optional<NodeId> witness) {}
 
     OutagesAreTrue(SimCluster cluster, Checks.Availability availability, Judgements judgements) {
         super("outages are true and final", cluster, judgements);
@@ -88,7 +88,8 @@ final class OutagesAreTrue extends Invariant {
         Optional<NodeId> witness = cluster.ledger().account(vm).hosts().stream()
                 .filter(availability::isPolling)
                 .findFirst();
-        Work work = new Work(cluster.isWorking(vm), witness);
+        Work work = new Work(
+                cluster.isWorking(vm), Set.copyOf(cluster.ledger().account(vm).hosts()), witness);
         if (changes.isEmpty() || !changes.lastEntry().getValue().equals(work)) {
             changes.put(now, work);
         }
@@ -107,6 +108,7 @@ final class OutagesAreTrue extends Invariant {
         outages.stream()
                 .filter(outage -> outage.to() + SETTLING < report.until()
                         && isWhole(outage, report)
+                        && namesItsHost(outage)
                         && workingTime(outage.vm(), outage.from(), outage.to()) < POLLS)
                 .forEach(told::add);
     }
@@ -124,6 +126,13 @@ final class OutagesAreTrue extends Invariant {
         return Stream.of(outage.from() - MOMENT, outage.to())
                 .allMatch(from -> workingTime(outage.vm(), from, from + MOMENT) > 0
                         && !report.uptime(outage.vm(), from, from + MOMENT).isZero());
+    }
+
+    /** After several failovers without a coordinator, only the first host's log shows where the outage began. */
+    private boolean namesItsHost(Checks.Availability.Outage outage) {
+        Predicate<Work> isThere =
+                work -> work.hosts.stream().anyMatch(host -> host.value().equals(outage.host()));
+        return workingTime(outage.vm(), outage.from() - MOMENT, outage.from(), isThere) > 0;
     }
 
     private boolean isOverstated(Checks.Availability.Outage outage) {

@@ -187,8 +187,7 @@ final class LapseTracker {
             return;
         }
         // A whole failover may fall between two looks.
-        boolean hasNewOwner = lapse.filter(open -> !open.host.isEmpty() && !open.host.equals(host))
-                .isPresent();
+        boolean hasNewOwner = VmWork.hasLeftSilentHost(vm, lapse.map(Open::host).orElse(host), view);
         boolean isTakenFromHost = (hasNewOwner || !(vm.phase() instanceof Phase.Placed))
                 && lapse.map(open -> open.cause == OutageCause.UNSEEN).orElse(!isFirst);
         OutageCause cause = switch (found) {

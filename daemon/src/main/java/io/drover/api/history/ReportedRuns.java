@@ -28,7 +28,7 @@ final class ReportedRuns {
                         .findFirst();
         if (first.filter(known -> !known.getEnd().isEmpty()).isEmpty()) {
             Timestamp start = first.map(GuestRun::getSince).orElse(Times.toProto(since));
-            Instant end = first.map(known -> TimeOrder.later(until, Times.fromProto(known.getUntil())))
+            Instant end = first.map(known -> extended(Times.fromProto(known.getUntil()), until, fact))
                     .orElse(until);
             runs.put(
                     Times.fromProto(start),
@@ -37,6 +37,12 @@ final class ReportedRuns {
                             .setUntil(Times.toProto(end))
                             .build());
         }
+    }
+
+    /** An outage may have been told from the end of the earlier copy, and a last poll or two do not move it. */
+    private static Instant extended(Instant known, Instant until, GuestRun later) {
+        boolean isLastPoll = !later.getEnd().isEmpty() && until.isBefore(known.plus(VmTimeline.UNREPORTED));
+        return isLastPoll ? known : TimeOrder.later(until, known);
     }
 
     /** Either copy may be the shorter. Two runs of one guest overlap at most at their ends, by the clocks' drift. */

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** When one VM was down, where it came back, and which failovers were decided for it. Not changed once it is built. */
 final class VmTimeline {
@@ -57,23 +58,33 @@ final class VmTimeline {
                 }
             }
         }
-        returns.keySet().forEach(this::keepOutagesApart);
+        List<GuestRun> moments = returns.entrySet().stream()
+                .map(back -> moment(back.getKey(), back.getValue()))
+                .toList();
         PeriodMap<DownReason> told = down.copy();
-        new UnseenTime(told, presumed, signsOfLife, List.of()).resolve();
+        new UnseenTime(told, presumed, signsOfLife, moments).resolve();
         told.parts().stream()
                 .filter(part -> part.value().isUnknown())
                 .forEach(part -> told.remove(part.from(), part.to()));
         List<GuestRun> aligned =
                 runs.all().stream().map(run -> aligned(run, told)).toList();
         aligned.forEach(run -> returns.putIfAbsent(Times.fromProto(run.getSince()), run.getHost()));
-        new UnseenTime(down, presumed, signsOfLife, aligned).resolve();
+        new UnseenTime(
+                        down,
+                        presumed,
+                        signsOfLife,
+                        Stream.concat(moments.stream(), aligned.stream()).toList())
+                .resolve();
+        moments.forEach(moment -> down.remove(Times.fromProto(moment.getSince()), Times.fromProto(moment.getUntil())));
     }
 
-    /** A VM that came back has worked for a moment, even if it was never seen again. */
-    private void keepOutagesApart(Instant back) {
-        if (down.at(back).filter(DownReason::isUnknown).isPresent()) {
-            down.remove(back, back.plusMillis(1));
-        }
+    /** A VM that came back has worked for a moment, even if it was never seen again. That keeps two outages apart. */
+    private static GuestRun moment(Instant back, String host) {
+        return GuestRun.newBuilder()
+                .setHost(host)
+                .setSince(Times.toProto(back))
+                .setUntil(Times.toProto(back.plusMillis(1)))
+                .build();
     }
 
     /**

@@ -94,6 +94,16 @@ final class VmWork {
                         || Suspicion.of(host, view).isPresent());
     }
 
+    /** Returns whether a VM has another owner than the host of this name, which does not report. */
+    static boolean hasLeftSilentHost(VmRecord vm, String host, ClusterView view) {
+        return !host.isEmpty()
+                && view.node(new NodeId(host))
+                        .filter(node -> !vm.phase().nodes().contains(node.id()))
+                        .filter(node ->
+                                node.record().fencing() != FencingState.CLEAR || !NodeStates.isHeard(node, view.now()))
+                        .isPresent();
+    }
+
     /** Returns how long ago a host that sends no reports last showed that it runs. */
     static Optional<Duration> sinceSignOfLife(NodeView host, ClusterView view) {
         return Optional.of(host)
