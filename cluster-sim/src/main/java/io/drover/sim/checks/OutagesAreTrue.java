@@ -109,7 +109,8 @@ final class OutagesAreTrue extends Invariant {
                 .filter(outage -> outage.to() + SETTLING < report.until()
                         && isWhole(outage, report)
                         && namesItsHost(outage)
-                        && workingTime(outage.vm(), outage.from(), outage.to()) < POLLS)
+                        && workingTime(outage.vm(), outage.from(), outage.to())
+                                < Math.min(POLLS, outage.to() - outage.from()))
                 .forEach(told::add);
     }
 
