@@ -29,6 +29,7 @@ rotating_parts() {
     echo 'PlantedMistakesFitTest,PlantedWindowsMistakesTest,PlantedMistakesTest#*LocalVms*'
     printf 'PlantedMistakesTest#%s\n' '*Fencing*+*NoLongerFits*+without*' '*Ownership*' '*Guests*' '*RollingUpdates*' \
         '*PlannedFailovers*'
+    echo 'PlantedRemedyMistakeTest,PlantedMistakesTest#*History*+*Previews*'
     local clusters alone='@Tag\("release"\)|@Isolated' samba='@Tag\("samba"\)'
     mapfile -t clusters < <(cluster_tests | grep -vE '/(DrainAndFailover|LinuxGuestLab)Test.java')
     # Two clusters run at a time. A class with long tests is a part of its own. Those on Samba have their parts.
@@ -242,7 +243,9 @@ run_part() { # PART
                 -Dcontract.seeds=40 -Dtest.tags='release | !(extended | search)'
             ;;
         defects) run_classes DefectsTest ;;
-        mistakes) run_classes PlantedMistakesFitTest,PlantedMistakesTest,PlantedWindowsMistakesTest ;;
+        mistakes)
+            run_classes PlantedMistakesFitTest,PlantedMistakesTest,PlantedRemedyMistakeTest,PlantedWindowsMistakesTest
+            ;;
         crashes) run_classes FailoverCrashesTest -Dtest.tags=release ;;
         rehearsals) run_classes SingleHostRehearsalTest -Dtest.tags=release ;;
         damage) run_classes SeededDamageTest ;;
