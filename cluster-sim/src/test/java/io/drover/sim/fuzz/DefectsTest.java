@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("release")
 @Execution(ExecutionMode.CONCURRENT)
 class DefectsTest {
-    private static final long SEEDS = 60;
+    private static final long SEEDS = 100;
 
     @ParameterizedTest
     @EnumSource(
