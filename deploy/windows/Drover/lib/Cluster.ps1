@@ -280,7 +280,7 @@ function Start-DroverMaintenance {
     Starts or schedules a rolling update. Parameters that you omit default to the maintenance.* settings.
 
     .PARAMETER Node
-    The hosts to update, in this order. Default: all hosts that are up.
+    The hosts to update, in this order. Default: all hosts that are up, empty ones last.
 
     .PARAMETER At
     When to start: a DateTime, or text such as 2am or 'sat 02:00', which means the next occurrence. Default: now.
