@@ -13,7 +13,7 @@ class HypervLastHostTest {
     /** Hyper-V does not start this VM. */
     private static final String MANUAL = "db";
 
-    /** This VM has Hyper-V's default start action. */
+    /** This VM has Hyper-V's default start action, which Drover delays. */
     private static final String AUTOMATIC = "web";
 
     private HypervCluster cluster;
@@ -35,10 +35,9 @@ class HypervLastHostTest {
 
         cluster.revive("node1");
 
-        cluster.awaitRunning(AUTOMATIC, "node1");
         cluster.until(() -> assertThat(cluster.status().replaceAll("\\s+", " "))
                 .contains("waiting for node2, where it may have failed over"));
-        assertThat(states()).contains("HV1 OFF " + MANUAL);
+        assertThat(states()).contains("HV1 OFF " + MANUAL, "HV1 OFF " + AUTOMATIC);
     }
 
     private void replicate(String vm, String startAction) throws Exception {
