@@ -66,12 +66,19 @@ public final class HostEvidence {
 
     /**
      * A QEMU host is never probed. It needs no probes, because nobody breaks its locks. A Hyper-V host that has never
-     * reported has no endpoints either, but its peers do.
+     * reported has no endpoints either, but its peers show what it is.
      */
     private boolean isSilenceEvidence() {
-        boolean isQemu = node.host().computer().isEmpty()
+        boolean isKindKnown = node.host().computer().isEmpty()
+                || view.nodes().values().stream()
+                        .anyMatch(other ->
+                                !other.record().witness() && other.report().isPresent());
+        boolean isQemu = isKindKnown
                 && view.nodes().values().stream()
-                        .allMatch(other -> other.host().endpoints().isEmpty());
+                        .allMatch(other -> other.host().endpoints().isEmpty()
+                                && other.report()
+                                        .filter(report -> report.abilities().hasRegistrations())
+                                        .isEmpty());
         return isQemu
                 || view.nodes().values().stream()
                         .anyMatch(prober -> NodeStates.isHeard(prober, view.now())
