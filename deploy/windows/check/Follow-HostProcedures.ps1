@@ -25,6 +25,7 @@ function Start-Bmc {
     Set-Content "$env:STAND_IN/bmc.password" 'test-only'
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=bmc -keyout "$env:STAND_IN/bmc.key" `
         -out "$env:STAND_IN/bmc-ca.pem" -addext 'subjectAltName=IP:127.84.1.1,IP:127.84.1.2,IP:127.84.1.3' 2>$null
+    $script:bmcFingerprint = (openssl x509 -in "$env:STAND_IN/bmc-ca.pem" -noout -fingerprint -sha256) -replace '^.*=|:'
     Start-Process node """$PSScriptRoot/bmc.mjs""" -PassThru
 }
 

@@ -18,7 +18,7 @@ function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}, [string
             $command = $step.Command.Replace('C:\ProgramData\Drover\', "$env:STAND_IN/$on/Drover/")
             # Without a terminal, nobody can confirm these.
             $command = $command -replace '^drover (node (fence|confirm-dead|evict)|quorum force|host test-failover|vm repair) .*', '$0 --yes' -replace "'TOKEN'(?! \.\.\.)", "'$token'"
-            $command = $command -replace '--ask password', "passwordFile=$env:STAND_IN/bmc.password --yes" -replace 'hv(\d)-bmc\.corp\.example', '127.84.1.$1'
+            $command = $command -replace '--ask password', "passwordFile=$env:STAND_IN/bmc.password fingerprint=$bmcFingerprint --yes" -replace 'hv(\d)-bmc\.corp\.example', '127.84.1.$1'
             # The default watch takes ten minutes, and a long lease would delay the next procedures by its length.
             $command = $command -replace '^drover vm repair .*', '$0 --watch 2s' -replace '--tolerate 5m', '--tolerate 20s'
             # The examples of rules name their VMs by role.
