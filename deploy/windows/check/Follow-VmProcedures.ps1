@@ -25,11 +25,6 @@ function Wait-RunningFrom([string] $Name, [string] $Folder) {
 
 function Read-StatusText { Read-Status | ConvertTo-Json -Depth 10 }
 
-function Invoke-Repair([string] $Name) {
-    Wait-Until 'the status recommends the repair' { (Read-StatusText) -match 'run drover vm repair' }
-    Invoke-Procedure 'storage: Repair a stale registration' -Vm $Name
-}
-
 function Test-Adoption {
     drover vm remove vm03
     Wait-Until 'vm03 has left the cluster' { 'vm03' -notin (Read-Status).vms.name }
@@ -52,7 +47,7 @@ function Test-TestFailover {
 }
 
 function Test-Confirmation {
-    # The checkpoint keeps hv3 from removing this VM's stale registration by itself.
+    # The checkpoint makes hv3 test the removal of this VM's stale registration first.
     drover vm migrate vm02 --to hv3 --wait
     Send-Control 'vm/checkpoint' @{ vm = 'vm02' }
     drover failover suspend --reason 'the cluster must not fence hv3 itself'
@@ -65,8 +60,7 @@ function Test-Confirmation {
     Assert-Restarts 2
     Start-Machine hv3
     Wait-Until 'hv3 has removed the stale registration without checkpoints' { -not (Get-Registration vm03 hv3) }
-    Invoke-Repair vm02
-    if (Get-Registration vm02 hv3) { throw 'The repair has left the stale registration.' }
+    Wait-Until 'hv3 has removed the one with a checkpoint too' { -not (Get-Registration vm02 hv3) } -Minutes 6
     Assert-Restarts 2
     Wait-Healthy
 }
@@ -104,7 +98,8 @@ function Test-PreviousConfiguration {
     Stop-Machine hv3
     Wait-Until 'the cluster has given up starting vm03' { (Get-ClusteredVm vm03).state -eq 'Failed' }
     Start-Machine hv3
-    Invoke-Repair vm03
+    Wait-Until 'the status recommends the repair' { (Read-StatusText) -match 'run drover vm repair' }
+    Invoke-Procedure 'storage: Repair a stale registration'
     Wait-RunningFrom vm03 '\\fs\vms\vm03'
 }
 

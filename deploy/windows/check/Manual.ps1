@@ -46,8 +46,8 @@ function Use-Host([string] $Name) {
     }
 }
 
-function Wait-Until([string] $What, [scriptblock] $Condition) {
-    for ($end = (Get-Date).AddMinutes(3); -not (& $Condition); [System.Threading.Thread]::Sleep(500)) {
+function Wait-Until([string] $What, [scriptblock] $Condition, [int] $Minutes = 3) {
+    for ($end = (Get-Date).AddMinutes($Minutes); -not (& $Condition); [System.Threading.Thread]::Sleep(500)) {
         if ((Get-Date) -gt $end) { throw "It has not come to this: $What" }
     }
 }

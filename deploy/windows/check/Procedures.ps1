@@ -6,8 +6,8 @@ $vmCount = 3
 # Follow-Manual.ps1, Follow-WindowsCluster.ps1 and deploy/check-packages run these.
 $tutorials = '^(install: (Only two hosts|A first .*|Uninstall)|failover-clustering: .*|linux: .*)$'
 
-# $After maps a command pattern to the checks and manual actions that follow that command. $Vm replaces vm03.
-function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}, [string] $Vm = 'vm03') {
+# $After maps a command pattern to the checks and manual actions that follow that command.
+function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}) {
     "== $Procedure"
     $own = @($steps | Where-Object Procedure -eq $Procedure)
     foreach ($pattern in @($After.Keys) + '?*') {
@@ -22,7 +22,7 @@ function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}, [string
             # The default watch takes ten minutes, and a long lease would delay the next procedures by its length.
             $command = $command -replace '^drover vm repair .*', '$0 --watch 2s' -replace '--tolerate 5m', '--tolerate 20s'
             # The examples of rules name their VMs by role.
-            $command = $command -replace ' dc1 dc2\b', ' vm01 vm02' -replace 'vm03', $Vm -replace ' web1 cache1$', ' vm02 vm03'
+            $command = $command -replace ' dc1 dc2\b', ' vm01 vm02' -replace ' web1 cache1$', ' vm02 vm03'
             Invoke-Line $command $on | Tee-Object -Variable printed
             @($printed) -match '^\S+@\S+:7443$' | ForEach-Object { $script:token = $_ }
             $After.Keys | Where-Object { $step.Command -like $_ } | ForEach-Object { & $After[$_] }
