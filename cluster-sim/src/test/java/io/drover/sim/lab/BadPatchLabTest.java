@@ -38,10 +38,11 @@ class BadPatchLabTest {
         cluster.add("dc1", "node1", "&folder=D:\\vms\\dc1");
         cluster.add("dc2", "node2", "&folder=D:\\vms\\dc2");
 
-        // The host fails before this limit, as soon as the VM has used up its restarts.
-        String message = update(Misbehaviour.WORKER_START_FAILS, "--limit 5m --immovable shut-down");
+        // The test VM fails the host before this limit.
+        Inbox inbox = fail(Misbehaviour.WORKER_START_FAILS, "--limit 5m --immovable shut-down");
 
-        assertThat(message).contains("CRITICAL", "dc1", "failed to start worker process");
+        inbox.awaitMessageWith("a test VM no longer starts", "failed to start worker process");
+        inbox.awaitMessageWith("CRITICAL", "dc1");
         assertThat(cluster.truth("dc2")).isEqualTo("restarts 0 hosts HV2");
     }
 
@@ -98,6 +99,12 @@ class BadPatchLabTest {
 
     /** Updates both hosts with a patch that has this effect, and returns the one notification. */
     private String update(Misbehaviour effect, String options) throws Exception {
+        String message = fail(effect, options).onlyMessage();
+        assertThat(message).contains("node1");
+        return message;
+    }
+
+    private Inbox fail(Misbehaviour effect, String options) throws Exception {
         Inbox inbox = clusters.closeLater(new Inbox(cluster));
         inbox.subscribe(clusters.folder());
         cluster.run("maintenance start --nodes node1,node2 --yes " + options);
@@ -109,11 +116,9 @@ class BadPatchLabTest {
         cluster.until(
                 Duration.ofMinutes(4),
                 () -> assertThat(cluster.tryRun("maintenance status").out()).containsPattern("node1 +Failed"));
-        String message = inbox.onlyMessage();
-        assertThat(message).contains("node1");
         assertThat(commands()).containsExactly("update node1", "reboot node1");
         assertThat(cluster.report("truth")).noneMatch(line -> line.startsWith("LOST"));
-        return message;
+        return inbox;
     }
 
     private List<String> commands() throws IOException {

@@ -91,6 +91,11 @@ final class Inbox implements AutoCloseable {
         return messages.get(0);
     }
 
+    void awaitMessageWith(String... parts) {
+        cluster.until(() ->
+                assertThat(messages).anySatisfy(message -> assertThat(message).contains(parts)));
+    }
+
     @Override
     public void close() {
         server.stop(0);
