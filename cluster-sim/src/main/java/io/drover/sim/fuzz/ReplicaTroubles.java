@@ -5,6 +5,7 @@ import static io.drover.sim.fuzz.Chance.SECOND;
 import static io.drover.sim.fuzz.Chance.at;
 
 import io.drover.model.NodeId;
+import io.drover.model.vm.BootChange;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Act.Point;
@@ -75,7 +76,15 @@ final class ReplicaTroubles {
             chance.vms().forEach(vm -> moments.add(at(reversedAt, new Act.ReverseReplication(vm.id()))));
             return loss(second, first, reversedAt + dice.between(0, 20 * SECOND));
         }
-        return end;
+        return dice.of("long cut-off").chance(0.15) ? cutOffBeyondTheDelay(first, end) : end;
+    }
+
+    /** The old host boots without its network, and gets that back only after Hyper-V has started its old copies. */
+    private long cutOffBeyondTheDelay(NodeId old, long at) {
+        long started = at + LONGEST_BOOT + BootChange.START_DELAY.toNanos() + 10 * SECOND;
+        moments.add(at(at, new Act.Network(old, false), new Act.Power(old, true)));
+        moments.add(at(started, new Act.Network(old, true)));
+        return started + 60 * SECOND;
     }
 
     /** The nodes reboot, are shut down by a UPS, or lose their power, in any order. Some stay off. */
