@@ -3,7 +3,12 @@ package io.drover.sim.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.drover.sim.scenario.Play;
+import io.drover.sim.scenario.ScenarioReader;
 import io.drover.sim.shell.Defects;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -111,13 +116,11 @@ class PlantedMistakesTest {
                         "return Optional.empty();",
                         Profile.WINDOWS,
                         100),
-                mistake(
-                        "a refused pause is not repeated",
-                        "node.WindowsNode",
-                        "isRepeatDue = true;",
-                        "",
-                        Profile.WINDOWS,
-                        100));
+                // An update waits for a repair before it asks, so random histories hardly ever meet a refusal.
+                Arguments.of(
+                        new PlantedMistake(
+                                "a refused pause is not repeated", "node.WindowsNode", "isRepeatDue = true;", ""),
+                        "windows/refused-pause-is-repeated.yaml"));
     }
 
     private static Stream<Arguments> mistakesInPlannedFailovers() {
@@ -183,13 +186,14 @@ class PlantedMistakesTest {
                         "false",
                         Profile.REPLICAS,
                         100),
-                mistake(
-                        "an old copy keeps running beside the recovered VM",
-                        OLD_COPIES,
-                        "CopyStates.works(view, vm)",
-                        "false",
-                        Profile.REPLICAS,
-                        100),
+                // Few random histories keep a host cut off for longer than the start delay.
+                Arguments.of(
+                        new PlantedMistake(
+                                "an old copy keeps running beside the recovered VM",
+                                OLD_COPIES,
+                                "CopyStates.works(view, vm)",
+                                "false"),
+                        "replicas/unprepared-copy-starts-later.yaml"),
                 mistake(
                         "an old copy is saved although the recovered VM is off",
                         OLD_COPIES,
@@ -626,16 +630,28 @@ class PlantedMistakesTest {
         return Arguments.of(new PlantedMistake(what, type, text, replacement), profile + " " + seeds);
     }
 
-    /** Takes a profile and a number of seeds, and returns the first failure. */
+    /** Takes a profile and a number of seeds, or a scenario's file, and returns the first failure. */
     public static final class Search implements Function<String, Optional<String>> {
         @Override
         public Optional<String> apply(String histories) {
+            if (histories.endsWith(".yaml")) {
+                return play(Path.of("src/test/resources/scenarios", histories));
+            }
             String[] words = histories.split(" ", -1);
             Fuzz fuzz = Fuzz.forPlantedDefects(OptionalInt.empty(), Profile.valueOf(words[0]), Defects.NONE);
             return LongStream.rangeClosed(1, Long.parseLong(words[1]))
                     .mapToObj(seed -> fuzz.run(seed, 0).failure())
                     .flatMap(Optional::stream)
                     .findFirst();
+        }
+
+        private static Optional<String> play(Path file) {
+            try {
+                return Play.play(ScenarioReader.read(Files.readString(file), file), 0).broken().stream()
+                        .findFirst();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 }
