@@ -13,7 +13,7 @@ import java.util.Set;
  *
  * @param at when the poll was requested, by the agent's clock
  * @param guests by their names in the cluster; the vitals of owned guests account for hanging disks
- * @param owned the guests whose records name this node, or that its lease covers: it may be unable to read a record
+ * @param owned the guests whose records name this node, or that its lease covers while it has no record of them
  */
 public record GuestPoll(Instant at, Map<VmId, GuestStatus> guests, Set<VmId> owned) {
     /** Returns whether the guest was running, with no sign of a hang. */

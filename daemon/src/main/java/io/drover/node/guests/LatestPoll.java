@@ -65,7 +65,7 @@ final class LatestPoll {
                         known.vm(),
                         own.isPresent() ? diskEffects.apply(own.get().spec(), found) : found);
             }
-            if (own.isPresent() || core.isListed(known.vm())) {
+            if (own.isPresent() || (core.record(known.vm()).isEmpty() && core.isListed(known.vm()))) {
                 owned.add(known.vm());
             }
         }
