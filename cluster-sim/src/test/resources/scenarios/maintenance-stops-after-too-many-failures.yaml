@@ -3,6 +3,8 @@ nodes: {count: 3}
 featureLevel: newest
 vms:
   - {name: dongle, owner: node1, possibleOwners: [node1]}
+  - {name: app, owner: node1}
+  - {name: db, owner: node2}
   - {name: web, owner: node3}
 timeline:
   - {at: 30s, maintenance: {limit: 40s, maxFailures: 1, failsOn: [node2]}}

@@ -12,7 +12,7 @@ timeline:
   - {at: 20s, startMaintenance: {limit: 3m}}
   - {at: 4m, updateCheck: {node: node1, finds: none}}
   - {at: 4m, resume: {node: node1, failback: none}}
-  - {at: 5m, cancelMaintenance: {}}
+  - {at: 5m, cancelMaintenance: {}, migrate: {vm: vm1, to: node1}}
   - {at: 6m, startMaintenance: {limit: 3m}}
 until: 11m
 expect:

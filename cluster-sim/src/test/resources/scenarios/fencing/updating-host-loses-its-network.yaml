@@ -8,6 +8,7 @@ atomicSwitchOver: true
 featureLevel: newest
 settings: {lease.blip: 10s, failover.closeHandles: true}
 vms:
+  - {name: web, owner: node1, share: data}
   - {name: mail, owner: node3, share: data}
 timeline:
   - {at: 1s, fileServer: {keeps: 2h, closes: true}}

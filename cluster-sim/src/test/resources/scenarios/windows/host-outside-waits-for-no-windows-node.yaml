@@ -3,6 +3,7 @@ nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
 featureLevel: newest
+vms: [{name: app, owner: node1}]
 windowsCluster:
   nodes: [node2, node3]
   roles: [{name: sql, owner: node2}]
