@@ -51,7 +51,7 @@ public record ClusterConcerns(WindowsPicture picture) {
                     return of(
                             witness,
                             isNeeded ? ConcernKind.NEEDED_WITNESS_FAILED : ConcernKind.WITNESS_FAILED,
-                            PartLabels.WITNESS,
+                            PartLabels.witness(),
                             "the witness of " + name() + " (" + witness.name() + ") is not online"
                                     + (isNeeded ? ", so the loss or reboot of one node can stop all roles" : ""));
                 });
@@ -60,11 +60,11 @@ public record ClusterConcerns(WindowsPicture picture) {
                 .map(none -> of(
                         none,
                         ConcernKind.NO_WITNESS,
-                        PartLabels.WITNESS,
+                        PartLabels.witness(),
                         name() + " has two nodes and no witness, so the failure of one node can stop all roles"));
         Stream<Concern> forced = picture.parts(PartState.QUORUM_FORCED).stream()
                 .map(part ->
-                        of(part, ConcernKind.QUORUM_FORCED, PartLabels.QUORUM, name() + " runs with forced quorum"));
+                        of(part, ConcernKind.QUORUM_FORCED, PartLabels.quorum(), name() + " runs with forced quorum"));
         return Stream.concat(Stream.concat(failed, missing).limit(1), forced.limit(1));
     }
 

@@ -5,15 +5,6 @@ import io.drover.model.text.Words;
 
 /** Names the parts of a Windows failover cluster. These are labels and no sentences: metrics and alerts rely on them. */
 public final class PartLabels {
-    static final String STORAGE = "storage";
-    static final String VIRTUAL_DISKS = "virtual disks";
-    static final String MAINTENANCE_MODE = "maintenance mode";
-    static final String POOL = "pool";
-    static final String POOL_DISKS = "pool disks";
-    static final String POOL_HEALTH = "pool health";
-    static final String WITNESS = "witness";
-    static final String QUORUM = "quorum";
-
     private PartLabels() {}
 
     public static String node(String name) {
@@ -38,6 +29,38 @@ public final class PartLabels {
 
     static String of(ObservedPart part) {
         return part.state().part() + " " + part.name();
+    }
+
+    static String storage() {
+        return "storage";
+    }
+
+    static String virtualDisks() {
+        return "virtual disks";
+    }
+
+    static String maintenanceMode() {
+        return "maintenance mode";
+    }
+
+    static String pool() {
+        return "pool";
+    }
+
+    static String poolDisks() {
+        return "pool disks";
+    }
+
+    static String poolHealth() {
+        return "pool health";
+    }
+
+    static String witness() {
+        return "witness";
+    }
+
+    static String quorum() {
+        return "quorum";
     }
 
     /** Returns the subject of a part's problem. */

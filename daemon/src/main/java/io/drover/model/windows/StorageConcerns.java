@@ -16,14 +16,14 @@ record StorageConcerns(WindowsPicture picture) {
                         named(
                                 PartState.VIRTUAL_DISK_INACCESSIBLE,
                                 ConcernKind.STORAGE_INACCESSIBLE,
-                                PartLabels.VIRTUAL_DISKS),
-                        named(PartState.POOL_READ_ONLY, ConcernKind.STORAGE_INACCESSIBLE, PartLabels.POOL),
+                                PartLabels.virtualDisks()),
+                        named(PartState.POOL_READ_ONLY, ConcernKind.STORAGE_INACCESSIBLE, PartLabels.pool()),
                         lackOfRedundancy(),
                         lostDisks(),
                         named(
                                         PartState.POOL_DISK_IN_MAINTENANCE,
                                         ConcernKind.DISKS_LEFT_IN_MAINTENANCE,
-                                        PartLabels.MAINTENANCE_MODE)
+                                        PartLabels.maintenanceMode())
                                 .filter(unused -> absentNodes().isEmpty()),
                         warning())
                 .flatMap(Optional::stream);
@@ -41,7 +41,7 @@ record StorageConcerns(WindowsPicture picture) {
                 + (disks.isEmpty() ? "" : " on " + names(disks)) + progress(damaged);
         boolean isLasting = damaged.stream().map(ObservedPart::state).anyMatch(picture::isLasting);
         return Optional.of(new Concern(
-                kindOfLack(), PartLabels.STORAGE, why, isLasting, onlyCause().orElse("")));
+                kindOfLack(), PartLabels.storage(), why, isLasting, onlyCause().orElse("")));
     }
 
     private ConcernKind kindOfLack() {
@@ -105,15 +105,15 @@ record StorageConcerns(WindowsPicture picture) {
         List<ObservedPart> lost = picture.parts(PartState.POOL_DISK_LOST).stream()
                 .filter(disk -> out.stream().noneMatch(node -> disk.nodes().isEmpty() || disk.has(node)))
                 .toList();
-        return named(lost, ConcernKind.POOL_DISK_LOST, PartLabels.POOL_DISKS);
+        return named(lost, ConcernKind.POOL_DISK_LOST, PartLabels.poolDisks());
     }
 
     private Optional<Concern> warning() {
         boolean isExplained = lackOfRedundancy().isPresent()
                 || picture.has(PartState.POOL_DISK_LOST)
                 || picture.has(PartState.POOL_DISK_IN_MAINTENANCE);
-        return named(PartState.POOL_DISK_WARNING, ConcernKind.POOL_WARNING, PartLabels.POOL_HEALTH)
-                .or(() -> named(PartState.POOL_WARNING, ConcernKind.POOL_WARNING, PartLabels.POOL_HEALTH)
+        return named(PartState.POOL_DISK_WARNING, ConcernKind.POOL_WARNING, PartLabels.poolHealth())
+                .or(() -> named(PartState.POOL_WARNING, ConcernKind.POOL_WARNING, PartLabels.poolHealth())
                         .filter(unused -> !isExplained))
                 .filter(Concern::isLasting);
     }
