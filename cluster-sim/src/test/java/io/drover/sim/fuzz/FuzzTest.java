@@ -12,6 +12,8 @@ import io.drover.sim.scenario.ScenarioReader;
 import io.drover.sim.scenario.ScenarioWriter;
 import io.drover.sim.shell.Defect;
 import io.drover.sim.shell.Defects;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -56,7 +58,7 @@ class FuzzTest {
     @Test
     @Tag("release")
     @Timeout(value = 25, unit = TimeUnit.MINUTES)
-    void everyCheckJudgesAndFewPausesAreExcused() {
+    void everyCheckJudgesAndFewPausesAreExcused() throws IOException {
         Tally tally = new Tally();
         Map.of(Profile.PLANS, 60, Profile.SHARES, 10, Profile.OUTSIDER, 15, Profile.HARM, 40, Profile.FILES, 30)
                 .forEach((profile, seeds) -> tally.add(play(profile, 1, seeds)));
@@ -64,6 +66,12 @@ class FuzzTest {
         tally.add(play(Profile.REPLICAS, 1, 10));
         tally.add(play(Profile.PLANNED_FAILOVERS, 1, 5));
         tally.add(play(Profile.WINDOWS, 1, 30));
+        // Few random histories meet a refused pause, or keep a host cut off until its old copies start.
+        for (String rare : List.of("windows/refused-pause-is-repeated", "replicas/unprepared-copy-starts-later")) {
+            Path file = Path.of("src/test/resources/scenarios", rare + ".yaml");
+            tally.add(Fuzz.play(ScenarioReader.read(Files.readString(file), file), Defects.NONE, 0)
+                    .tally());
+        }
 
         assertThat(tally.byCheck())
                 .allSatisfy((check, judged) -> assertThat(judged).as(check).isPositive());
