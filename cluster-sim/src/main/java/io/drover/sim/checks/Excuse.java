@@ -30,7 +30,8 @@ public enum Excuse {
     VOTERS_LOST("most voters have lost their disks, so that the quorum has to be forced"),
     SAVED_FOR_REBOOT("a VM that an update has saved waits 30 minutes for its host to return from the reboot"),
     ONLY_VOTER("a person boots a host that the quorum has come to depend on while others were away"),
-    STRICT_FENCING("with strict fencing, a VM waits for the handles of a dead host that has no fencing device"),
+    STRICT_FENCING(
+            "a VM waits for the handles of a dead host without a fencing device, if fencing is strict or no probe is known to reach it"),
     SWITCHED_OFF("a person switches on a host that the cluster cannot or must not power on again"),
     PAUSED_BY_BOTH("a person pauses a node in Windows while Drover is about to, so that the pause passes for Drover's"),
     DRAINED_BY_A_PERSON(

@@ -237,15 +237,19 @@ final class Unaided {
                 .isPresent();
     }
 
-    /** Returns whether strict fencing leaves the handles on a VM's files to a person, or to the server's timeout. */
+    /**
+     * Returns whether strict fencing leaves the handles on a VM's files to a person, or to the server's timeout. It also
+     * applies to a host that no probe is known to reach, whose silence proves nothing.
+     */
     static boolean awaitsConfirmation(SimCluster cluster, VmId vm) {
-        return cluster.isFencingStrict()
-                && cluster.world()
-                        .storage()
-                        .fileServer()
-                        .keptFor(vm, cluster.world().kernel().now())
-                        .filter(host -> !cluster.fenceable().contains(host))
-                        .isPresent();
+        return cluster.world()
+                .storage()
+                .fileServer()
+                .keptFor(vm, cluster.world().kernel().now())
+                .filter(host ->
+                        cluster.isFencingStrict() || !cluster.probeAnswers().areKnown(host, cluster.world()))
+                .filter(host -> !cluster.fenceable().contains(host))
+                .isPresent();
     }
 
     /** A guest that is saved or paused when its VM is added stays so, because nobody knows who did that. */

@@ -48,7 +48,11 @@ record AgentHostProbes(SimCluster cluster, Machine machine) implements HostProbe
                         ? Optional.of(identityOf(host))
                         : Optional.of("another server").filter(unused -> host.hasImpostor());
         CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
-        machine.agent().after(identity.isPresent() ? ANSWER_NANOS : TIMEOUT_NANOS, () -> answer.complete(identity));
+        machine.agent().after(identity.isPresent() ? ANSWER_NANOS : TIMEOUT_NANOS, () -> {
+            identity.filter(identityOf(host)::equals)
+                    .ifPresent(own -> cluster.probeAnswers().answered(host.id(), machine));
+            answer.complete(identity);
+        });
         return answer;
     }
 

@@ -44,6 +44,7 @@ public final class SimCluster {
     private static final long WALL_OFFSET = 2 * SECOND;
     private static final long RESTART = 2 * SECOND;
 
+    private final ProbeAnswers probeAnswers = new ProbeAnswers();
     private final HostUpdates updates = new HostUpdates(this);
     private final ClusterPlan plan;
     private final Defects defects;
@@ -296,6 +297,10 @@ public final class SimCluster {
 
     static SortedSet<String> cards(NodeId host) {
         return new TreeSet<>(List.of("card of " + host));
+    }
+
+    public ProbeAnswers probeAnswers() {
+        return probeAnswers;
     }
 
     /** Returns the stored value of {@code failover.strictFencing}. */
