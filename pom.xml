@@ -101,6 +101,11 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>2.5</version>
+      </dependency>
+      <dependency>
         <!-- One guava for all: half of what brings it along asks for the Android edition of the same version. -->
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>

@@ -163,6 +163,8 @@ has_archive() { # SERVICE
 
 # Replaces this shell by Java. DROVER_JAVA_OPTS adds flags, separated by spaces.
 launch() {
+    # Java reads arguments in the encoding of the locale, and cron jobs and containers have one with ASCII only.
+    export LC_ALL=C.UTF-8
     find_java
     read_java_version
     find_jar

@@ -37,7 +37,7 @@ export const drover = (...args) =>
 /** Starts three hosts, unless an option says otherwise, and returns the addresses of their web UIs. */
 export async function startCluster(...options) {
   const { pages } = await drover("local", "up", `--directory=${CLUSTER}`, "--base-port=0", "--start-timeout=4m", ...options);
-  await drover("config", "set", "lease.blip=10s", "failover.suspectAfter=10s");
+  await drover("config", "set", "lease.toleratedInterruption=10s", "failover.suspectAfter=10s");
   return pages;
 }
 
@@ -71,7 +71,7 @@ export async function allowUpdates(node) {
   appendFileSync(configOf(node), "\nmaintenance: {update: [echo, nothing to install], reboot: [echo]}\n");
   await endAgent(node, "SIGTERM");
   startAgent(node);
-  await eventually(() => drover("maintenance", "start", "--nodes", node, "--dry-run"));
+  await eventually(() => drover("rolling-update", "start", "--nodes", node, "--dry-run"));
 }
 
 export async function openTab() {

@@ -67,7 +67,7 @@ before(async () => {
   survivors = NODES.filter((node) => node !== victim);
   await openTab();
   page.on("response", (response) => response.request().method() === "POST" && answers.push(response.text().catch(() => "")));
-  await page.goto((await drover("page")).url);
+  await page.goto((await drover("web-ui")).url);
   await open("Settings");
 });
 

@@ -35,7 +35,7 @@ before(async () => {
     Helpdesk: ["vera"],
     Sales: ["otto"],
   });
-  const options = "--tls --hypervisor hyperv-emulated --vms 10 --base-port 0 --start-timeout 4m --set lease.blip=30s";
+  const options = "--tls --hypervisor hyperv-emulated --vms 10 --base-port 0 --start-timeout 4m --set lease.toleratedInterruption=30s";
   const { pages } = await drover("local", "up", ...options.split(" "));
   origin = new URL(pages[0]).origin;
   await drover("vm", "remove", "*", "--yes");
@@ -113,13 +113,13 @@ test("a viewer can change nothing, and is thrown out on request", async () => {
     assert.deepEqual(controls, tab === "Settings" ? ["Download a backup"] : []);
   }
   assert.equal(await post("DrainNode", { node: "node1" }), 403);
-  await drover("page", "logout", "vera@corp.example", "--yes");
+  await drover("web-ui", "logout", "vera@corp.example", "--yes");
   await shows("h1", "Log in to Drover");
 });
 
 test("a link logs in once, and not after its time", async () => {
-  const late = await drover("page", "--for", "1s");
-  const { url } = await drover("page", "--as", "bob", "--role", "operator");
+  const late = await drover("web-ui", "--for", "1s");
+  const { url } = await drover("web-ui", "--as", "bob", "--role", "operator");
   await page.goto(url);
   await shows(".visitor", /bob\s+operator/);
   await logOut();

@@ -272,7 +272,7 @@ test("a rolling update is shown, paused and cancelled", async () => {
   await button("Cancel the rolling update").click();
   await shows("dialog .preview", "end the rolling update without node2, node3");
   await confirm("Cancel");
-  assert.deepEqual((await drover("maintenance", "status")).pending, []);
+  assert.deepEqual((await drover("rolling-update", "status")).pending, []);
 });
 
 test("a rolling update continues after the browser has left", async () => {
@@ -287,7 +287,7 @@ test("a rolling update continues after the browser has left", async () => {
   await confirm("Start");
   const address = page.url();
   await page.goto("about:blank");
-  await eventually(async () => assert.deepEqual((await drover("maintenance", "status")).done, ["node2"]));
+  await eventually(async () => assert.deepEqual((await drover("rolling-update", "status")).done, ["node2"]));
   await page.goto(address);
   await shows("#rolling-update", "1 host updated");
   await button("Set the maintenance window").click();
@@ -355,7 +355,7 @@ test("a Patch Tuesday window is set and edited", async () => {
 });
 
 test("a host that a run did not update is a problem until it is dismissed", async () => {
-  const revision = Number((await drover("maintenance", "status")).revision);
+  const revision = Number((await drover("rolling-update", "status")).revision);
   const store = (maintenance) =>
     page.request.post(new URL("/api/v1/SetMaintenance", page.url()).href, { data: { maintenance }, failOnStatusCode: true });
   await store({ revision: revision + 1, runner: "a test", pending: ["node2", "node3"] });

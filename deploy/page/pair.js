@@ -51,6 +51,6 @@ export async function startPair({ hasWitness = true } = {}) {
 export async function logIn(role) {
   const { grpcAddress } = (await drover("status")).nodes.find((node) => node.name === "node2");
   await page.goto("about:blank");
-  await page.goto((await drover("page", "--agents", grpcAddress, "--as", "anna", "--role", role)).url);
+  await page.goto((await drover("web-ui", "--agents", grpcAddress, "--as", "anna", "--role", role)).url);
   await shows(".visitor", role);
 }

@@ -55,7 +55,7 @@ before(async () => {
   for (const vm of ["dc02", "erp", "mail"]) await emulate("vm/create", { host: survivor, mib: 4096, vm });
   await emulate("file-server", { seconds: 1 });
   await openTab();
-  await page.goto((await drover("page")).url);
+  await page.goto((await drover("web-ui")).url);
   await shows("#figures", "8 unclustered");
   await open("Discover");
   await page.getByLabel("Select all").check();

@@ -74,7 +74,6 @@ function Test-Upgrade {
     if (-not ($said -like 'This node is upgraded*')) { throw 'The installer has not upgraded the node.' }
     Wait-Healthy
     if ((drover events) -match 'paused|saved' -match 'lease') { throw 'The upgrade has paused a VM.' }
-    Invoke-Procedure 'hosts: Raise the cluster functional level'
 }
 
 function Test-Replacement {

@@ -65,7 +65,7 @@ function Restart-UpgradedAgent {
         Restore-PreviousAgent -Cause "$_"
     }
     if (Wait-Rejoined) {
-        Write-Output "This node is upgraded. When all nodes are, run: drover upgrade commit. Delete $($installed.Root) after the next reboot."
+        Write-Output "This node is upgraded. Delete $($installed.Root) after the next reboot."
     } elseif ("$((Get-Service -Name $serviceName).Status)" -eq 'Stopped') {
         Restore-PreviousAgent -Cause 'It has exited.'
     } else {

@@ -66,7 +66,7 @@ function Get-DroverAvailability {
         $vms = @($answer | ForEach-Object { $_.vms })
         $partial = @($vms | Where-Object { $_.PSObject.Properties['omittedOutages'] -and $_.omittedOutages -gt 0 })
         if ($partial.Count -gt 0 -and -not $request.ContainsKey('allOutages')) {
-            # Coordinators up to version 0.4.0 refuse the option, and never report omitted outages.
+            # The short answer is enough for most clusters.
             $request.allOutages = $true
             continue
         }

@@ -49,7 +49,7 @@ function Resolve-Time {
         } catch {
             $failure = $_
         }
-        # Older agents cannot parse times, and existing scripts may use PowerShell's own forms, such as 1/9/2027.
+        # Existing scripts may use PowerShell's own forms, such as 1/9/2027.
         try {
             $time = [datetime] $request.text
         } catch {

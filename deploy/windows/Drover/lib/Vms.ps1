@@ -42,9 +42,8 @@ function Add-DroverVM {
     .PARAMETER HypervisorId
     The VM's GUID. Use it when several VMs have the same name.
 
-    .PARAMETER Care
-    The protection level: Watched (monitor only), Moved (migration only) or Protected (highly available). Default: the
-    highest level that the VM supports.
+    .PARAMETER Protection
+    The protection level: MonitorOnly, MigrationOnly or HighlyAvailable. Default: the highest level that the VM supports.
 
     .PARAMETER TakeOver
     Adopts a role from a Windows failover cluster. The VM keeps running.
@@ -61,7 +60,7 @@ function Add-DroverVM {
         [Parameter(Mandatory, Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)] [string[]] $Name,
         [Parameter(ValueFromPipelineByPropertyName)] [Alias('ComputerName')] [string] $Node,
         [Parameter(ValueFromPipelineByPropertyName)] [Alias('VMId')] [string] $HypervisorId,
-        [ValidateSet('Watched', 'Moved', 'Protected')] [string] $Care,
+        [Alias('Care')] [ValidateSet('MonitorOnly', 'MigrationOnly', 'HighlyAvailable', 'Watched', 'Moved', 'Protected')] [string] $Protection,
         [switch] $TakeOver,
         [string] $Reason
     )
@@ -69,7 +68,11 @@ function Add-DroverVM {
     process {
         foreach ($each in $Name) {
             $request = @{ spec = @{ name = $each; hypervisorId = $HypervisorId }; node = $Node; takeOver = $TakeOver.IsPresent }
-            if ($Care) { $request.spec.care = @{ Watched = 'Watched'; Moved = 'Moved'; Protected = 'Protected' }[$Care] }
+            $levels = @{
+                MonitorOnly = 'Watched'; MigrationOnly = 'Moved'; HighlyAvailable = 'Protected'
+                Watched = 'Watched'; Moved = 'Moved'; Protected = 'Protected'
+            }
+            if ($Protection) { $request.spec.care = $levels[$Protection] }
             Invoke-Change -Caller $PSCmdlet -Target $each -Action 'add' -Method 'AddVm' -Request $request -Reason $Reason
         }
     }

@@ -2,8 +2,7 @@ name: VMs are restored, rolled back and moved home while the old host is dead, a
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.closeHandles: true}
+settings: {failover.quarantineAfter: 0}
 vms:
   - {name: restored, owner: node1}
   - {name: rolled, owner: node1}

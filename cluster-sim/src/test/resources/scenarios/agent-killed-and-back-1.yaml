@@ -1,6 +1,5 @@
 name: an agent is killed and comes back, its VMs run on
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node2, state: running}
 timeline:

@@ -1,6 +1,5 @@
 name: VMs of an agent that does not come back start elsewhere
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
 timeline:

@@ -1,6 +1,5 @@
 name: an agent that stops cleanly is waited for, and its VM does not notice
 nodes: {count: 3, memory: 64GiB, cpus: 16, fencing: device}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
 timeline:

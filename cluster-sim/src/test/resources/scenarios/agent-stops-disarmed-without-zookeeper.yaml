@@ -1,7 +1,6 @@
 # The record still relies on the lease, so the guest must be paused before it fails over.
 name: agent stops disarmed without zookeeper
 nodes: {count: 3, fencing: device}
-featureLevel: newest
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

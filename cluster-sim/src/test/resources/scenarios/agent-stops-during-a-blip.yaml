@@ -3,8 +3,6 @@ name: an agent is stopped during a blip
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s}
 vms:
   - {name: vm1, owner: node1}
 timeline:

@@ -1,6 +1,5 @@
 name: two agents and their witness stop at one moment
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
-featureLevel: newest
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

@@ -3,7 +3,6 @@ name: all agents are stopped while a VM moves, and the VM does not notice
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: vm1, owner: node1}
 timeline:

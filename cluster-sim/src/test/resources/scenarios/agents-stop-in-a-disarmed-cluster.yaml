@@ -1,7 +1,6 @@
 # The first stop in turn, and the others at one moment. One of them is still away when the cluster is armed again.
 name: no VM notices agents that stop for an hour in a disarmed cluster
 nodes: {count: 5, fencing: device}
-featureLevel: newest
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

@@ -1,7 +1,6 @@
 # As for an upgrade of all hosts at once. The last agent still needs the votes of those before it.
 name: all agents are stopped within seconds, and no VM notices
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
   - {name: vm2, memory: 4GiB, owner: node2, state: running}

@@ -2,7 +2,6 @@ name: a host with a critical probe takes the VMs that no other host can
 nodes: [{name: node1}, {name: node2}, {name: files, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: till, owner: node2}
 timeline:

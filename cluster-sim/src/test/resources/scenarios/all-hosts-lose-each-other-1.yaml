@@ -1,6 +1,5 @@
 name: VMs go on from their memory after nobody could have taken them over
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
   - {name: vm2, memory: 4GiB, owner: node2, state: running}

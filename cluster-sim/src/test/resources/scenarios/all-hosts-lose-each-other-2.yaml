@@ -1,6 +1,5 @@
 name: the last host to return from a total outage is not fenced for the time that nobody was heard
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
   - {name: vm3, memory: 4GiB, owner: node3, state: running}

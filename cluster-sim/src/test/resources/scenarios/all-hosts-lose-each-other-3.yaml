@@ -1,6 +1,5 @@
 name: a host that does not return from a total outage is failed over
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm3, memory: 4GiB, owner: node3, state: running}
 timeline:

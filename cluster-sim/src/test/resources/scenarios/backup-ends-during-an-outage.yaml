@@ -2,7 +2,6 @@ name: a guest that its backup restores while no host has a lease keeps its memor
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: web, owner: node2}
 timeline:

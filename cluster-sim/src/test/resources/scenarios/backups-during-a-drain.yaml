@@ -3,7 +3,6 @@ name: a drain waits for backups
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: copied, owner: node2}
   - {name: saved, owner: node2}

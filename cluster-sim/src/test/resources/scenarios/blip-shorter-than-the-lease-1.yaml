@@ -1,6 +1,5 @@
 name: a network that is away for less than a lease costs no restart
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node3, state: running}
 timeline:

@@ -1,7 +1,5 @@
 name: no VM notices ten seconds without a network, a switch or an agent
 nodes: {count: 3}
-featureLevel: newest
-settings: {lease.blip: 10s}
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

@@ -3,7 +3,6 @@ name: a host that has no free migration slot is not taken for a failing one
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 settings: {health.emptyAfter: 1m}
 vms:
   - {name: resident, owner: node2}

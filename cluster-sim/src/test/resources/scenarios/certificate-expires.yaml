@@ -1,6 +1,5 @@
 name: a certificate that is out of date stops no VM
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: a, owner: node2}
 timeline:

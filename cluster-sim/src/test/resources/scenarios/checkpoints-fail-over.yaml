@@ -2,8 +2,7 @@ name: checkpoints fail over, and the old host is free once they are deleted
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.closeHandles: true}
+settings: {failover.quarantineAfter: 0}
 vms:
   - {name: db, owner: node1}
   - {name: web, owner: node1}

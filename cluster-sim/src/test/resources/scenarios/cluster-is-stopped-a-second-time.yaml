@@ -2,7 +2,6 @@ name: the power fails again while the first hosts wait for the last
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: web, owner: node1}
 timeline:

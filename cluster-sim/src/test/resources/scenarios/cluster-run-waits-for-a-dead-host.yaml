@@ -1,6 +1,5 @@
 name: the cluster's own run reboots no host while another is dead, and goes on when that is back
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: web, owner: node1}
   - {name: db, owner: node2}

@@ -1,6 +1,5 @@
 name: the cluster updates and reboots every host, each of its coordinators among them
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: dongle, owner: node1, possibleOwners: [node1]}
   - {name: web, owner: node1}

@@ -2,8 +2,6 @@ name: an agent stays idle when a VM's configuration returns to the folder of its
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true}
 vms:
   - {name: db, owner: node1}
 timeline:

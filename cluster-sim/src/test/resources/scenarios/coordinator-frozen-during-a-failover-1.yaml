@@ -1,9 +1,7 @@
 name: the coordinator stands still while it takes a dead host over, and wakes when another has done it
 nodes: {count: 5, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node5, state: running}
-watchdogRenews: false
 timeline:
   - {at: 60s, power: {node: node5, on: false}}
   - {at: 63s, process: {node: node1, action: freeze}}

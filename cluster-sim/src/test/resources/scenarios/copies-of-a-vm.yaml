@@ -3,7 +3,7 @@ name: a replica and a restored backup are left alone
 nodes: {count: 5}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node1, preferredOwners: [node2, node3, node4], maxRelocates: 1}
 timeline:

@@ -1,7 +1,6 @@
 # The bound holds also where the dead host was the coordinator.
 name: a fencing device says that the host is off, so nobody waits for its lease
 nodes: {count: 3, memory: 64GiB, cpus: 16, fencing: device}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node3, state: running}
 timeline:

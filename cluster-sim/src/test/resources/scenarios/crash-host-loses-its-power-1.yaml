@@ -2,7 +2,6 @@
 # A host dies: its VMs run elsewhere once it is proved gone.
 name: a host loses its power, its VMs start elsewhere
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
   - {name: vm2, memory: 4GiB, owner: node3, state: running}

@@ -3,7 +3,6 @@ name: a restart without the cluster database waits for the VM's dependencies
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 secondNetwork: true
 vms:
   - {name: db, owner: node1}

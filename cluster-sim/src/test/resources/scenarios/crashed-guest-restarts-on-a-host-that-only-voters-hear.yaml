@@ -2,7 +2,6 @@ name: a host that is heard only on a further network restarts a guest that crash
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 secondNetwork: true
 vms:
   - {name: wiki, owner: node3}

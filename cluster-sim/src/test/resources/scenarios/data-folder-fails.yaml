@@ -1,6 +1,5 @@
 name: a host whose data folder fails is evacuated
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: a, owner: node2}
 timeline:

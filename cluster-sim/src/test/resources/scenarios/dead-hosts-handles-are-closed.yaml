@@ -2,8 +2,7 @@ name: a dead host's handles are closed, so its VM does not wait for the file ser
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.closeHandles: true}
+settings: {failover.quarantineAfter: 0}
 vms:
   - {name: db, owner: node1}
 timeline:

@@ -2,7 +2,6 @@ name: a host's shutdown and a stop of the cluster wait for no long backup
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: sql, owner: node1}
   - {name: mail, owner: node2}

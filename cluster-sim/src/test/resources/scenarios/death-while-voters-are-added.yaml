@@ -1,7 +1,6 @@
 name: a host that dies while voters are added is failed over after a lease and a little
 nodes: {count: 6}
 servers: 3
-featureLevel: newest
 settings: {lease.duration: 30s}
 vms:
   - {name: a, owner: node6}

@@ -3,7 +3,6 @@ name: a host with VMs of every degree is cut off
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: protected, owner: node2}
   - {name: moved, owner: node2, care: moved}

@@ -1,7 +1,6 @@
 # A moved VM leaves in a drain, and after a crash it starts again where it was. Nothing moves or starts a watched one.
 name: VMs that are not protected are drained, and lose their host
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: drained, owner: node1, care: moved, possibleOwners: [node1, node3]}
   - {name: stays, owner: node1, care: watched}

@@ -1,6 +1,5 @@
 name: a disarmed cluster does nothing by itself until it is armed
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node3, state: running}
 timeline:

@@ -1,9 +1,7 @@
 name: a node that does not vote comes back with an empty disk
 nodes: {count: 7, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node7, state: running}
-watchdogRenews: false
 timeline:
   - {at: 13s, process: {node: node6, action: kill}}
   - {at: 13s, wipeDisk: {node: node6}}

@@ -1,9 +1,8 @@
 name: a node that loses its disk while its VM is paused lets it go on
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
-watchdogRenews: false
 timeline:
   - {at: 59s, coordination: {up: false}}
   - {at: 60s, network: {node: node1, up: false}}

@@ -1,7 +1,6 @@
 # Row 5: both sides of a move die.
 name: source and target of a move die
 nodes: {count: 5, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node4, state: running}
 timeline:

@@ -1,6 +1,5 @@
 name: a forced drain is called off before a guest has shut down for it, and the guest runs on
 nodes: {count: 4, memory: 32GiB, cpus: 8}
-featureLevel: newest
 vms:
   - {name: db, memory: 8GiB, owner: node2, state: running, liveMigratable: false}
 faults:

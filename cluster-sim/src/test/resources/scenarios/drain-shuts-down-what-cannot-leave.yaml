@@ -1,6 +1,5 @@
 name: a VM that a drain has shut down waits for its host, although another has room
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: legacy, owner: node1, liveMigratable: false}
 timeline:

@@ -1,7 +1,6 @@
 # Row 6: the coordinator's process dies in the middle of a drain of another node.
 name: the coordinator dies in the middle of a drain
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node3, state: running}
   - {name: vm2, memory: 4GiB, owner: node3, state: running}

@@ -1,7 +1,6 @@
 # Row 1 and 2 of the table of crash points: the source dies while the VM is on its way.
 name: a host dies while it is drained
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node2, state: running}
   - {name: vm2, memory: 4GiB, owner: node2, state: running}

@@ -1,7 +1,6 @@
 # Row 3: the target dies while the source has the VM; it goes to another one.
 name: the target of a drain dies
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node2, state: running}
 timeline:

@@ -2,7 +2,6 @@ name: an unrelated VM of the same name on the only other host does not block a d
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: web, owner: node1}
 timeline:

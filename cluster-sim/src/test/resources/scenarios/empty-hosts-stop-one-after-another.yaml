@@ -1,7 +1,6 @@
 # Each agent is stopped while the cluster still expects the one before it back. The voters shrink in time.
 name: the agents of four empty hosts are stopped one after another, and the last host keeps its VM
 nodes: {count: 5}
-featureLevel: newest
 settings: {lease.duration: 7s}
 vms:
   - {name: vm5, owner: node5}

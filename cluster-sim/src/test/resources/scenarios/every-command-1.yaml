@@ -1,6 +1,5 @@
 name: an operator uses every command
 nodes: {count: 5}
-featureLevel: 5 # it raises the level
 racks:
   - {name: a, nodes: [node1, node2]}
 vms:

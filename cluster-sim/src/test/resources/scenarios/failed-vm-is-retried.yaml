@@ -2,7 +2,6 @@ name: failed starts slow down, and only a person's limit lasts the whole restart
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: defaults, owner: node1}
   - {name: limited, owner: node1, maxRestarts: 1, maxRelocates: 1}

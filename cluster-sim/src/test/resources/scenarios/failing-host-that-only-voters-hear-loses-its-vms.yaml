@@ -2,7 +2,6 @@ name: a failing host that is heard only on a further network loses its VMs
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 secondNetwork: true
 settings: {health.restartAfter: 1m}
 vms:

@@ -2,7 +2,6 @@ name: a failover skips the emptiest host, because it has fewer logical processor
 nodes: [{name: node1, cpus: 48}, {name: node2, cpus: 48}, {name: node3, cpus: 12, memory: 512GiB}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms: [{name: reports, cpus: 16, owner: node1}]
 timeline:
   - {at: 20s, power: {node: node1, on: false}}

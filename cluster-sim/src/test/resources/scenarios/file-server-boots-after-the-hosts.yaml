@@ -2,7 +2,6 @@ name: waiting for the file server costs no attempt, however long it takes
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: sql, share: vms, owner: node1}
   - {name: web, share: vms, owner: node2, startAfter: sql}

@@ -11,9 +11,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: true
-watchdogRenews: true
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true, placement.preempt: true, placement.link: 1GiB}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.preempt: true, placement.link: 1GiB}
 vms:
   - {name: vm1, owner: node1}
 faultRates: {loss: 0.2298751041190718, doubling: 0.004363152257198755, delay: 0.16391877132901256, delayBy: 2.08241538s}

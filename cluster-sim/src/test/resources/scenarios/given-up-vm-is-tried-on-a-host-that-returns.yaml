@@ -2,7 +2,6 @@ name: a VM that was given up is tried again when another host is back
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: erp, owner: node1}
 faults:

@@ -7,7 +7,6 @@ nodes:
   - {name: node4, fencing: device}
 servers: 3
 secondNetwork: true
-featureLevel: newest
 settings: {lease.duration: 12s250ms}
 vms:
   - {name: db, owner: node4}

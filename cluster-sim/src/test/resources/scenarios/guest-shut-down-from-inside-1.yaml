@@ -1,6 +1,5 @@
 name: a VM that its user shuts down stays off, unless it is to start again, and a crashed one starts again
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
   - {name: vm2, memory: 4GiB, owner: node2, state: running}

@@ -1,6 +1,6 @@
 name: a node that reports and gets no lease is failed over
 nodes: {count: 4}
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: a, owner: node4}
 timeline:

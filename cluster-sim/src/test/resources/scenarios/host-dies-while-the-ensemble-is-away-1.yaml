@@ -1,7 +1,6 @@
 # Nothing can be decided meanwhile, and nobody else is harmed; once it is back, the dead host's VM starts.
 name: a host dies while the coordination service is away
 nodes: {count: 4, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node4, state: running}
   - {name: vm2, memory: 4GiB, owner: node2, state: running}

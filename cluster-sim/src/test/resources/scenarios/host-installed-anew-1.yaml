@@ -1,6 +1,5 @@
 name: a host that is installed anew joins under its old name
 nodes: {count: 4, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node4, state: running}
 timeline:

@@ -1,7 +1,6 @@
 # Somebody turns the host off while it boots.
 name: host is powered on only once
 nodes: {count: 3, fencing: device}
-featureLevel: newest
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

@@ -1,7 +1,6 @@
 # The device ignores the command, so the later power-off is not the cluster's.
 name: host is turned off after a failed power off
 nodes: {count: 3, fencing: device}
-featureLevel: newest
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

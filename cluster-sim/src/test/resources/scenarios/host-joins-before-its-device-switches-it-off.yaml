@@ -10,7 +10,6 @@ driftPpm: 400
 registrations: false
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.startsPerNode: 1, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, maxRestarts: 15, maxRelocates: 15, owner: node3}
@@ -28,7 +27,6 @@ faults:
   - {vm: vm4, startFails: 4, onlyOn: [node1]}
   - {vm: vm6, stopFails: 4}
   - {vm: vm8, startFails: 2, onlyOn: [node3]}
-watchdogRenews: false
 timeline:
   - {at: 6.960556115s, migrate: {vm: vm7, to: node3, type: quick}}
   - {at: 9.323654818s, coordinationLink: {node: node1, up: false}, network: {node: node1, up: false}}

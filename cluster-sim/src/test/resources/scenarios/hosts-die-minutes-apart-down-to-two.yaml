@@ -2,7 +2,6 @@ name: ZooKeeper's servers follow deaths that are minutes apart
 nodes: {count: 5}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 servers: 5
 replaceServersAfter: 15m
 vms:

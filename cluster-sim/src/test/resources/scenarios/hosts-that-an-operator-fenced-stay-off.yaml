@@ -1,7 +1,6 @@
 # The cluster powers node2 off, but an operator then relies on it being off, and fences node1.
 name: hosts that an operator fenced stay off
 nodes: {count: 5, fencing: device}
-featureLevel: newest
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

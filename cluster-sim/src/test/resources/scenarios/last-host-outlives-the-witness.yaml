@@ -2,7 +2,6 @@ name: the last host keeps its VMs running when the witness dies after the other 
 nodes: [{name: node1}, {name: node2}, {name: files, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: till, owner: node1}
 timeline:

@@ -1,6 +1,5 @@
 name: five hosts are shut down one after the other, and the last one runs its VM on and starts another
 nodes: {count: 5, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm5, memory: 4GiB, owner: node5, state: running}
   - {name: vm6, memory: 4GiB, state: off}

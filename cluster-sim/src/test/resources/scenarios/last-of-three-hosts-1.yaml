@@ -1,6 +1,5 @@
 name: two drained hosts shut down at once when told, and the second gives up its vote first
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
   - {name: vm2, memory: 4GiB, owner: node2, state: running}

@@ -1,6 +1,5 @@
 name: the leader of the ensemble changes again and again during a drain
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 16GiB, owner: node3, state: running}
   - {name: vm2, memory: 16GiB, owner: node3, state: running}

@@ -1,11 +1,9 @@
 # A new guard must read the list that the agent has made from the records, before the data folder is lost again.
 name: list-is-lost-soon-after-it-was-learned
 nodes: {count: 3}
-featureLevel: newest
 settings: {lease.duration: 30s, failover.suspectAfter: 25s}
 vms:
   - {name: vm1, owner: node3}
-watchdogRenews: false
 timeline:
   - {at: 20s, loseGuard: {node: node3}}
   - {at: 20.01s, process: {node: node3, action: kill}, wipeDisk: {node: node3}}

@@ -4,7 +4,6 @@ nodes:
   - {name: node1, disk: 50GiB}
   - {name: node2, disk: 30GiB, memory: 8GiB}
   - {name: node3, disk: 30GiB}
-featureLevel: newest
 settings: {migrationsPerNode: 1}
 vms:
   - {name: files, memory: 1GiB, owner: node1, localDisk: 20GiB}

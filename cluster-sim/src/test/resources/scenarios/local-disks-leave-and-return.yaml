@@ -4,7 +4,6 @@ nodes:
   - {name: node1, disk: 200GiB}
   - {name: node2, disk: 70GiB, memory: 256GiB}
   - {name: node3, disk: 70GiB}
-featureLevel: newest
 vms:
   - {name: files, owner: node1, localDisk: 60GiB}
   - {name: mail, owner: node1, localDisk: 60GiB}

@@ -1,6 +1,5 @@
 name: a maintenance run whose process is killed during a reboot is finished by another
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: first, owner: node1, possibleOwners: [node1, node2]}
   - {name: last, owner: node3}

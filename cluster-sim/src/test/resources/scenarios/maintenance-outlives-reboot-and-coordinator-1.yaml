@@ -1,6 +1,5 @@
 name: maintenance outlives a reboot of the node and the death of the coordinator
 nodes: {count: 4, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node4, state: running, possibleOwners: [node2, node3, node4]}
   - {name: vm2, memory: 4GiB, owner: node2, state: running}

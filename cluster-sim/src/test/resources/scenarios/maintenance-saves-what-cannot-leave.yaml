@@ -1,6 +1,5 @@
 name: a maintenance run saves a VM that cannot leave, and restores it after the reboot
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: dongle, owner: node1, possibleOwners: [node1]}
   - {name: legacy, owner: node2, liveMigratable: false}

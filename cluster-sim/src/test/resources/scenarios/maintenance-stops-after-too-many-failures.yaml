@@ -1,6 +1,5 @@
 name: a maintenance run stops once a VM cannot leave its host and a command has failed
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: dongle, owner: node1, possibleOwners: [node1]}
   - {name: app, owner: node1}

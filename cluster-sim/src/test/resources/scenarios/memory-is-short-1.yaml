@@ -1,6 +1,5 @@
 name: what does not fit waits, the more important VM does not
 nodes: {count: 3, memory: 16GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: here1, memory: 10GiB, owner: node1, state: running}
   - {name: here2, memory: 8GiB, owner: node2, state: running}

@@ -1,6 +1,6 @@
 name: a move that is ordered just after its source died does not delay the failover
 nodes: {count: 4}
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: a, owner: node4}
 timeline:

@@ -3,7 +3,6 @@ name: somebody moves VMs in the hypervisor
 nodes: {count: 5}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: leaves, owner: node2}
   - {name: arrives, owner: node3}

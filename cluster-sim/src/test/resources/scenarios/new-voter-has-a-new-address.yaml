@@ -11,8 +11,7 @@ driftPpm: 400
 registrations: false
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.preempt: true, placement.link: 1GiB}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.preempt: true, placement.link: 1GiB}
 vms:
   - {name: vm1, priority: high, readyAfter: 2s, owner: node1}
   - {name: vm2, readyAfter: 4s, owner: node2}

@@ -1,6 +1,5 @@
 name: a VM whose only possible owner is dead waits for it, and runs when it is back
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node3, state: running, possibleOwners: [node3]}
 timeline:

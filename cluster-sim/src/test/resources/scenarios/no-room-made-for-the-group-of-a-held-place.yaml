@@ -11,7 +11,6 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: newest
 settings: {failover.failback: immediate, failover.startsPerNode: 1, failover.quarantineDuration: 1m, placement.balance: automatic}
 vms:
   - {name: vm1, memory: 2GiB, liveMigratable: false, readyAfter: 1s, owner: node4}

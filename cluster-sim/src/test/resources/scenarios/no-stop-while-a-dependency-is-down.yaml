@@ -2,7 +2,6 @@ name: no VM is stopped for a restart while the VM that it starts after has no ho
 nodes: {count: 5}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 secondNetwork: true
 settings: {health.restartAfter: 30s}
 vms:

@@ -1,6 +1,5 @@
 name: a node that hears and is not heard by half of the others stays
 nodes: {count: 5, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node5, state: running}
 timeline:

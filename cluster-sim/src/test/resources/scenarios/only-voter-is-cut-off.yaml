@@ -1,7 +1,6 @@
 # The only voter still runs the VMs, so the host that returns must leave it alone.
 name: only voter is cut off
 nodes: [{name: node1, fencing: device}, {name: node2, fencing: device}, {name: witness, witness: true}]
-featureLevel: newest
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

@@ -3,7 +3,6 @@ name: the original fails over once it is kept
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1}
 timeline:

@@ -2,8 +2,6 @@ name: a paused guest whose VM has run elsewhere is not resumed when the VM is re
 nodes: {count: 5}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true}
 vms:
   - {name: db, memory: 1GiB, owner: node5}
 timeline:

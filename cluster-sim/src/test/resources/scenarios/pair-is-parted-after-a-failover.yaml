@@ -2,7 +2,6 @@ name: a pair that a failover brought together is parted, and one that a person p
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 rules:
   - {name: dns, type: separate, vms: [dns1, dns2], enforced: false}
   - {name: web, type: separate, vms: [web1, web2], enforced: false}

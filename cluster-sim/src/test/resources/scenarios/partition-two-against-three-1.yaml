@@ -1,6 +1,5 @@
 name: the smaller side of a partition lets go, the larger one takes over
 nodes: {count: 5, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
   - {name: vm4, memory: 4GiB, owner: node4, state: running}

@@ -1,6 +1,6 @@
 name: a pause that takes effect after its agent was restarted is undone
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
 timeline:

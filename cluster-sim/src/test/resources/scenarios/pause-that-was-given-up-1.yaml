@@ -2,7 +2,7 @@
 # does the guest pause: nobody wants that any more.
 name: a pause that was given up takes effect when the lease is back
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
 timeline:

@@ -1,10 +1,8 @@
 # Only the shared storage joins the hosts, and nobody saves the guest: its agent hangs.
 name: a guard turns a paused guest off when its new owner asks for the disks
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: web, owner: node2}
-watchdogRenews: false
 timeline:
   - {at: 20s, process: {node: node2, action: freeze}, network: {node: node2, up: false}}
 until: 2m

@@ -1,6 +1,5 @@
 name: no VM is shut down for its room while a more important one waits for it
 nodes: {count: 3, memory: 8GiB}
-featureLevel: newest
 settings: {placement.preempt: true}
 vms:
   - {name: full, memory: 8GiB, priority: high, owner: node1}

@@ -1,7 +1,6 @@
 # The room of big is enough for both crm and mail. Nothing helps dongle, and stuck never stops.
 name: one VM is shut down for two, whatever else cannot be helped
 nodes: {count: 5, memory: 32GiB}
-featureLevel: newest
 settings: {placement.preempt: true}
 vms:
   - {name: big, memory: 30GiB, owner: node1, priority: low}

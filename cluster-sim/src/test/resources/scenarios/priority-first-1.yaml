@@ -1,7 +1,6 @@
 # One start at a time: what matters most does not wait for the rest.
 name: VMs of a dead host start in the order of their priority
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: low1, memory: 4GiB, owner: node3, state: running, priority: low, possibleOwners: [node2, node3]}
   - {name: low2, memory: 4GiB, owner: node3, state: running, priority: low, possibleOwners: [node2, node3]}

@@ -3,7 +3,6 @@
 # where those of the old one had begun.
 name: a VM that was put in again behind its agent's back moves when its host is drained
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node2, state: running}
   - {name: vm2, memory: 4GiB, owner: node2, state: running}

@@ -1,7 +1,6 @@
 # Here the host is gone before it can have written down that its lease holds vm1. It stays outside of the cluster, and runs.
 name: a VM whose host is cut off as it is put in runs on, and on no other host
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node2, state: running}
 timeline:

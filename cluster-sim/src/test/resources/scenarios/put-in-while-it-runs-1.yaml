@@ -2,7 +2,6 @@
 # that the host lets go of it, and another one starts it.
 name: a VM that is put in while it runs fails over from then on
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node2, state: running}
 timeline:

@@ -2,7 +2,6 @@
 # to look after vm1, so vm1 is not put in before that is over.
 name: a VM that runs is put in once its host has the coordination service again
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node2, state: running}
 timeline:

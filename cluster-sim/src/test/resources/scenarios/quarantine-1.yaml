@@ -1,6 +1,5 @@
 name: a node that comes and goes is quarantined, and given nothing
 nodes: {count: 5, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node5, state: running, preferredOwners: [node5]}
 timeline:

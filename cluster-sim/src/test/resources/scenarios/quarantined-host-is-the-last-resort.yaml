@@ -2,7 +2,6 @@ name: a quarantined host takes the VMs that no other host can
 nodes: {count: 4}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 settings: {failover.quarantineAfter: 2}
 vms:
   - {name: till, owner: node2, possibleOwners: [node2, node4]}

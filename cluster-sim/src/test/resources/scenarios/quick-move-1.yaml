@@ -2,7 +2,6 @@
 name: a VM that moves by saving goes on where it was
 nodes: {count: 3, memory: 64GiB, cpus: 16}
 registrations: true
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node2, state: running}
 timeline:

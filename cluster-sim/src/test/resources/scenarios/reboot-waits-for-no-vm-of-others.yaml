@@ -2,7 +2,6 @@ name: a host's shutdown does not wait for a VM that is not in the cluster
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: local, care: moved, owner: node1, possibleOwners: node1}
 timeline:

@@ -1,7 +1,6 @@
 name: a VM that is stopped on a living host starts on another, which waits for the registration
 nodes: {count: 3, memory: 64GiB, cpus: 16}
 registrations: true
-featureLevel: 1 # below level 6, the registration has to be handed over
 vms:
   - {name: vm1, memory: 4GiB, owner: node2}
 timeline:

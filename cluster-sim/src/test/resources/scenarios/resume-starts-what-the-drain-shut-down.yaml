@@ -2,7 +2,6 @@ name: a resume starts a VM that its drain shut down, although it has no automati
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: lab, owner: node2, liveMigratable: false, priority: no-auto-start}
 timeline:

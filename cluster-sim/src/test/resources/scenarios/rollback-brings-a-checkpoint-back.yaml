@@ -3,7 +3,7 @@ name: a VM starts after a rollback that undoes a restore and brings a checkpoint
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node1, possibleOwners: [node1, node2]}
 timeline:

@@ -3,7 +3,6 @@ name: a VM starts after a rollback to between its failover and its move home
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, possibleOwners: [node1, node2]}
 timeline:

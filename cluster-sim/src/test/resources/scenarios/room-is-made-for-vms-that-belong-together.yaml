@@ -3,7 +3,6 @@ nodes:
   - {name: node1, memory: 10GiB}
   - {name: node2, memory: 5GiB}
   - {name: node3, memory: 5GiB}
-featureLevel: newest
 vms:
   - {name: app, memory: 4GiB, owner: node1}
   - {name: other, memory: 4GiB, owner: node1}

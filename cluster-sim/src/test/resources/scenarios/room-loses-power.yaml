@@ -1,6 +1,6 @@
 name: a majority of voters fails over most of the hosts at once
 nodes: {count: 7}
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: a, owner: node4}
   - {name: b, owner: node7}

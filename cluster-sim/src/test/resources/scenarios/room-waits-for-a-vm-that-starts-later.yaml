@@ -1,7 +1,6 @@
 # Only node2 can take app. batch would rather start there too, and is ready first.
 name: a VM that waits for its dependency keeps its place
 nodes: {count: 3, memory: 8GiB}
-featureLevel: newest
 vms:
   - {name: dc, memory: 1GiB, owner: node1, readyAfter: 30s, preferredOwners: [node3]}
   - {name: app, memory: 5GiB, owner: node1, priority: high, startAfter: [dc], possibleOwners: [node1, node2]}

@@ -4,7 +4,6 @@ nodes:
   - {name: node1}
   - {name: node2}
   - {name: node3, memory: 6GiB}
-featureLevel: newest
 vms:
   - {name: app, owner: node1}
   - {name: cache, owner: node2}

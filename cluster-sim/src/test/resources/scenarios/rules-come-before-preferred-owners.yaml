@@ -2,7 +2,6 @@
 # mended only by moving a third VM out of the way of the larger of its two.
 name: VMs keep apart where a rule wishes or demands it
 nodes: {count: 4, memory: 32GiB}
-featureLevel: newest
 vms:
   - {name: dns1, memory: 1GiB, owner: node1, preferredOwners: [node1, node4, node3]}
   - {name: dns2, memory: 1GiB, owner: node4, preferredOwners: [node1, node4, node3], failback: immediate}

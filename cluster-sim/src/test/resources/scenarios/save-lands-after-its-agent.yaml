@@ -3,7 +3,6 @@ name: a late save for the lease is undone by the next agent
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: vm1, owner: node1}
 timeline:

@@ -2,7 +2,6 @@ name: a VM that no other host may run goes on from the memory that was saved for
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: web, owner: node2, possibleOwners: node2}
   - {name: mail, owner: node2}

@@ -3,7 +3,6 @@ name: a saved VM is started by hand while its host has no lease
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms: [{name: vm1, owner: node1}]
 timeline:
   - {at: 10s, byHand: {vm: vm1, action: save}}

@@ -1,6 +1,5 @@
 name: a VM that a drain has saved starts elsewhere once its host is confirmed dead
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: legacy, owner: node1, liveMigratable: false}
 timeline:

@@ -3,7 +3,6 @@ name: a saved VM is started while it is backed up, and fails over
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: vm1, owner: node1}
 timeline:

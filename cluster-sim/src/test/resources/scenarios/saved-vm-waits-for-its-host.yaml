@@ -2,7 +2,6 @@ name: a VM that somebody has saved keeps its memory through a reboot and a power
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: archive, owner: node2}
   - {name: lab, owner: node3}

@@ -1,7 +1,6 @@
 name: VMs run on while one of two networks is down, also through a restart of an agent
 nodes: {count: 3}
 secondNetwork: true
-featureLevel: newest
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

@@ -1,6 +1,5 @@
 name: a VM that has to be apart waits rather than break the rule
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: dc1, memory: 4GiB, owner: node1, state: running}
   - {name: dc2, memory: 4GiB, owner: node2, state: running}

@@ -1,6 +1,5 @@
 name: a healthy node loses its session, and its VM runs on
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node2, state: running}
 timeline:

@@ -2,7 +2,6 @@ name: a failover is tried although no host can check the share
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 settings: {health.storageWait: 10s}
 vms:
   - {name: sql, owner: node1, share: vms}

@@ -2,7 +2,6 @@
 # whose disk is not among the share's samples.
 name: share hangs under guests without a heartbeat
 nodes: {count: 3}
-featureLevel: newest
 settings: {health.storageWait: 10m}
 vms:
   - {name: vm1, owner: node1, share: vms}

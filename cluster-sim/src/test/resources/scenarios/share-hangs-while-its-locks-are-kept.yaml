@@ -1,6 +1,5 @@
 name: a QEMU guest keeps its memory while the file server keeps its locks
 nodes: {count: 3}
-featureLevel: newest
 settings: {health.storageWait: 2s}
 vms:
   - {name: sql, owner: node2, share: vms}

@@ -1,6 +1,5 @@
 name: a disk that hangs costs only its own VM a restart
 nodes: {count: 3}
-featureLevel: newest
 settings: {health.storageWait: 10s}
 vms:
   - {name: sql, owner: node1, share: vms}

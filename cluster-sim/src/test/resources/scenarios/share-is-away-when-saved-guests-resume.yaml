@@ -2,7 +2,6 @@ name: guests that were saved for their lease wait for the share like paused ones
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 settings: {health.storageWait: 10s}
 vms:
   - {name: sql, owner: node2, share: vms}

@@ -1,6 +1,5 @@
 name: a fenced host keeps its guest while no other host reaches the share
 nodes: {count: 3}
-featureLevel: newest
 settings: {health.storageWait: 10s}
 vms:
   - {name: sql, owner: node2, share: vms}

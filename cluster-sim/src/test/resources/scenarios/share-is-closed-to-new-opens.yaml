@@ -1,6 +1,5 @@
 name: a guest that works on with its open disk is left alone
 nodes: {count: 3}
-featureLevel: newest
 settings: {health.storageWait: 10s}
 vms:
   - {name: sql, owner: node1, share: vms}

@@ -2,7 +2,6 @@ name: a migration is cancelled when its target loses the share
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 settings: {health.storageWait: 10s, migrationBandwidth: 10MiB, attemptsPerStep: 1}
 vms:
   - {name: sql, owner: node2, share: vms, memory: 1GiB}

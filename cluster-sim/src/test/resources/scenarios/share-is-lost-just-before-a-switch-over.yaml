@@ -2,7 +2,6 @@ name: the source keeps a guest whose disks the target cannot open
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 settings: {health.storageWait: 10s, migrationBandwidth: 200MiB, attemptsPerStep: 1}
 vms:
   - {name: sql, owner: node2, share: vms, memory: 1GiB}

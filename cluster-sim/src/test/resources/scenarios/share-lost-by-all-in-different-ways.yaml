@@ -1,6 +1,5 @@
 name: guests keep their memory whichever error each host gets for the share
 nodes: {count: 3}
-featureLevel: newest
 settings: {health.storageWait: 10s}
 vms:
   - {name: sql, owner: node1, share: vms}

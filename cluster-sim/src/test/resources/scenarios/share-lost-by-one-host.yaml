@@ -2,7 +2,6 @@ name: a stalled VM restarts where its disk can be opened, and its neighbour on a
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 settings: {health.storageWait: 10s}
 vms:
   - {name: sql, owner: node1, share: vms}

@@ -2,7 +2,6 @@ name: a stalled VM keeps its memory while the file server keeps its files for it
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 settings: {health.storageWait: 10s}
 vms:
   - {name: sql, owner: node1, share: vms}

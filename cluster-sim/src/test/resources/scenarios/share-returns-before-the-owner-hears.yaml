@@ -1,6 +1,5 @@
 name: a request to turn a VM off is taken back when its storage returns first
 nodes: {count: 3}
-featureLevel: newest
 settings: {health.storageWait: 10s}
 vms:
   - {name: sql, owner: node1, share: vms}

@@ -2,7 +2,6 @@ name: after an outage of all hosts, each has five minutes to reconnect
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 settings: {health.storageWait: 10s}
 vms:
   - {name: sql, owner: node2, share: vms}

@@ -1,6 +1,5 @@
 name: a host that shuts down is emptied, and has its VM again after the reboot
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node3, state: running}
 settings: {shutdownPolicy: drain}

@@ -3,7 +3,6 @@ name: a drain waits for the migration slots that others have taken
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: web, owner: node1, possibleOwners: "node1,node2"}
 timeline:

@@ -4,7 +4,6 @@ name: a host's shutdown waits for a migration slot as long as it can
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: lucky, owner: node1, possibleOwners: "node1,node3"}
   - {name: late, owner: node2}

@@ -1,7 +1,6 @@
 # Only node3 could take erp. The balance and a start would both like that host best.
 name: neither a balance nor a start takes the spare room
 nodes: {count: 3, memory: 100GiB}
-featureLevel: newest
 settings: {placement.spareHosts: 1, placement.balance: automatic}
 vms:
   - {name: erp, memory: 85GiB, owner: node1}

@@ -1,6 +1,5 @@
 name: a VM that starts nowhere is given up, and says so
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node3, state: running, maxRestarts: 1, maxRelocates: 1}
 faults:

@@ -1,6 +1,5 @@
 name: a VM that does not start where it was placed is tried on another node
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node3, state: running, preferredOwners: [node2], maxRestarts: 1, maxRelocates: 2}
 faults:

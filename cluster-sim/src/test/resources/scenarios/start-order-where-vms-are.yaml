@@ -1,7 +1,6 @@
 # No VM changes its host, so the agents start them. The coordinator says when.
 name: the start order holds after crashes and a power cut
 nodes: {count: 3}
-featureLevel: newest
 settings: {lease.toleratedInterruption: 60s}
 vms:
   - {name: slow, owner: node1, readyAfter: 30m}

@@ -1,7 +1,6 @@
 # The new coordinator has not seen slow start. Its node says that it is not ready yet.
 name: the start order holds when the coordinator changes
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: slow, owner: node1, readyAfter: 30m}
   - {name: after-slow, owner: node2, startAfter: slow}

@@ -2,7 +2,6 @@
 # the start comes through, and nobody else may have it for as long as that copy executes.
 name: a start that hangs and comes through after its VM was stopped to be started elsewhere is undone
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: off, possibleOwners: [node1, node2], liveMigratable: false}
 timeline:

@@ -1,6 +1,5 @@
 name: a start that hangs in the hypervisor and comes through after the VM was stopped is undone
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: off, possibleOwners: [node1]}
 timeline:

@@ -1,6 +1,5 @@
 name: a start that is under way when its agent is restarted is not taken for nothing
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: off}
 timeline:

@@ -1,6 +1,5 @@
 name: a VM that could not be stopped and is started instead can be moved
 nodes: {count: 3, memory: 32GiB, cpus: 8}
-featureLevel: newest
 vms:
   - {name: db, memory: 8GiB, owner: node1, state: running}
 faults:

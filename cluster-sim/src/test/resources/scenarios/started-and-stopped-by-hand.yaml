@@ -3,7 +3,6 @@ name: somebody turns VMs off and on in the hypervisor
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: turned-off, owner: node1}
   - {name: saved, owner: node1}

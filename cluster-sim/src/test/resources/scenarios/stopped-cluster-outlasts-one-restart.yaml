@@ -1,6 +1,5 @@
 name: one host that restarts does not start a stopped cluster
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: a, owner: node1}
 timeline:

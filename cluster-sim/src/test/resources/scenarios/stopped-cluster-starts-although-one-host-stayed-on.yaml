@@ -2,7 +2,6 @@ name: a stopped cluster starts again although a larger UPS has kept one host on
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: dc, owner: node1}
   - {name: app, owner: node3}

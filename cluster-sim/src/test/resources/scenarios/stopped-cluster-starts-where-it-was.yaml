@@ -1,6 +1,5 @@
 name: a stopped cluster starts by itself when the power is back, and each VM where it was
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: dc, owner: node1, readyAfter: 20s}
   - {name: app, owner: node2, startAfter: [dc]}

@@ -1,7 +1,6 @@
 # Hosts that shut down in turn would otherwise leave all votes to node3.
 name: a stopped cluster starts although the host that went off last never returns
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: a, owner: node1}
   - {name: c, owner: node3}

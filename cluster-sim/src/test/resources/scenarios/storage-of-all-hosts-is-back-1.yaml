@@ -1,6 +1,5 @@
 name: VMs stay where they are when the storage that all hosts had lost is back
 nodes: {count: 3, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: db1, memory: 8GiB, owner: node1, state: running}
   - {name: db2, memory: 8GiB, owner: node2, state: running}

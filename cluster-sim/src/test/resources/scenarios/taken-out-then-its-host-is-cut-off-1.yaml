@@ -3,7 +3,7 @@
 # a VM that node3 never ran, which has to work.
 name: what a silent host may run is not started elsewhere, and keeps nothing else from being added
 nodes: {count: 4, memory: 64GiB, cpus: 16}
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, memory: 4GiB, owner: node3, state: running}
   - {name: vm2, memory: 4GiB, owner: node3, state: running}

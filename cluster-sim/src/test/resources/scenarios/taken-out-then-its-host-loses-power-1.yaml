@@ -1,7 +1,7 @@
 # The same with a host that has really lost its power, and a fencing device that says so: nothing runs there any more.
 name: what ran on a host without power starts elsewhere when it is put in again
 nodes: {count: 3, memory: 64GiB, cpus: 16, fencing: device}
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, memory: 4GiB, owner: node3, state: running}
 timeline:

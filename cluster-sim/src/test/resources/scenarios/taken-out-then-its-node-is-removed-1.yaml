@@ -1,7 +1,6 @@
 # vm1 leaves the cluster and keeps running on node4, which is then cut off. Removing node4 would forget that.
 name: a silent node that may run unmanaged guests is not removed
 nodes: {count: 4, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node4, state: running}
 timeline:

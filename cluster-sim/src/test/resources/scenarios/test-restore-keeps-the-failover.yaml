@@ -3,7 +3,6 @@ name: a VM fails over although a test restore runs
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1}
 timeline:

@@ -1,6 +1,5 @@
 name: VMs that are kept together start together elsewhere
 nodes: {count: 4, memory: 16GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: web, memory: 6GiB, owner: node4, state: running}
   - {name: cache, memory: 6GiB, owner: node4, state: running}

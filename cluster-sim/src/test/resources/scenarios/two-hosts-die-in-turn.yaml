@@ -6,19 +6,17 @@ nodes:
   - {name: node3, witness: true}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.quarantineAfter: 0}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0}
 vms:
   - {name: db, owner: node1}
-watchdogRenews: false
 timeline:
   - {at: 1s, fileServer: {keeps: 1m}}
   - {at: 30s, power: {node: node1, on: false}}
   - {at: 120s, power: {node: node1, on: true}}
   - {at: 180s, power: {node: node2, on: false}}
   - {at: 270s, power: {node: node2, on: true}}
-  - {at: 330s, process: {node: node1, action: freeze}}
-  - {at: 420s, process: {node: node1, action: restart}}
+  - {at: 330s, renewals: {node: node1, up: false}, process: {node: node1, action: freeze}}
+  - {at: 420s, renewals: {node: node1, up: true}, process: {node: node1, action: restart}}
   - {at: 480s, migrate: {vm: db, to: node1}}
 until: 520s
 expect:

@@ -1,6 +1,5 @@
 name: a second agent under the name of a living node is not let in
 nodes: {count: 4, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
 timeline:

@@ -1,6 +1,5 @@
 name: a second agent is not let in either while the living node has no session
 nodes: {count: 4, memory: 64GiB, cpus: 16}
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node4, state: running}
 timeline:

@@ -1,7 +1,6 @@
 # The witness is the second of three voters: the survivor is no minority.
 name: one of two hosts dies, the witness gives the other a majority
 nodes: [{name: node1}, {name: node2}, {name: third, witness: true}]
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
   - {name: vm2, memory: 4GiB, owner: node2, state: running}

@@ -1,6 +1,5 @@
 name: the witness of two hosts dies, and no VM notices
 nodes: [{name: node1}, {name: node2}, {name: third, witness: true}]
-featureLevel: newest
 vms:
   - {name: vm1, memory: 4GiB, owner: node1, state: running}
   - {name: vm2, memory: 4GiB, owner: node2, state: running}

@@ -2,7 +2,6 @@ name: two hosts without shared storage are rebooted in turn, and no VM stops
 nodes: {count: 2, disk: 200GiB}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: files, owner: node1, localDisk: 60GiB}
   - {name: mail, owner: node2, localDisk: 60GiB}

@@ -3,7 +3,6 @@ name: a guest in a backup stays paused while all hosts are cut off
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: sql, owner: node1}
   - {name: web, owner: node2}

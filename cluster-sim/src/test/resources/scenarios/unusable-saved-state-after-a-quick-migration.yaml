@@ -2,7 +2,6 @@ name: a VM returns to the host that can restore its saved state
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: vm1, owner: node1, possibleOwners: [node1, node2]}
 faults:

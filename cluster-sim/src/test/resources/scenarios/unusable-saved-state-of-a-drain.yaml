@@ -2,7 +2,6 @@ name: a state that Drover saved is tried on the other hosts before it is discard
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: nowhere, owner: node1, liveMigratable: false}
   - {name: elsewhere, owner: node1, liveMigratable: false}

@@ -2,7 +2,6 @@ name: a state that a person saved is discarded only by a turn-off
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: kept, owner: node1}
   - {name: retried, owner: node1}

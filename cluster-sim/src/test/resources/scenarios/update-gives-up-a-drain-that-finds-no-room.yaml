@@ -1,6 +1,5 @@
 name: update gives up a drain that finds no room
 nodes: {count: 2, memory: 64GiB}
-featureLevel: newest
 vms:
   - {name: web, owner: node1, memory: 40GiB}
   - {name: sql, owner: node2, memory: 40GiB}

@@ -1,6 +1,5 @@
 name: update gives up a drain whose migrations always fail
 nodes: [{name: node1}, {name: node2}, {name: files, witness: true}]
-featureLevel: newest
 vms:
   - {name: web, owner: node1}
 faults:

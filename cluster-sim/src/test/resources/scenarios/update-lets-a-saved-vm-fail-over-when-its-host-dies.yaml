@@ -1,6 +1,5 @@
 name: update lets a saved VM fail over when its host dies
 nodes: [{name: node1}, {name: node2}, {name: files, witness: true}]
-featureLevel: newest
 vms:
   - {name: legacy, owner: node1, liveMigratable: false}
 timeline:

@@ -1,6 +1,5 @@
 name: update lets its host start a stopped cluster alone
 nodes: [{name: node1}, {name: node2}, {name: files, witness: true}]
-featureLevel: newest
 vms:
   - {name: web, owner: node2}
 timeline:

@@ -1,6 +1,5 @@
 name: update starts a VM that it shut down in a disarmed cluster
 nodes: [{name: node1}, {name: node2}, {name: files, witness: true}]
-featureLevel: newest
 vms:
   - {name: legacy, owner: node1, liveMigratable: false}
 timeline:

@@ -2,7 +2,6 @@ name: an update still waits for a VM to be ready when its agent has restarted
 nodes: {count: 3, disk: 100GiB}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: vm1, owner: node1, localDisk: 20GiB, liveMigratable: false, readyAfter: 2m}
 timeline:

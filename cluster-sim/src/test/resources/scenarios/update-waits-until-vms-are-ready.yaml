@@ -2,7 +2,6 @@ name: an update waits for the VMs of each host to be ready, and their downtime i
 nodes: {count: 3, disk: 100GiB}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: vm1, owner: node1, localDisk: 20GiB, liveMigratable: false, readyAfter: 1m}
   - {name: vm2, owner: node2, localDisk: 20GiB, liveMigratable: false, readyAfter: 1m}

@@ -1,6 +1,5 @@
 name: a VM whose move ends a while after its target was drained moves on
 nodes: {count: 3, memory: 64GiB, cpus: 8}
-featureLevel: newest
 vms:
   - {name: db, memory: 24GiB, owner: node1, state: running}
 timeline:

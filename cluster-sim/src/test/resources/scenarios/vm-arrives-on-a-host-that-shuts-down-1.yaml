@@ -1,6 +1,5 @@
 name: a VM that arrives on a host that shuts down leaves it live
 nodes: {count: 4, memory: 64GiB, cpus: 8}
-featureLevel: newest
 vms:
   - {name: db, memory: 6GiB, owner: node1, state: running}
 timeline:

@@ -3,13 +3,10 @@ name: a VM that is found off waits for the word of all hosts
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s}
 vms:
   - {name: vm1, owner: node1}
   - {name: vm2, owner: node2}
   - {name: vm3, owner: node3}
-watchdogRenews: false
 timeline:
   # Its agent must not report the arrival.
   - {at: 59s, process: {node: node1, action: freeze}}

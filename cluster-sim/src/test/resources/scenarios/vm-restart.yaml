@@ -2,7 +2,6 @@ name: A restarted VM stays on its host, and fails over if that host dies meanwhi
 nodes: [{name: node1}, {name: node2}, {name: node3}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: stays, owner: node2}
   - {name: neighbour, owner: node2}

@@ -1,6 +1,5 @@
 name: a VM that was shut down for an update fails over if its host stays off
 nodes: [{name: node1}, {name: node2}, {name: files, witness: true}]
-featureLevel: newest
 vms:
   - {name: legacy, owner: node1, liveMigratable: false}
   - {name: licensed, owner: node1, liveMigratable: false, possibleOwners: [node1]}

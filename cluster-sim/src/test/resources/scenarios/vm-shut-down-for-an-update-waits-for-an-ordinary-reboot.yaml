@@ -1,6 +1,5 @@
 name: a VM that was shut down for an update waits for an ordinary reboot
 nodes: [{name: node1}, {name: node2}, {name: files, witness: true}]
-featureLevel: newest
 vms:
   - {name: legacy, owner: node1, liveMigratable: false}
 timeline:

@@ -2,7 +2,6 @@
 name: the cluster survives the loss of a rack that had the majority at first
 nodes: {count: 4}
 replaceServersAfter: 15m
-featureLevel: newest
 racks:
   - {name: left, nodes: [node1, node2]}
 vms:

@@ -15,7 +15,6 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, memory: 3GiB, maxRestarts: 15, maxRelocates: 15, care: moved, owner: node5, state: off}

@@ -2,7 +2,6 @@ name: guests that Windows takes down with their host run again, and one that a p
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: shut-down, owner: node1}
   - {name: saved, owner: node1}

@@ -10,11 +10,9 @@ driftPpm: 400
 registrations: false
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.startsPerNode: 1, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, memory: 3GiB, maxRestarts: 15, maxRelocates: 15, owner: node1}
-watchdogRenews: false
 timeline:
   - {at: 9.508507396s, power: {node: node2, on: false}}
   - {at: 13.743924979s, process: {node: node3, action: kill}, wipeDisk: {node: node3}}

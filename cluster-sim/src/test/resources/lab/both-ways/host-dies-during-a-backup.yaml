@@ -2,8 +2,7 @@ name: a host dies during a backup, and returns
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 6
-settings: {lease.blip: 10s}
+settings: {lease.toleratedInterruption: 10s, lease.pauseBefore: 1s}
 vms:
   - {name: a, share: vms, owner: node1, preferredOwners: [node1, node2], failback: none}
   - {name: b, share: vms, owner: node3}

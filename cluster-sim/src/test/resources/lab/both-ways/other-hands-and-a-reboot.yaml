@@ -2,8 +2,7 @@ name: VMs are moved and saved by hand, and Windows reboots a host without the ho
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 6
-settings: {lease.blip: 10s}
+settings: {lease.toleratedInterruption: 10s, lease.pauseBefore: 1s}
 vms:
   - {name: moved, share: vms, owner: node2}
   - {name: saved, share: vms, owner: node3}

@@ -2,8 +2,7 @@ name: all hosts lose the share for a moment, and then one for long
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 6
-settings: {lease.blip: 10s, health.storageWait: 20s}
+settings: {lease.toleratedInterruption: 10s, lease.pauseBefore: 1s, health.storageWait: 20s}
 vms:
   - {name: a, share: vms, owner: node1, preferredOwners: [node1, node3], failback: none}
   - {name: b, share: vms, owner: node2}

@@ -3,8 +3,6 @@ name: agent of the only voter crashes
 nodes: {count: 1}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s}
 vms:
   - {name: vm1, owner: node1}
 timeline:

@@ -3,8 +3,6 @@ name: each agent crashes in turn
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s}
 vms:
   - {name: vm1, owner: node1}
   - {name: vm2, owner: node2}

@@ -2,7 +2,6 @@ name: a host that a patch has broken fails again, although it has no updates lef
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: vm1, owner: node1, share: vms}
   - {name: vm2, owner: node2, share: vms}

@@ -3,7 +3,6 @@ name: an update begins with a host that has VMs
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms: [{name: vm2, owner: node2, share: vms}, {name: vm3, owner: node3, share: vms}]
 timeline:
   - {at: 10s, badPatch: {effect: no-migration}}

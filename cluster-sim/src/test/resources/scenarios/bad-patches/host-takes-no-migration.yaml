@@ -2,7 +2,6 @@ name: an update that the cluster leads stops at a host to which no VM can return
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: vm1, owner: node1, share: vms}
   - {name: vm2, owner: node2, share: vms}

@@ -2,7 +2,6 @@ name: an update that the cluster leads stops at a host whose local VMs do not st
 nodes: {count: 3, disk: 100GiB}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: vm1, owner: node1, localDisk: 20GiB, liveMigratable: false}
   - {name: vm2, owner: node2, localDisk: 20GiB, liveMigratable: false}

@@ -2,7 +2,6 @@ name: an update that a terminal leads stops at a host that stays out of its Wind
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -2,7 +2,6 @@ name: an update that the cluster leads stops at a host that stays out of its Win
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -3,7 +3,6 @@ name: a role that fails over to an updated host does not show that it takes migr
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -2,7 +2,6 @@ name: an update stops at a Windows node to which no role can return
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -2,7 +2,6 @@ name: an update stops at a host that cannot restore the VM that it saved
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: vm1, owner: node1, share: vms, liveMigratable: false}
   - {name: vm2, owner: node2, share: vms, liveMigratable: false}

@@ -2,7 +2,6 @@ name: a test VM that did not start before the update fails no host
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: vm1, owner: node1, share: vms}
   - {name: vm2, owner: node2, share: vms}

@@ -2,8 +2,7 @@ name: a blue screen without a device
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, failover.closeHandles: true}
+settings: {lease.pauseBefore: 1s, lease.toleratedInterruption: 10s}
 vms:
   - {name: mail, owner: node3, share: data}
 timeline:

@@ -2,8 +2,6 @@ name: the coordinator dies beside a host that is off
 nodes: {count: 5}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, failover.closeHandles: true}
 vms:
   - {name: mail, owner: node1, share: data}
 timeline:

@@ -5,7 +5,6 @@ nodes:
   - {name: node2, memory: 6GiB, fencing: device}
   - {name: node3, witness: true}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, memory: 4GiB, owner: node1}
   - {name: web, memory: 3GiB, owner: node2}

@@ -1,7 +1,6 @@
 # One of them is the coordinator, which lets another node take over first.
 name: the fencing device of each host is tested in turn
 nodes: {count: 3, fencing: device}
-featureLevel: newest
 vms:
   - {name: db, owner: node1}
 timeline:

@@ -5,8 +5,7 @@ nodes:
   - {name: node3, fencing: device}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, failover.closeHandles: true}
+settings: {lease.pauseBefore: 1s, lease.toleratedInterruption: 10s}
 vms:
   - {name: mail, owner: node3, share: data}
 timeline:

@@ -3,8 +3,6 @@ seed: 4
 nodes: [{name: node1, memory: 4GiB}, {name: node2}, {name: files, witness: true}]
 registrations: true
 atomicSwitchOver: true
-watchdogRenews: false
-featureLevel: newest
 vms:
   - {name: db, memory: 3GiB, priority: high, owner: node2, share: vms}
   - {name: test1, memory: 3GiB, priority: low, owner: node2, share: vms}

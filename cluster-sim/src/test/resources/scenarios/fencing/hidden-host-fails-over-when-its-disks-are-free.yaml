@@ -2,8 +2,7 @@ name: the VM of a dead host that no probe reached waits for the file server
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, lease.pauseBefore: 6s, failover.closeHandles: true}
+settings: {lease.toleratedInterruption: 10s, lease.pauseBefore: 6s}
 vms:
   - {name: erp, owner: node2, share: vms}
 timeline:

@@ -3,8 +3,7 @@ name: a running host that no probe reaches keeps its guest
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, lease.pauseBefore: 6s, failover.closeHandles: true}
+settings: {lease.toleratedInterruption: 10s, lease.pauseBefore: 6s}
 vms:
   - {name: erp, owner: node2, share: vms}
 timeline:

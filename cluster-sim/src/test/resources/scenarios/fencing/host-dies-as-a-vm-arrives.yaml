@@ -2,8 +2,6 @@ name: a host dies as a VM arrives
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, failover.closeHandles: true}
 vms:
   - {name: mail, owner: node2, share: data}
 timeline:

@@ -2,8 +2,6 @@ name: a host that boots without its network is powered off, because it holds a c
 nodes: {count: 3, fencing: device}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 5 # from level 6, a failover copies the configuration
-settings: {lease.blip: 10s}
 vms:
   - {name: db, owner: node3, share: vms}
 timeline:

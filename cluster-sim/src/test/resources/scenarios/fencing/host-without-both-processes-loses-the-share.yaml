@@ -2,8 +2,6 @@ name: a host without both processes loses the share
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, failover.closeHandles: true}
 vms:
   - {name: mail, owner: node3, share: data}
 timeline:

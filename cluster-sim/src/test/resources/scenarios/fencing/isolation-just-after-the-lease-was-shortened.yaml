@@ -2,7 +2,6 @@ name: a host is not powered off while it may still hold the longer lease
 nodes: {count: 3, fencing: device}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 settings: {lease.duration: 30s}
 vms:
   - {name: db, owner: node2}

@@ -4,8 +4,7 @@ name: a late turn-off is followed by a start
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, failover.closeHandles: true}
+settings: {lease.pauseBefore: 1s, lease.toleratedInterruption: 10s}
 vms:
   - {name: vm1, owner: node1, share: data}
   - {name: vm2, owner: node1, share: data}

@@ -3,8 +3,7 @@ name: hosts that return after a forced quorum take none of the survivor's VMs
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, lease.pauseBefore: 6s, failover.closeHandles: true}
+settings: {lease.toleratedInterruption: 10s, lease.pauseBefore: 6s}
 vms:
   - {name: db, owner: node1, share: vms}
   - {name: web, owner: node3, share: vms}

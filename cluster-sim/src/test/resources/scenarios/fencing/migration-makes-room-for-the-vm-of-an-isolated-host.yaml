@@ -2,7 +2,6 @@ name: a migration makes room for the VM of an isolated host, so its power-off he
 nodes: {count: 3, memory: 8GiB, fencing: device}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: web, memory: 3GiB, owner: node1}
   - {name: files, memory: 4GiB, owner: node1}

@@ -4,8 +4,6 @@ name: a guest that has outlasted a failover does not take its VM back
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true}
 vms:
   - {name: db, owner: node1, share: vms, preferredOwners: node2}
 timeline:

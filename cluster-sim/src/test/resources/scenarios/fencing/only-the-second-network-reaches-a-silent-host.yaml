@@ -2,9 +2,7 @@ name: only the second network reaches a silent host
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 secondNetwork: true
-settings: {lease.blip: 10s, failover.closeHandles: true}
 vms:
   - {name: mail, owner: node3, share: data}
 timeline:

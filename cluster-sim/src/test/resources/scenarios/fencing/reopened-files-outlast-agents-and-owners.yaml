@@ -3,8 +3,6 @@ name: reopened files stay open when the new owner's agent restarts, and under th
 nodes: {count: 5}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true}
 vms:
   - {name: db, owner: node3, share: vms, preferredOwners: [node3, node1, node2]}
 timeline:

@@ -6,7 +6,6 @@ nodes:
   - {name: node4}
   - {name: node5}
 servers: 5
-featureLevel: newest
 vms:
   - {name: db, owner: node1}
 timeline:

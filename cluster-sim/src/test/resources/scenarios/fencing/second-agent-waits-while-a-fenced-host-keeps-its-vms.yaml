@@ -2,7 +2,6 @@ name: a second agent does not take the name of a fenced host whose VMs still run
 nodes: {count: 4}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: db, owner: node4, share: vms}
 timeline:

@@ -2,8 +2,7 @@ name: strict fencing waits for the file server
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, failover.closeHandles: true, failover.strictFencing: true}
+settings: {failover.strictFencing: true}
 vms:
   - {name: mail, owner: node3, share: data}
 timeline:

@@ -2,8 +2,6 @@ name: a switch port comes up a minute late
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, failover.closeHandles: true}
 vms:
   - {name: mail, owner: node3, share: data}
 timeline:

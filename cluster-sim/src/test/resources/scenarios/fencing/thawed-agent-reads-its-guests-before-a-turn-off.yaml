@@ -3,8 +3,7 @@ name: a thawed agent reads its guests before a turn-off
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, lease.pauseBefore: 6s, failover.closeHandles: true}
+settings: {lease.toleratedInterruption: 10s, lease.pauseBefore: 6s}
 vms:
   - {name: mail, owner: node1, share: data}
 timeline:

@@ -3,8 +3,7 @@ name: stored trials let a host pass for dead after a power cut
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, lease.pauseBefore: 6s, failover.closeHandles: true}
+settings: {lease.toleratedInterruption: 10s, lease.pauseBefore: 6s}
 vms:
   - {name: erp, owner: node1, share: vms}
 timeline:

@@ -5,8 +5,6 @@ nodes:
   - {name: node3, fencing: device}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s, failover.closeHandles: true}
 vms:
   - {name: mail, owner: node3, share: data, possibleOwners: [node3]}
 timeline:

@@ -1,7 +1,6 @@
 # The switch is away for two minutes. After the work, a failed host is fenced as quickly as before.
 name: work on a switch is tolerated for a given time
 nodes: {count: 3}
-featureLevel: newest
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

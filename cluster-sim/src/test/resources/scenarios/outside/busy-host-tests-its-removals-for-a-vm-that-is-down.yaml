@@ -2,8 +2,6 @@ name: a host that is never empty tests its removals once a VM with a checkpoint 
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true}
 vms:
   - {name: erp, owner: node1, share: data}
   - {name: dc1, owner: node1, care: moved}

@@ -2,8 +2,7 @@ name: a conflict is withdrawn when the backup ends
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true, failover.quarantineAfter: 0}
+settings: {failover.quarantineAfter: 0}
 vms:
   - {name: erp, owner: node1, share: data}
 timeline:

@@ -3,7 +3,6 @@ name: a restored copy starts before a move by hand is reported
 nodes: {count: 5}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms: [{name: db, owner: node5}]
 timeline:
   - {at: 9s, link: {from: node2, to: node3, up: false}}

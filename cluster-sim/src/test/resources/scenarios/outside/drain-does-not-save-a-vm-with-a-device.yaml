@@ -2,7 +2,6 @@ name: a drain does not try to save a VM with a DDA device
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: cad, owner: node1, share: data}
 timeline:

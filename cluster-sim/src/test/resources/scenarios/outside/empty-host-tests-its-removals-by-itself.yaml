@@ -2,8 +2,6 @@ name: a VM with a checkpoint fails over three times on two hosts that nobody has
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true}
 vms:
   - {name: erp, owner: node1, share: data}
 timeline:

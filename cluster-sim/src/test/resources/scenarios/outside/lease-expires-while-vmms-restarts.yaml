@@ -3,8 +3,7 @@ name: a lease expires while vmms restarts
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true, failover.quarantineAfter: 0}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0}
 vms:
   - {name: erp, owner: node1, share: data}
   - {name: web, owner: node1, possibleOwners: node1}

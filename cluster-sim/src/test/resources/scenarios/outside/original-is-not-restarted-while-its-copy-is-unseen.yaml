@@ -3,7 +3,6 @@ name: a working original is not restarted while the host of its conflicting copy
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms: [{name: db, owner: node1}]
 timeline:
   - {at: 10s, copy: {vm: db, node: node2, replica: true}}

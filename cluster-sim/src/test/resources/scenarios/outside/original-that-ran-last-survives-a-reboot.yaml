@@ -2,8 +2,7 @@ name: an original that ran last survives a reboot
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true, failover.quarantineAfter: 0}
+settings: {failover.quarantineAfter: 0}
 vms:
   - {name: erp, owner: node1, share: data}
 timeline:

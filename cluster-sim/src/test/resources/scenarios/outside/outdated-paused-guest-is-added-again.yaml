@@ -12,9 +12,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: false
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m}
 vms:
   - {name: vm2, owner: node3}
 faultRates: {callFailure: 0.07740347658986294, callHang: 0.014732113640661782, hangFor: 16.021804921s}

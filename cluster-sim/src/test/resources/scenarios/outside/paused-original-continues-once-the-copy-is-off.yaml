@@ -2,8 +2,7 @@ name: a paused original continues once the copy is off
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true, failover.quarantineAfter: 0}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0}
 vms:
   - {name: erp, owner: node1, share: data}
 timeline:

@@ -3,8 +3,7 @@ name: a resumed original does not disprove the conflict
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true, failover.quarantineAfter: 0}
+settings: {failover.quarantineAfter: 0}
 vms:
   - {name: erp, owner: node1, share: data}
 timeline:

@@ -3,8 +3,7 @@ name: a rollback under a stopped VM leaves no problem
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true, failover.quarantineAfter: 0}
+settings: {failover.quarantineAfter: 0}
 vms:
   - {name: erp, owner: node1, share: data}
 timeline:

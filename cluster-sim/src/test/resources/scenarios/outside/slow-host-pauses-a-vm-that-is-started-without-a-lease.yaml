@@ -3,7 +3,6 @@ name: a slow host pauses a VM that is started by hand without a lease
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms: [{name: db, owner: node1}]
 timeline:
   - {at: 20s, partition: {groups: [[node1], [node2], [node3]]}}

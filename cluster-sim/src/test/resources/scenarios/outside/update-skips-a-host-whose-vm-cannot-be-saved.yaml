@@ -2,7 +2,6 @@ name: a rolling update moves nothing off a host whose VM cannot be saved
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: cad, owner: node1, share: data}
   - {name: web, owner: node1, share: data}

@@ -2,7 +2,6 @@ name: vm start does not resume a paused guest whose host loses its lease
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: erp, owner: node1, share: data}
 timeline:

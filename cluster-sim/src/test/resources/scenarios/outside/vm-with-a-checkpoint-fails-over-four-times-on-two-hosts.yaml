@@ -3,8 +3,7 @@ name: a VM with a checkpoint fails over four times on two hosts
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {failover.closeHandles: true, failover.quarantineAfter: 0}
+settings: {failover.quarantineAfter: 0}
 vms:
   - {name: erp, owner: node1, share: data}
   - {name: dc1, owner: node1, care: moved}

@@ -1,7 +1,6 @@
 name: a drain moves VMs to their replicas in their start order, and the failback returns them
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
   - {name: app, owner: node1, replica: node2, care: moved, plannedFailover: true, startAfter: [db]}

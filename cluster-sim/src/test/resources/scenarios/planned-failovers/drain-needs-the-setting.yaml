@@ -1,7 +1,6 @@
 name: a drain leaves a VM alone that is not set to fail over
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
 timeline:

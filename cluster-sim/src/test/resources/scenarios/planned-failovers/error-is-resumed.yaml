@@ -1,7 +1,6 @@
 name: replication that has stopped after an error is resumed first
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
 timeline:

@@ -1,7 +1,6 @@
 name: a failing host is evacuated after health.restartAfter
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 settings: {health.restartAfter: 30s}
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}

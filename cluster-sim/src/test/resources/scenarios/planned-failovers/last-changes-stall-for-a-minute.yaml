@@ -9,9 +9,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: false
-featureLevel: newest
-settings: {lease.duration: 12s250ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true, health.emptyOnFault: true}
+settings: {lease.duration: 12s250ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, memory: 1GiB, care: moved, prepareReplica: true, plannedFailover: true, owner: node1, replica: node2, startAction: nothing}
   - {name: vm2, memory: 1GiB, startAfter: vm1, care: moved, prepareReplica: true, owner: node2, replica: node1, startAction: nothing, samePath: true}

@@ -1,7 +1,6 @@
 name: a preparation without progress is cancelled, and the VM starts where it was
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
 timeline:

@@ -1,7 +1,6 @@
 name: a move to the replica's host is a planned failover
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
 timeline:

@@ -1,7 +1,6 @@
 name: replication is not reversed onto a copy that somebody has run meanwhile
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
 timeline:

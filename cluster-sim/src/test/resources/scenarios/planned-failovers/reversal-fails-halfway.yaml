@@ -1,7 +1,6 @@
 name: a reversal that has failed halfway is repeated
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
 timeline:

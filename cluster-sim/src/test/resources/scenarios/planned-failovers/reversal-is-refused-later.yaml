@@ -1,7 +1,6 @@
 name: a VM starts on its new host although replication cannot be reversed
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
 timeline:

@@ -1,7 +1,6 @@
 name: a guest is not shut down if replication could not be reversed
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
 timeline:

@@ -1,7 +1,6 @@
 name: a rolling update returns each VM to its host
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
   - {name: web, owner: node2, replica: node1, care: moved, plannedFailover: true, startAfter: [db]}

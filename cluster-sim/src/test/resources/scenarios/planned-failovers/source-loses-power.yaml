@@ -1,7 +1,6 @@
 name: a host that boots with a prepared copy cancels, because the last changes may be missing
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
 timeline:

@@ -1,7 +1,6 @@
 name: the VM starts where it was if the target dies before the failover
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
 timeline:

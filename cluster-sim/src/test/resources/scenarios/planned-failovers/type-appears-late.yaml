@@ -1,7 +1,6 @@
 name: the failover waits until the replica shows the last changes
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, protection: moved, plannedFailover: true}
 timeline:

@@ -11,8 +11,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: newest
-settings: {failover.failback: immediate, failover.startsPerNode: 1, failover.quarantineDuration: 1m, failover.closeHandles: true}
+settings: {lease.duration: 3500ms, failover.failback: immediate, failover.startsPerNode: 1, failover.quarantineDuration: 1m}
 racks:
   - {name: rack1, site: site1, nodes: [node1, node2]}
   - {name: rack2, nodes: [node3, node4]}

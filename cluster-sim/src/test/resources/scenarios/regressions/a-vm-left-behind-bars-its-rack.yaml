@@ -10,8 +10,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: true
-featureLevel: newest
-settings: {failover.failback: immediate, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.spareHosts: 1}
+settings: {lease.duration: 3500ms, failover.failback: immediate, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.spareHosts: 1}
 racks:
   - {name: rack1, nodes: [node1, node2]}
   - {name: rack2, site: site1, nodes: [node3]}

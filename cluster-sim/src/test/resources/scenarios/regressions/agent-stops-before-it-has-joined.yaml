@@ -4,8 +4,7 @@ seed: 116339
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s}
+settings: {lease.pauseBefore: 1s, lease.toleratedInterruption: 10s}
 vms:
   - {name: vm1, owner: node1}
   - {name: vm2, owner: node2}

@@ -3,10 +3,9 @@ name: a conflict survives restarts and the loss of the host with the copy
 nodes: {count: 5}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node1, care: moved}
-watchdogRenews: false
 timeline:
   - {at: 10s, copy: {vm: db, node: node2}}
   - {at: 30s, power: {node: node1, on: false}}

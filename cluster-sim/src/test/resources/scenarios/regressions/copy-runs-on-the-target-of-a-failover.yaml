@@ -6,7 +6,7 @@ nodes:
   - {name: node3, fencing: device}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node1}
   - {name: web, owner: node3}

@@ -3,7 +3,7 @@ name: a VM does not fail over beside a copy that has taken its place
 nodes: {count: 5}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node1}
 timeline:

@@ -3,7 +3,7 @@ name: a copy that is restored without a quorum blocks the original
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node1, care: moved}
 timeline:

@@ -12,10 +12,8 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: true
-watchdogRenews: false
 replaceServersAfter: 8s
-featureLevel: newest
-settings: {failover.startsPerNode: 1, failover.quarantineDuration: 1m, failover.closeHandles: true}
+settings: {lease.duration: 3500ms, failover.startsPerNode: 1, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, owner: node5}
   - {name: vm2, memory: 1GiB, owner: node5}

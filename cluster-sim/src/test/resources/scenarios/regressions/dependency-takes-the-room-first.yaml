@@ -10,8 +10,7 @@ driftPpm: 400
 registrations: false
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.link: 1GiB}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.link: 1GiB}
 vms:
   - {name: vm1, memory: 2GiB, owner: node1}
   - {name: vm2, liveMigratable: false, readyAfter: 4s, owner: node2}

@@ -14,9 +14,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
-featureLevel: newest
-settings: {lease.duration: 12s250ms, failover.closeHandles: true, health.emptyOnFault: true}
+settings: {lease.duration: 12s250ms}
 vms:
   - {name: vm1, memory: 3GiB, readyAfter: 3s, owner: node1}
   - {name: vm2, memory: 3GiB, priority: high, startAfter: vm1, readyAfter: 2s, owner: node2}

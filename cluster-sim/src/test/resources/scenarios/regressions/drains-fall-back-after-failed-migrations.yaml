@@ -2,7 +2,7 @@ name: drains with a deadline restart or save the VMs whose migrations fail
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms: [{name: web, owner: node1}, {name: sql, owner: node2}]
 faults: [{vm: web, migrateFails: 100}, {vm: sql, migrateFails: 100}]
 timeline:

@@ -10,9 +10,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
-featureLevel: newest
-settings: {failover.startsPerNode: 1, failover.quarantineDuration: 1m, failover.closeHandles: true}
+settings: {lease.duration: 3500ms, failover.startsPerNode: 1, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, memory: 1GiB, care: moved, owner: node3}
 faultRates: {loss: 0.03273850928168842, doubling: 0.03759717181786287, delay: 0.17414099484110301, delayBy: 2.142211266s, callFailure: 0.01612183069584099, callHang: 0.037991944594798245, hangFor: 15.560607289s}

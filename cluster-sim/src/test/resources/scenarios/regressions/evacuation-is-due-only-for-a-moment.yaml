@@ -11,8 +11,7 @@ driftPpm: 400
 registrations: false
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, memory: 3GiB, readyAfter: 2s, owner: node1, state: off}
   - {name: vm2, memory: 3GiB, liveMigratable: false, readyAfter: 3s, owner: node2}

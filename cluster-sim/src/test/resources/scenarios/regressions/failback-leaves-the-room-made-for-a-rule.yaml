@@ -11,10 +11,8 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
 replaceServersAfter: 23s
-featureLevel: newest
-settings: {lease.duration: 12s250ms, failover.failback: immediate, failover.closeHandles: true, placement.preempt: true, health.emptyOnFault: true}
+settings: {lease.duration: 12s250ms, failover.failback: immediate, placement.preempt: true}
 racks:
   - {name: rack0, nodes: [node3]}
   - {name: rack2, nodes: [node2, node4]}

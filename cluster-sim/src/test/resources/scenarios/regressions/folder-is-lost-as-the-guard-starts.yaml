@@ -12,8 +12,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: newest
-settings: {failover.startsPerNode: 1, failover.quarantineDuration: 1m}
+settings: {lease.duration: 3500ms, failover.startsPerNode: 1, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, owner: node3}
   - {name: vm2, memory: 3GiB, care: watched, owner: node2, state: off}
@@ -25,7 +24,6 @@ vms:
   - {name: vm8, liveMigratable: false, care: watched, owner: node5}
   - {name: vm9, memory: 3GiB, liveMigratable: false, care: moved, owner: node3}
   - {name: vm10, memory: 3GiB, owner: node1}
-watchdogRenews: false
 timeline:
   - {at: 1s, fileServer: {keeps: 88s}}
   - {at: 5.177561815s, process: {node: node4, action: freeze}}

@@ -11,8 +11,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.balance: automatic}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.balance: automatic}
 racks:
   - {name: rack1, nodes: [node1]}
   - {name: rack2, nodes: [node2, node3]}

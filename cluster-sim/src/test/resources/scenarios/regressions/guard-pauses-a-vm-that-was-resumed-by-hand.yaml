@@ -3,9 +3,8 @@ name: the guard pauses a VM that was resumed by hand
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms: [{name: vm1, owner: node1}]
-watchdogRenews: false
 timeline:
   - {at: 10s, byHand: {vm: vm1, action: pause}}
   - {at: 20s, partition: {groups: [[node1], [node2], [node3]]}}

@@ -10,8 +10,7 @@ driftPpm: 400
 registrations: false
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.preempt: true}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.preempt: true}
 vms:
   - {name: vm1, priority: low, care: moved, owner: node1}
   - {name: vm2, priority: low, readyAfter: 2s, care: moved, owner: node2}
@@ -22,7 +21,6 @@ vms:
   - {name: vm7, memory: 3GiB, readyAfter: 3s, owner: node2}
   - {name: vm8, readyAfter: 3s, owner: node3}
 faultRates: {callFailure: 0.08027284177416015, callHang: 0.06776245573712995, hangFor: 26.972012519s}
-watchdogRenews: false
 timeline:
   - {at: 5.620456404s, power: {node: node3, on: false}}
   - {at: 6.626090076s, loseGuard: {node: node2}}

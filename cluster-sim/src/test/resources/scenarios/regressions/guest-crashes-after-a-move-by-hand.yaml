@@ -4,12 +4,10 @@ seed: 747238
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s}
+settings: {lease.pauseBefore: 1s, lease.toleratedInterruption: 10s}
 vms:
   - {name: vm1, owner: node1}
   - {name: vm2, owner: node2}
-watchdogRenews: false
 timeline:
   - at: 59s
     ambush:

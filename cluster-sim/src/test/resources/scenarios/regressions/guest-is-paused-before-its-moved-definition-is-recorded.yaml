@@ -3,14 +3,14 @@ name: a paused guest keeps its memory although its record names an earlier defin
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 5 # its first failover imports in place, and the level is raised afterwards
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node1, possibleOwners: [node1, node2]}
-watchdogRenews: false
 timeline:
-  - {at: 30s, power: {node: node1, on: false}}
+  - {at: 30s, power: {node: node1, on: false}, fileFault: {vm: db, after: 0, kind: full, for: 25s}}
+  - {at: 58s, disarm: {}}
   - {at: 60s, power: {node: node1, on: true}}
-  - {at: 120s, commitUpgrade: {}}
+  - {at: 120s, arm: {}}
   - {at: 124s, coordinationLink: {node: node2, up: false}}
   - {at: 128s, coordination: {up: false}, process: {node: node2, action: kill}}
   - {at: 132s, process: {node: node2, action: restart}}

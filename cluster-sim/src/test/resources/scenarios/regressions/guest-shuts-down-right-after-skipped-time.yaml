@@ -10,10 +10,8 @@ driftPpm: 400
 registrations: false
 atomicSwitchOver: false
 secondNetwork: false
-watchdogRenews: true
 replaceServersAfter: 9s
-featureLevel: newest
-settings: {lease.duration: 12s250ms, failover.failback: immediate, failover.startsPerNode: 1, failover.quarantineDuration: 1m, failover.closeHandles: true, placement.balance: automatic, health.emptyOnFault: true}
+settings: {lease.duration: 12s250ms, failover.failback: immediate, failover.startsPerNode: 1, failover.quarantineDuration: 1m, placement.balance: automatic}
 racks:
   - {name: rack2, nodes: [node1, node2, node3]}
 vms:

@@ -1,6 +1,5 @@
 # Leases come and go, so the source can neither send nor resume its guest. The status has to report that.
 name: guest-stays-paused-before-its-migration
-watchdogRenews: false
 seed: 8510183
 nodes:
   - {name: node1}
@@ -16,8 +15,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true, failover.strictFencing: true}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.strictFencing: true}
 vms:
   - {name: vm1, memory: 3GiB, owner: node7}
   - {name: vm2, memory: 1GiB, owner: node4}

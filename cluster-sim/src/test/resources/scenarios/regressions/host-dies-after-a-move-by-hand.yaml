@@ -4,8 +4,7 @@ seed: 272547
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s}
+settings: {lease.pauseBefore: 1s, lease.toleratedInterruption: 10s}
 vms:
   - {name: vm1, owner: node1}
   - {name: vm2, owner: node2}

@@ -3,7 +3,7 @@ name: a host whose processes hang before its first report keeps its running VM
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node1}
 timeline:

@@ -1,7 +1,7 @@
 # The coordinator that powers node2 off is restarted before it can power it on.
 name: host is powered on again
 nodes: {count: 3, fencing: device}
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

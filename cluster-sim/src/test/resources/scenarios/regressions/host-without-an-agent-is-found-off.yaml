@@ -1,7 +1,7 @@
 # The host is fenced by its lease while its VM runs on, and loses power only later.
 name: host without an agent is found off
 nodes: {count: 3, fencing: device}
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

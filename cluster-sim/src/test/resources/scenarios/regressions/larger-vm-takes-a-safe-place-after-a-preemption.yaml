@@ -4,8 +4,7 @@ nodes:
   - {name: node1, memory: 11GiB}
   - {name: node2, memory: 11GiB}
   - {name: node3, witness: true}
-featureLevel: newest
-settings: {placement.preempt: true}
+settings: {lease.duration: 3500ms, placement.preempt: true}
 vms:
   - {name: dc, memory: 2GiB, priority: high, owner: node1}
   - {name: db, memory: 3GiB, owner: node1}

@@ -3,7 +3,7 @@ name: late save outlives its agent
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms: [{name: vm1, owner: node1}]
 timeline:
   - {at: 10s, hangNextCall: {node: node1, for: 20s}, migrate: {vm: vm1, to: node2, type: quick}}

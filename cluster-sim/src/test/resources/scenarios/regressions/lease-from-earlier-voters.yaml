@@ -12,7 +12,7 @@ nodes:
 servers: 5
 driftPpm: 200
 registrations: false
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, memory: 1GiB, owner: node7}
 timeline:

@@ -14,9 +14,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
-featureLevel: 1 # from level 3, the record says where a VM has been
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, memory: 1GiB, readyAfter: 3s, owner: node1}
   - {name: vm2, memory: 3GiB, readyAfter: 2s, owner: node2}

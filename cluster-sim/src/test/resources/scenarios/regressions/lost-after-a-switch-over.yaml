@@ -2,10 +2,9 @@
 name: lost-after-a-switch-over
 nodes: {count: 3}
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, memory: 1GiB, owner: node3}
-watchdogRenews: false
 timeline:
   - {at: 10s, process: {node: node2, action: freeze}}
   - {at: 30s, migrate: {vm: vm1, to: node1}}

@@ -10,9 +10,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: true
-watchdogRenews: true
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true, placement.preempt: true}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, placement.preempt: true}
 vms:
   - {name: vm1, memory: 3GiB, priority: high, readyAfter: 3s, owner: node1}
   - {name: vm2, memory: 3GiB, startAfter: vm1, readyAfter: 3s, owner: node2}

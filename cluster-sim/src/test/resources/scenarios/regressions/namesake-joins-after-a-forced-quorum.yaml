@@ -2,7 +2,7 @@
 name: a host gets its name back from an agent that joined just after quorum was forced
 nodes: [{name: node1, fencing: device}, {name: node2, fencing: device}, {name: node3, fencing: device}]
 servers: 3
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node1}
 timeline:

@@ -3,7 +3,7 @@ name: new-voter-in-the-second-network
 nodes: {count: 5}
 servers: 5
 secondNetwork: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: web, owner: node2}
 timeline:

@@ -13,7 +13,6 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: newest
 settings: {lease.duration: 12s250ms, failover.failback: immediate, failover.startsPerNode: 1, failover.quarantineDuration: 1m, placement.balance: automatic}
 racks:
   - {name: rack0, nodes: [node2, node4]}

@@ -6,8 +6,7 @@ nodes:
   - {name: node2, memory: 8GiB}
   - {name: node3, memory: 8GiB}
 registrations: true
-featureLevel: newest
-settings: {placement.preempt: true}
+settings: {lease.duration: 3500ms, placement.preempt: true}
 vms:
   - {name: test1, memory: 3GiB, priority: low, owner: node1}
   - {name: test2, memory: 3GiB, priority: low, owner: node1}

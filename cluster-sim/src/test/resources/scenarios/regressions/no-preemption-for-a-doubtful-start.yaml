@@ -7,13 +7,12 @@ nodes:
   - {name: node3, witness: true}
 registrations: true
 atomicSwitchOver: true
-featureLevel: 5 # from level 6, a stale registration is removed
-settings: {placement.preempt: true}
+settings: {lease.duration: 3500ms, placement.preempt: true}
 vms:
   - {name: db, memory: 4GiB, priority: high, owner: node2}
   - {name: web, memory: 2GiB, priority: low, owner: node1}
 timeline:
-  - {at: 10s, power: {node: node2, on: false}}
+  - {at: 10s, power: {node: node2, on: false}, fileFault: {vm: db, after: 0, kind: full, for: 10m}}
   - {at: 70s, power: {node: node2, on: true}}
   - {at: 150s, power: {node: node1, on: false}}
 until: 240s

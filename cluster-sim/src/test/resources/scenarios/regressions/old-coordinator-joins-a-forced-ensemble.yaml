@@ -9,9 +9,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: false
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, memory: 1GiB, care: moved, owner: node1, replica: node2, samePath: true}
 faultRates: {loss: 0.17944401842689053, doubling: 0.029678699267662523, delay: 0.15194547324061036, delayBy: 1.859693352s}

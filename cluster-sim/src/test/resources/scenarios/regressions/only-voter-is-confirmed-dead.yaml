@@ -1,7 +1,7 @@
 # Without fencing devices, an operator's confirmation replaces the voter.
 name: only voter is confirmed dead
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

@@ -1,7 +1,7 @@
 # node1 votes alone when it dies. Later it boots without a network, and still remembers that.
 name: only voter is found off
 nodes: [{name: node1, fencing: device}, {name: node2, fencing: device}, {name: witness, witness: true}]
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: a, owner: node1}
   - {name: b, owner: node2}

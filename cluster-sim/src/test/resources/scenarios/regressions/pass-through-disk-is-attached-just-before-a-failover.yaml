@@ -11,7 +11,7 @@ nodes:
   - {name: node7}
 servers: 3
 registrations: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, owner: node7}
 timeline:

@@ -3,7 +3,7 @@ name: pause lands after lowered care and a restart
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms: [{name: vm1, owner: node1}]
 timeline:
   - {at: 9s, disarm: {}}

@@ -2,7 +2,7 @@
 name: paused-and-source-rejoins
 seed: 2
 nodes: {count: 6}
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, memory: 1GiB, owner: node3}
 faultRates: {lag: 0.3, lagBy: 2s}

@@ -8,10 +8,9 @@ nodes:
 servers: 3
 driftPpm: 200
 registrations: false
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, memory: 1GiB, owner: node3}
-watchdogRenews: false
 timeline:
   - {at: 19s, ambush: {when: paused, then: [{at: 0.004s, process: {node: node3, action: kill}}, {at: 0.022s, link: {from: node3, to: node2, up: false}}, {at: 0.011s, storage: {node: node3, up: false}}, {at: 1.103s, process: {node: node3, action: restart}}, {at: 11.241s, process: {node: node3, action: restart}}]}}
   - {at: 20s, migrate: {vm: vm1, to: node2}}

@@ -10,9 +10,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
-featureLevel: newest
-settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s, failover.closeHandles: true, health.emptyOnFault: true}
+settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s}
 vms:
   - {name: vm1, memory: 1GiB, care: moved, plannedFailover: true, owner: node1, state: off, replica: node2, startAction: nothing, samePath: true}
   - {name: vm2, memory: 1GiB, startAfter: vm1, care: moved, owner: node1, state: off, replica: node2, samePath: true}

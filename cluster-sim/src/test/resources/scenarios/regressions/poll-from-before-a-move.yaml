@@ -8,7 +8,7 @@ nodes:
 servers: 3
 driftPpm: 200
 registrations: false
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, memory: 1GiB, owner: node1}
   - {name: vm2, memory: 4GiB, owner: node1}

@@ -3,8 +3,7 @@ name: a VM is preempted for one whose guest still runs on a host that passes for
 nodes: {count: 3, memory: 4GiB}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {placement.preempt: true}
+settings: {lease.duration: 3500ms, placement.preempt: true}
 vms:
   - {name: db, memory: 4GiB, priority: high, owner: node1}
   - {name: lab1, memory: 4GiB, priority: low, owner: node2}

@@ -3,7 +3,7 @@ name: a crashed VM is not restarted beside its promoted replica
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node1}
 timeline:

@@ -1,7 +1,7 @@
 # The request allows downtime for web alone, although its operation also has a step for db.
 name: quick-migration-takes-a-partner-along-live
 nodes: {count: 3}
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: web, owner: node1}
   - {name: db, owner: node1}

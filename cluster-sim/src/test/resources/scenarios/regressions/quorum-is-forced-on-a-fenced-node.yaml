@@ -13,8 +13,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true}
+settings: {lease.duration: 3500ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m}
 vms:
   - {name: vm2, memory: 1GiB, owner: node6}
 faultRates: {lag: 0.12578919585727022, lagBy: 2.769354192s, refusal: 0.13560196334004296}

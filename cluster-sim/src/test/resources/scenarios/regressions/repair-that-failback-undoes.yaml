@@ -4,8 +4,7 @@ nodes:
   - {name: node1, memory: 16GiB}
   - {name: node2, memory: 16GiB}
   - {name: node3, memory: 16GiB}
-featureLevel: newest
-settings: {failover.failback: immediate}
+settings: {lease.duration: 3500ms, failover.failback: immediate}
 vms:
   - {name: vm1, memory: 2GiB, preferredOwners: node1, owner: node1}
   - {name: vm2, memory: 2GiB, owner: node2}

@@ -15,9 +15,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
-featureLevel: newest
-settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s, failover.closeHandles: true, health.emptyOnFault: true}
+settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s}
 vms:
   - {name: vm1, memory: 1GiB, owner: node3}
   - {name: vm2, owner: node4}

@@ -8,9 +8,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
-featureLevel: newest
-settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s, failover.closeHandles: true, health.emptyOnFault: true}
+settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s}
 windowsCluster: {nodes: [node1, node2], witness: false, storageRepair: 149s, roles: [{name: role1, owner: node2, memory: 1GiB, monitored: true}, {name: role2, owner: node2, memory: 1GiB, monitored: true}, {name: role3, owner: node1, memory: 1GiB, monitored: true}]}
 timeline:
   - {at: 1s, updateTimes: {update: 25s, reboot: 16s}}

@@ -10,8 +10,7 @@ driftPpm: 400
 registrations: false
 atomicSwitchOver: false
 secondNetwork: false
-featureLevel: newest
-settings: {lease.duration: 12s250ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m, health.emptyOnFault: true}
+settings: {lease.duration: 12s250ms, failover.quarantineAfter: 0, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, memory: 2GiB, readyAfter: 4s, owner: node1}
   - {name: vm2, memory: 1GiB, priority: low, readyAfter: 4s, owner: node2}

@@ -11,9 +11,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
-featureLevel: newest
-settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s, failover.closeHandles: true, health.emptyOnFault: true}
+settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s}
 vms:
   - {name: vm1, owner: node3}
 faultRates: {loss: 0.035567888595457425, doubling: 0.0752729739047406, delay: 0.19448461313630327, delayBy: 3.500165177s}

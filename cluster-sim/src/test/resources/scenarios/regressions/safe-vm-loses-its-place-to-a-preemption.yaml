@@ -4,8 +4,7 @@ nodes:
   - {name: node1, memory: 8GiB}
   - {name: node2, memory: 8GiB}
   - {name: node3, witness: true}
-featureLevel: newest
-settings: {placement.preempt: true}
+settings: {lease.duration: 3500ms, placement.preempt: true}
 vms:
   - {name: safe, memory: 2GiB, owner: node1}
   - {name: small, memory: 1GiB, owner: node1}

@@ -5,7 +5,7 @@ nodes:
   - {name: node2}
   - {name: node3}
 registrations: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: large, memory: 16GiB, owner: node1}
   - {name: saved, memory: 1GiB, owner: node1}

@@ -3,7 +3,7 @@ name: share answers without the files of a vm
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, owner: node1, share: data}
   - {name: vm2, owner: node2, share: data}

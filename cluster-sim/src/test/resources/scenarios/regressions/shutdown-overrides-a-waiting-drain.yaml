@@ -2,7 +2,7 @@ name: a host shutdown does not wait for the backup that holds up an earlier drai
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms: [{name: sql, owner: node1}]
 timeline:
   - {at: 10s, backup: {vm: sql, for: 1h}}

@@ -1,8 +1,7 @@
 # QEMU cannot save it for another host. The check "work may finish" fails if it is turned off after two minutes.
 name: a QEMU guest that is slow to shut down keeps its power while its host waits
 nodes: {count: 3}
-featureLevel: newest
-settings: {failover.shutdownPolicy: failover}
+settings: {lease.duration: 3500ms, failover.shutdownPolicy: failover}
 vms:
   - {name: sql, owner: node1, share: vms}
 timeline:

@@ -14,9 +14,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
-featureLevel: newest
-settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s, failover.closeHandles: true, placement.preempt: true, health.emptyOnFault: true}
+settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s, placement.preempt: true}
 vms:
   - {name: vm1, memory: 2GiB, readyAfter: 1s, owner: node1}
   - {name: vm2, priority: high, readyAfter: 3s, owner: node2}

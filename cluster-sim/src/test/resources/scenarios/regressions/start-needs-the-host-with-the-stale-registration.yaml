@@ -2,7 +2,7 @@ name: an administrator starts a VM whose only host has a stale registration with
 nodes: [{name: node1}, {name: node2}, {name: files, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node2, share: vms}
   - {name: web, owner: node2, share: vms, care: moved}

@@ -6,7 +6,7 @@ nodes:
   - {name: node2, memory: 12GiB}
   - {name: node3, witness: true}
 servers: 3
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: dc, memory: 4GiB, priority: high, owner: node2}
   - {name: mail, memory: 2GiB, owner: node2}

@@ -8,11 +8,9 @@ nodes:
 servers: 3
 driftPpm: 200
 registrations: false
-featureLevel: newest
 settings: {lease.duration: 30s, failover.suspectAfter: 25s}
 vms:
   - {name: vm1, memory: 1GiB, owner: node3}
-watchdogRenews: false
 timeline:
   # If node3 is the coordinator, the start waits for an election. The freeze must last over 10 s longer than that.
   - {at: 19s, freezeBeforeCall: {node: node3, for: 21s}}

@@ -2,7 +2,7 @@ name: a running test copy does not become a VM that was moved to a silent host
 nodes: [{name: node1}, {name: node2}, {name: node3}, {name: node4}]
 servers: 3
 registrations: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: vm1, memory: 1GiB, owner: node1}
 timeline:

@@ -14,9 +14,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
-featureLevel: newest
-settings: {failover.startsPerNode: 1, failover.quarantineDuration: 1m, failover.closeHandles: true}
+settings: {lease.duration: 3500ms, failover.startsPerNode: 1, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, liveMigratable: false, care: moved, owner: node2}
   - {name: vm2, memory: 1GiB, owner: node7}

@@ -3,7 +3,7 @@ name: transfer-after-its-attempt
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: web, memory: 4GiB, owner: node1}
 timeline:

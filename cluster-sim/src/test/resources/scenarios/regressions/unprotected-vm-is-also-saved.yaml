@@ -11,8 +11,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-featureLevel: newest
-settings: {lease.duration: 12s250ms, failover.startsPerNode: 1, failover.quarantineDuration: 1m, health.emptyOnFault: true}
+settings: {lease.duration: 12s250ms, failover.startsPerNode: 1, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, owner: node1}
   - {name: vm2, care: watched, owner: node2}

@@ -10,9 +10,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
-featureLevel: newest
-settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s, failover.closeHandles: true, health.emptyOnFault: true}
+settings: {lease.duration: 17s250ms, lease.pauseBefore: 6s}
 vms:
   - {name: vm1, memory: 1GiB, owner: node2, localDisk: 2GiB}
   - {name: vm2, memory: 3GiB, owner: node2, localDisk: 2GiB}

@@ -3,7 +3,7 @@ name: a rolling update moves no VM while the file server is down
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: web, owner: node1}
   - {name: sql, owner: node2}

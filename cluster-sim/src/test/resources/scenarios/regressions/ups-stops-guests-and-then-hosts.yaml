@@ -2,7 +2,7 @@ name: guests that UPS software stops before their hosts run again, and those tha
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: web, owner: node1}
   - {name: sql, owner: node2}

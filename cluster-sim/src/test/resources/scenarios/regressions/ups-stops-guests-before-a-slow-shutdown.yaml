@@ -2,7 +2,7 @@ name: the five minutes after a guest went down do not run out while its host is 
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms: [{name: web, owner: node1}, {name: sql, owner: node1}, {name: busy, owner: node1}]
 timeline:
   - {at: 10s, guestShutdown: {vm: web}, byHand: {vm: sql, action: save}, backup: {vm: busy, for: 1h}}

@@ -2,7 +2,7 @@ name: guests that were shut down just before their hosts start elsewhere, but no
 nodes: {count: 7}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms: [{name: web, owner: node1}, {name: sql, owner: node6}, {name: retired, owner: node7}]
 timeline:
   - {at: 10s, guestShutdown: [{vm: web}, {vm: sql}, {vm: retired}]}

@@ -14,9 +14,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
-featureLevel: newest
-settings: {lease.duration: 12s250ms, failover.closeHandles: true, placement.link: 1GiB, health.emptyOnFault: true}
+settings: {lease.duration: 12s250ms, placement.link: 1GiB}
 vms:
   - {name: vm1, memory: 1GiB, readyAfter: 3s, owner: node1}
   - {name: vm2, readyAfter: 4s, owner: node2}

@@ -2,7 +2,7 @@ name: a VM that becomes highly available while its host shuts down is not left t
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node1, memory: 1GiB}
   - {name: large, owner: node1, memory: 32GiB}

@@ -3,7 +3,7 @@ name: a VM that is added is not given to the host of its running copy
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node3}
 timeline:

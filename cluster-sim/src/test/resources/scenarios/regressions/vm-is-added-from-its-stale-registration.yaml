@@ -2,7 +2,7 @@ name: a VM that is added from a stale registration starts from its current confi
 nodes: [{name: node1}, {name: node2}, {name: files, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
+settings: {lease.duration: 3500ms}
 vms:
   - {name: db, owner: node2}
 timeline:

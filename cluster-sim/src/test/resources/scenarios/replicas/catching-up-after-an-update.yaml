@@ -1,7 +1,6 @@
 name: replication that stops during the last host's reboot is resumed after a rolling update
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
   - {name: broken, owner: node1, replica: node2, care: moved, plannedFailover: true}

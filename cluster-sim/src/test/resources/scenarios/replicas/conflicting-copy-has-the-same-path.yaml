@@ -1,7 +1,6 @@
 name: an old copy with its replica's path is not taken for the VM
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, samePath: true}
 timeline:

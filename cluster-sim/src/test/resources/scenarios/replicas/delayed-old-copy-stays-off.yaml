@@ -1,7 +1,6 @@
 name: with default settings, the old copy does not start when its host returns
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, startAction: start}
 timeline:

@@ -1,7 +1,6 @@
 name: a replicated VM that is current starts as soon as its host has joined
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
 timeline:

@@ -1,7 +1,6 @@
 name: Hyper-V starts a replicated VM after its delay if its host stays cut off
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
 timeline:

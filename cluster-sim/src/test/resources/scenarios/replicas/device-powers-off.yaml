@@ -1,7 +1,6 @@
 name: a fencing device proves that the host is off
 nodes: {count: 2, fencing: device}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, prepareReplica: true, owner: node1, replica: node2, care: moved}
 timeline:

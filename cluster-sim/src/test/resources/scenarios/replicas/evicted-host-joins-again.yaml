@@ -1,7 +1,6 @@
 name: an old copy is left alone when its evicted host joins again
 nodes: {count: 6}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node6, replica: node2, care: moved, samePath: true}
 timeline:

@@ -1,7 +1,6 @@
 name: two hosts without a witness fail over after the quorum is forced
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 servers: 2
 vms:
   - {name: db, startAction: nothing, owner: node1, replica: node2, care: moved}

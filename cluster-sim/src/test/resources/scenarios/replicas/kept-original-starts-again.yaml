@@ -2,7 +2,6 @@
 name: an original that is kept starts, and gets its start action back
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, startAction: start}
 timeline:

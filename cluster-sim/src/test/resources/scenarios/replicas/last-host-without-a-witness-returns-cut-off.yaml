@@ -2,7 +2,6 @@ name: the last of two hosts reboots twice while cut off, and starts no old copy
 nodes: {count: 2}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 servers: 2
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, startAction: nothing}

@@ -9,9 +9,7 @@ driftPpm: 400
 registrations: true
 atomicSwitchOver: true
 secondNetwork: false
-watchdogRenews: true
-featureLevel: newest
-settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m, failover.closeHandles: true}
+settings: {failover.quarantineAfter: 0, failover.quarantineDuration: 1m}
 vms:
   - {name: vm1, memory: 1GiB, care: moved, owner: node1, replica: node2, samePath: true}
 timeline:

@@ -1,7 +1,6 @@
 name: a host that rejoins between the decision and its write keeps its VM
 nodes: {count: 3}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, prepareReplica: true, owner: node1, replica: node2, care: moved}
 timeline:

@@ -1,7 +1,6 @@
 name: the original stays off while a replica that a person has failed over to conflicts with it
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, startAction: start}
 timeline:

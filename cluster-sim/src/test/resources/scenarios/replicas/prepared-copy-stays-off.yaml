@@ -1,7 +1,6 @@
 name: the old host returns just after the write, and starts nothing
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, prepareReplica: true, owner: node1, replica: node2, care: moved}
 timeline:

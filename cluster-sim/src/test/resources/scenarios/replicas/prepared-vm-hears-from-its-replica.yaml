@@ -2,7 +2,6 @@ name: a prepared VM continues on the last host to shut down once its replica's h
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, prepareReplica: true}
 timeline:

@@ -2,7 +2,6 @@ name: an administrator starts a prepared VM whose replica's host stays off
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, prepareReplica: true}
 timeline:

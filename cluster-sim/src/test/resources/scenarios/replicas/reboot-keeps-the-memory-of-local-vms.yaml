@@ -2,7 +2,6 @@ name: a reboot waits for no VM that cannot leave, costs no guest its memory, and
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
   - {name: web, owner: node1, replica: node2, care: moved, prepareReplica: true}

@@ -2,7 +2,6 @@ name: a reboot migrates one migration-only VM, and leaves one to Hyper-V that no
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: web, owner: node1, care: moved, failback: none}
   - {name: files, owner: node1, care: moved, possibleOwners: node1}

@@ -2,7 +2,6 @@ name: local VMs continue after a reboot in a disarmed cluster, prepared or not
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
   - {name: web, owner: node1, replica: node2, care: moved, prepareReplica: true}

@@ -1,7 +1,6 @@
 name: replication is reversed after a failover
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, prepareReplica: true, owner: node1, replica: node2, care: moved}
 timeline:

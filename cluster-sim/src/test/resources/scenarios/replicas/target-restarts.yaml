@@ -1,7 +1,6 @@
 name: the agent of the target dies during the failover, and its host reboots later
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, prepareReplica: true, owner: node1, replica: node2, care: moved}
 timeline:

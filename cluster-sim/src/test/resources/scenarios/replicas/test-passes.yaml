@@ -1,7 +1,6 @@
 name: a test leaves the VM alone
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, prepareReplica: true, owner: node1, replica: node2, care: moved}
 timeline:

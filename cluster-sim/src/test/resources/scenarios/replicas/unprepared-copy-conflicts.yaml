@@ -1,7 +1,6 @@
 name: the replica is not started while the old copy runs
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
 timeline:

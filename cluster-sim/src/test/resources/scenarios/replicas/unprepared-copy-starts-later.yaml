@@ -1,7 +1,6 @@
 name: the VM stays on its replica when Hyper-V starts the old copy
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
 timeline:

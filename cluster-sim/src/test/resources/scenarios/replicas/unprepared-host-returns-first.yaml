@@ -1,7 +1,6 @@
 name: a host that has returned keeps its VM
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved}
 timeline:

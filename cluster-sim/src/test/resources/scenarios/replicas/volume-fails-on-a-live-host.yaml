@@ -1,7 +1,6 @@
 name: a VM that cannot start fails over while its host runs on, and its old copy stays off through a reboot
 nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
 registrations: true
-featureLevel: newest
 faults:
   - {vm: db, startFails: 1000, onlyOn: [node1]}
 vms:

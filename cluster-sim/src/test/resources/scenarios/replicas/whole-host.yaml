@@ -1,7 +1,6 @@
 name: one command recovers a host in start order
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: app, startAfter: [db], owner: node1, replica: node2, care: moved}
   - {name: db, startAfter: [dc], owner: node1, replica: node2, care: moved}

@@ -8,7 +8,6 @@ servers: 2
 driftPpm: 400
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 settings: {lease.duration: 12s250ms}
 vms:
   - {name: vm1, memory: 1GiB, care: moved, owner: node1, replica: node2, startAction: start}

@@ -2,7 +2,6 @@ name: a host's shutdown waits for a backup of four minutes
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: sql, owner: node1, share: vms}
 timeline:

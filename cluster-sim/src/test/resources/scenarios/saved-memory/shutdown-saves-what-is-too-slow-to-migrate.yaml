@@ -2,7 +2,6 @@ name: a host's shutdown saves the VMs that are still migrating or queued when it
 nodes: {count: 3, memory: 512GiB}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: sql, owner: node1, share: vms, memory: 128GiB}
   - {name: erp, owner: node1, share: vms, memory: 64GiB}

@@ -2,7 +2,6 @@ name: a guest that is slow to shut down is saved before its host goes, and resta
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 settings: {failover.shutdownPolicy: failover}
 vms:
   - {name: sql, owner: node1, share: vms}

@@ -2,7 +2,6 @@ name: a guest that is slow to shut down is saved when the cluster stops, and end
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: sql, owner: node1, share: vms}
 timeline:

@@ -2,8 +2,6 @@ name: saved memory outlasts the agent that saved it
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s}
 vms:
   - {name: shop, owner: node2, share: vms}
 timeline:

@@ -2,7 +2,6 @@ name: a VM does not wait long for saved memory on a dead host
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: shop, owner: node2, share: vms}
 timeline:

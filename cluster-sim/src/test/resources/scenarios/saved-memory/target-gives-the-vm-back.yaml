@@ -2,7 +2,6 @@ name: a VM that its target gives back is restored on its source
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: shop, owner: node2, share: vms}
 timeline:

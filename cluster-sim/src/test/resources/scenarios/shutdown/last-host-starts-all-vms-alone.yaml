@@ -2,8 +2,6 @@ name: last host starts all vms alone
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s}
 vms:
   - {name: db, memory: 2GiB, owner: node1, state: running}
   - {name: web, memory: 2GiB, owner: node2, state: running}

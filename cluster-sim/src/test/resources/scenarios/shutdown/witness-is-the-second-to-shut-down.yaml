@@ -2,8 +2,6 @@ name: witness is the second to shut down
 nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
-settings: {lease.blip: 10s}
 vms:
   - {name: db, memory: 2GiB, owner: node1, state: running}
   - {name: web, memory: 2GiB, owner: node2, state: running}

@@ -1,7 +1,6 @@
 name: a drain that waits for a backup until after the end time restarts no VM
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
   - {name: web, owner: node1, replica: node2, care: moved, plannedFailover: true}

@@ -1,7 +1,6 @@
 name: VMs do not restart to fail back after the end time
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
   - {name: web, owner: node1, replica: node2, care: moved, plannedFailover: true}

@@ -2,7 +2,6 @@ name: a forced drain restarts no VM while another finds no host
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, share: vms, possibleOwners: [node1]}
   - {name: pinned, owner: node1, share: vms, liveMigratable: false}

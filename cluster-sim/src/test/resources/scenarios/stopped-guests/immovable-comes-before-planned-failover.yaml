@@ -1,7 +1,6 @@
 name: an update that is told to save VMs makes no planned failover
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
   - {name: web, owner: node1, replica: node2, care: moved, plannedFailover: true}

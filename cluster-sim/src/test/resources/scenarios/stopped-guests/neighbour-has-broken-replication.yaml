@@ -1,7 +1,6 @@
 name: no VM restarts for an update while its neighbour's replication is broken
 nodes: {count: 2}
 registrations: true
-featureLevel: newest
 vms:
   - {name: db, owner: node1, replica: node2, care: moved, plannedFailover: true}
   - {name: web, owner: node1, replica: node2, care: moved, plannedFailover: true}

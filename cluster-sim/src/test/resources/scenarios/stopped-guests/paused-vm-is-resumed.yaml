@@ -2,7 +2,6 @@ name: a VM that is resumed as a drain begins is migrated, not saved
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: lab, owner: node1, share: vms}
 timeline:

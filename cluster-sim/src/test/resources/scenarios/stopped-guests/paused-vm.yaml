@@ -2,7 +2,6 @@ name: VMs that a person has paused just before an update hold nothing up, and st
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: lab, owner: node1, share: vms}
   - {name: pinned, owner: node1, share: vms, liveMigratable: false}

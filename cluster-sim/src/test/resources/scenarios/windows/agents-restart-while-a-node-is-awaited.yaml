@@ -2,7 +2,6 @@ name: every agent, and so the coordinator, restarts while the updated node is no
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

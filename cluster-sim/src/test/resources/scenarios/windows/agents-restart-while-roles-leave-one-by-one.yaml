@@ -2,7 +2,6 @@ name: every agent, and so the coordinator, restarts while roles leave one by one
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: app, owner: node1, possibleOwners: [node1, node2]}

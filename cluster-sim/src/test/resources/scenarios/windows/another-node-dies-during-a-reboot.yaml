@@ -2,7 +2,6 @@ name: no turn begins after another node has died during a reboot
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

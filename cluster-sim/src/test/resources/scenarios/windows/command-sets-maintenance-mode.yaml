@@ -2,7 +2,6 @@ name: before 2022, a host is rebooted once its update command has put its disks 
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   storage: s2d-2019
   storageRepair: 1m

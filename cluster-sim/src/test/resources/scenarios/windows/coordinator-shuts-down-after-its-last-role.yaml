@@ -3,7 +3,6 @@ seed: 7910035
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: mail, owner: node1, monitored: true}

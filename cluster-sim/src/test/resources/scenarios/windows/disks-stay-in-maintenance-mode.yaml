@@ -2,7 +2,6 @@ name: disks that a person has left in maintenance mode are a problem
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   storage: s2d-2019
   roles:

@@ -2,7 +2,6 @@ name: from 2022 on, a host is rebooted although its own drain has degraded the v
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   storage: s2d-2022
   storageRepair: 2m

@@ -2,7 +2,6 @@ name: an evacuation without a pause keeps to possible owners, and one role that 
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: app, owner: node1}

@@ -2,7 +2,6 @@ name: a failing host that has only roles is evacuated, and resumed when it is we
 nodes: {count: 2}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 servers: 2
 windowsCluster:
   roles: [{name: sql, owner: node1}, {name: web, owner: node1}]

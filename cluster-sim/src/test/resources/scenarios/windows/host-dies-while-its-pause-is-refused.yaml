@@ -2,7 +2,6 @@ name: Windows fails the roles over when a host dies in its turn, and the update 
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -2,7 +2,6 @@ name: a host outside the Windows cluster is updated while a node of that cluster
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms: [{name: app, owner: node1}]
 windowsCluster:
   nodes: [node2, node3]

@@ -2,7 +2,6 @@ name: a failing host's pause is repeated until Windows accepts it
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles: [{name: sql, owner: node1, monitored: true}]
 timeline:

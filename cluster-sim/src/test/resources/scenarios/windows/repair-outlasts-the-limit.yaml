@@ -2,7 +2,6 @@ name: a repair that outlasts the limit stops the update, and fails no host
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -2,7 +2,6 @@ name: a repair after a planned drain becomes a problem when it has not advanced 
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   storage: s2d-2022
   roles:

@@ -2,7 +2,6 @@ name: a drain and a resume in Drover leave a pause that a person made in Windows
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

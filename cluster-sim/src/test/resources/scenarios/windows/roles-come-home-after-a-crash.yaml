@@ -2,7 +2,6 @@ name: a later failback brings home the roles that failed over, except one that a
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true, possibleOwners: [node1, node2]}

@@ -2,7 +2,6 @@ name: Windows fails the roles of a dead node over, with the vote of its witness
 nodes: {count: 2}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -2,7 +2,6 @@ name: the roles of a quarantined node leave live
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles: [{name: sql, owner: node1, monitored: true}, {name: web, owner: node1}, {name: mail, owner: node1}]
 timeline:

@@ -2,7 +2,6 @@ name: a drain moves roles and Drover's own VMs, and the pause in Windows outlast
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms: [{name: own, owner: node1}]
 windowsCluster:
   roles:

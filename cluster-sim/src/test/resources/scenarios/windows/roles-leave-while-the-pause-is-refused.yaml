@@ -2,7 +2,6 @@ name: a failing host's roles are live migrated one by one while Windows refuses 
 nodes: {count: 2}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 servers: 2
 windowsCluster:
   storage: s2d-2022

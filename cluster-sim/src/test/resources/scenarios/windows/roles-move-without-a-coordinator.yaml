@@ -2,7 +2,6 @@ name: a role that left its host while there was no coordinator is not said to ha
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -2,7 +2,6 @@ name: a second resume brings back the roles that the first left away
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles: [{name: sql, owner: node1, monitored: true}, {name: web, owner: node1}, {name: mail, owner: node2}]
 timeline:

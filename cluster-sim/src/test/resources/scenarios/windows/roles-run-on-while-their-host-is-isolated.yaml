@@ -2,7 +2,6 @@ name: the roles of an isolated host that nobody hears are not said to have resta
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node3, monitored: true}

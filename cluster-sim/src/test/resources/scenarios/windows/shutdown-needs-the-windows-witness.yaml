@@ -3,7 +3,6 @@ nodes: {count: 2}
 servers: 2
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   witness: true
   roles:

@@ -2,7 +2,6 @@ name: a reading that began before the update command does not permit the reboot
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   storage: s2d-2019
   roles:

@@ -2,7 +2,6 @@ name: the status is not Healthy with a failed role, a volume without access, or 
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -2,7 +2,6 @@ name: the target dies while roles leave one by one, and the rest go to another h
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: app, owner: node1}

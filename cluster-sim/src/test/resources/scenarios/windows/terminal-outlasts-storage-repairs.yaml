@@ -2,7 +2,6 @@ name: an update in a terminal waits out the storage repair after each reboot
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   storageRepair: 2m
   roles:

@@ -2,7 +2,6 @@ name: without its witness, a Windows cluster of two ends with the node that has 
 nodes: {count: 2}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

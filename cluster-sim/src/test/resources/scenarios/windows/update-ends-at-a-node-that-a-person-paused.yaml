@@ -2,7 +2,6 @@ name: a node that a person has paused in Windows ends an update at the limit, an
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

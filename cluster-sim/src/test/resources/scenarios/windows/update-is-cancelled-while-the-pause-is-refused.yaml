@@ -2,7 +2,6 @@ name: a pause is not repeated after its update was cancelled
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

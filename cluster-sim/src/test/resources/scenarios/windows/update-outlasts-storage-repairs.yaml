@@ -2,7 +2,6 @@ name: an update waits out the storage repair after each reboot, with roles besid
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 vms:
   - {name: vm1, owner: node1}
   - {name: vm2, owner: node2}

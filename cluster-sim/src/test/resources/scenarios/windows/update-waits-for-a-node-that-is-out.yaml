@@ -2,7 +2,6 @@ name: an update waits while the cluster service of another node is stopped
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
-featureLevel: newest
 windowsCluster:
   roles:
     - {name: sql, owner: node1, monitored: true}

@@ -20,7 +20,6 @@ class FailoverMessageTest {
     void oneMessageSaysWhichVmsRestartedWhereAndWhichAreDown(String lost, String second, String third) {
         Onlooker onlooker = play("""
                 name: a host dies
-                featureLevel: 7
                 nodes: {count: 3, memory: 64GiB, cpus: 16, fencing: none}
                 vms:
                   - {name: db, memory: 4GiB, owner: %1$s, state: running, possibleOwners: [%1$s, %2$s]}

@@ -74,8 +74,6 @@ public interface ClusterAccess {
     /** Answers a question from the coordinator's view, off its loop. */
     <T> CompletionStage<T> withView(Function<ClusterView, T> question);
 
-    CompletionStage<Integer> featureLevel();
-
     /** Returns all retained operations, newest first. */
     CompletionStage<List<OperationRecord>> operations();
 

@@ -10,7 +10,6 @@ import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
-import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.CancelMaintenanceResponse;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetBackupResponse;
@@ -238,7 +237,7 @@ public final class ClusterServiceServer implements BindableService {
     private void status(GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
         Paging paging = new Paging(request.getPageSize(), request.getPageToken());
         StreamObserver<GetStatusResponse> orLastKnown = Observers.of(
-                status -> out.onNext(FaultMessages.completed(status)),
+                out::onNext,
                 failure -> {
                     Status.Code code = Status.fromThrowable(failure).getCode();
                     if (code == Status.Code.INVALID_ARGUMENT || code == Status.Code.RESOURCE_EXHAUSTED) {

@@ -42,11 +42,9 @@ public final class ConfigResponses {
                         .setMaintenanceLead(
                                 MaintenanceCodec.toProto(view.settings().maintenanceLead())));
         new MaintenanceState(view).nextWindow().ifPresent(span -> answer.setNextWindow(Times.toProto(span.from())));
-        if (view.settings().keepsUpdateHistory()) {
-            for (NodeId host : new MaintenanceState(view).hosts()) {
-                answer.addHostUpdates(UpdateHistoryCodec.toProto(
-                        host, view.settings().updateHistory().of(host)));
-            }
+        for (NodeId host : new MaintenanceState(view).hosts()) {
+            answer.addHostUpdates(UpdateHistoryCodec.toProto(
+                    host, view.settings().updateHistory().of(host)));
         }
         for (AffinityRule rule : view.settings().rules()) {
             RuleStatus.Builder status = RuleStatus.newBuilder().setRule(PolicyCodec.toProto(rule));

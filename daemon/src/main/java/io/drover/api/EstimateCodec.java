@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.status.FailoverEstimate;
 import io.drover.platform.messages.RemedyMessages;
 import io.drover.platform.messages.RemedyText;
 import io.drover.platform.messages.Times;
+import java.time.Duration;
 
 /** Converts failover estimates and their advice to messages. */
 final class EstimateCodec {
@@ -16,7 +17,7 @@ final class EstimateCodec {
                 .setKnown(Times.toProto(estimate.known()))
                 .setFencing(Times.toProto(estimate.fencing()))
                 .setHandles(Times.toProto(estimate.handles()))
-                .setCopy(Times.toProto(estimate.copy()))
+                .setCopy(Times.toProto(Duration.ZERO))
                 .setQueue(Times.toProto(estimate.queue()))
                 .setStart(Times.toProto(estimate.start()));
         estimate.total().ifPresent(time -> message.setTotal(Times.toProto(time)));

@@ -83,7 +83,7 @@ public final class EventFeed {
         Instant horizon = request.hasSince() ? Times.fromProto(request.getSince()) : Instant.MIN;
         NewestEvents found = new NewestEvents(limit);
         List<String> segments = List.of();
-        // Agents up to 0.4.0 do not ask for copies, and would list them as duplicates.
+
         if (request.getIncludeCopies()) {
             Instant lacking = archive.lacksOwnFrom(horizon);
             segments = archive.search(request, found);
@@ -97,7 +97,6 @@ public final class EventFeed {
 
     private CompletionStage<ListEventsResponse> gather(
             ListEventsRequest request, int limit, Map<NodeId, Channel> peers) {
-        EventFilter filter = new EventFilter(request);
         ListEventsRequest whole = request.toBuilder()
                 .clearPageSize()
                 .clearPageToken()
@@ -116,9 +115,7 @@ public final class EventFeed {
                                         ClusterServiceGrpc.getListEventsMethod(),
                                         question,
                                         PEER_CALL)
-                                // An older agent ignores the filters.
                                 .thenAccept(theirs -> theirs.getEventsList().stream()
-                                        .filter(filter)
                                         .map(EventCodec::typed)
                                         .forEach(newest::add)))
                 .thenApply(silent -> ListEventsResponse.newBuilder()

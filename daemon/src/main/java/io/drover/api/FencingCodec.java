@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Converts the orders and reports about silent and fenced hosts to and from messages. */
 final class FencingCodec {
@@ -98,28 +97,21 @@ final class FencingCodec {
                         new ProbeTrial(new NodeId(trial.getNode()), NodeCodec.fromProto(trial.getEndpointsList())));
     }
 
-    /** Adds an order in the form that its recipient understands. */
     static void add(ClosingOrder order, ReportResponse.Builder message) {
-        if (order.computers().isEmpty()) {
-            message.addOrphans(order.vm().value());
-        } else {
-            message.addClosingsBuilder()
-                    .setVm(order.vm().value())
-                    .addAllOff(order.off())
-                    .addAllUnreachable(order.unreachable())
-                    .addAllRunning(order.running());
-        }
+        message.addClosingsBuilder()
+                .setVm(order.vm().value())
+                .addAllOff(order.off())
+                .addAllUnreachable(order.unreachable())
+                .addAllRunning(order.running());
     }
 
     static List<ClosingOrder> closings(ReportResponse message) {
-        return Stream.concat(
-                        message.getOrphansList().stream().map(vm -> ClosingOrder.ofLastHost(new VmId(vm))),
-                        message.getClosingsList().stream()
-                                .map(order -> new ClosingOrder(
-                                        new VmId(order.getVm()),
-                                        Set.copyOf(order.getOffList()),
-                                        Set.copyOf(order.getUnreachableList()),
-                                        Set.copyOf(order.getRunningList()))))
+        return message.getClosingsList().stream()
+                .map(order -> new ClosingOrder(
+                        new VmId(order.getVm()),
+                        Set.copyOf(order.getOffList()),
+                        Set.copyOf(order.getUnreachableList()),
+                        Set.copyOf(order.getRunningList())))
                 .toList();
     }
 }

@@ -16,7 +16,6 @@ import io.drover.model.node.ProbeStatus;
 import io.drover.model.node.RenewalSeen;
 import io.drover.model.node.VoterSet;
 import io.drover.model.operation.MoveProgress;
-import io.drover.model.problem.LegacyMessages;
 import io.drover.model.report.AbilityReport;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.GuestWait;
@@ -27,7 +26,6 @@ import io.drover.model.report.NodeReport;
 import io.drover.model.report.PartialReport;
 import io.drover.model.report.PollReport;
 import io.drover.model.report.ResourceReport;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Printable;
 import io.drover.model.vm.Vitals;
 import io.drover.model.windows.ReadingOrder;
@@ -168,8 +166,8 @@ public final class ReportCodec {
                 .setHighestEpoch(report.lease().highestEpoch())
                 .setRemembersOtherRecords(report.lease().remembersOtherRecords())
                 .setLaterEra(report.lease().laterEra())
-                .setQueuesStarts(report.abilities().queuesStarts())
-                .setReadsStepPages(report.abilities().featureLevel() >= FeatureLevel.STEP_PAGES)
+                // A coordinator of release 0.7 reads this.
+                .setQueuesStarts(true)
                 .setFeatureLevel(report.abilities().featureLevel())
                 .setKeepsSavedGuests(report.abilities().keepsSavedGuests())
                 .setTransport(report.abilities().transport())
@@ -237,7 +235,7 @@ public final class ReportCodec {
                 .setMessage(guest.message())
                 .setListed(guest.isListed())
                 .setExpected(guest.isExpected())
-                .setWaitsFor(isForDependencies ? LegacyMessages.DEPENDENCIES : guest.waitsFor())
+                .setWaitsFor(guest.waitsFor())
                 .setWaitsForDependencies(isForDependencies)
                 .setShuttingDown(guest.awaited().kind() == GuestWait.Kind.SHUTDOWN)
                 .setLockedOut(guest.awaited().kind() == GuestWait.Kind.LOCKED_OUT)
@@ -334,21 +332,14 @@ public final class ReportCodec {
                 message.getUnconfirmedGuestsList().stream().map(VmId::new).toList());
     }
 
-    /** Agents up to 0.3.0 do not say which kind of hypervisor they have, so it is guessed for them. */
     private static AbilityReport abilities(ReportRequest message) {
-        HostAbilities host = TraitsCodec.fromProto(message.getAbilities());
         return new AbilityReport(
-                host,
-                Math.max(FeatureLevel.FIRST, message.getFeatureLevel()),
-                message.getQueuesStarts(),
+                TraitsCodec.fromProto(message.getAbilities()),
+                message.getFeatureLevel(),
                 message.getKeepsSavedGuests(),
                 message.getTransport(),
-                message.hasRunsQemu()
-                        ? message.getRunsQemu()
-                        : message.getTransport().startsWith("qemu/"),
-                message.hasRegistersVms()
-                        ? message.getRegistersVms()
-                        : !host.computer().isEmpty() && !message.getKeepsSavedGuests(),
+                message.getRunsQemu(),
+                message.getRegistersVms(),
                 message.getUpdatesHost());
     }
 
@@ -356,9 +347,7 @@ public final class ReportCodec {
         Optional<MoveProgress> move = message.hasMove()
                 ? Optional.of(VmCodec.fromProto(message.getMove()).extended(message.getMoveExtended()))
                 : Optional.empty();
-        boolean isForDependencies = message.hasWaitsForDependencies()
-                ? message.getWaitsForDependencies()
-                : LegacyMessages.isDependencies(message.getWaitsFor());
+
         GuestWait forStart = message.getLockedOut()
                 ? new GuestWait(GuestWait.Kind.LOCKED_OUT, message.getWaitsFor())
                 : GuestWait.onHost(message.getWaitsFor());
@@ -369,9 +358,9 @@ public final class ReportCodec {
                 message.getMemory(),
                 message.getMessage(),
                 move,
-                !message.hasListed() || message.getListed(),
-                !message.hasExpected() || message.getExpected(),
-                isForDependencies ? GuestWait.DEPENDENCIES : other,
+                message.getListed(),
+                message.getExpected(),
+                message.getWaitsForDependencies() ? GuestWait.DEPENDENCIES : other,
                 message.getWarmingUp(),
                 Enums.VITALS.find(message.getVitals()).orElse(Vitals.UNKNOWN),
                 message.getHypervisorId(),
@@ -379,8 +368,7 @@ public final class ReportCodec {
     }
 
     private static ProbeStatus fromProto(io.drover.proto.v1.ProbeStatus message, ReportRequest report) {
-        boolean isChecked =
-                report.getProbesCheckedOrDefault(message.getName(), LegacyMessages.isChecked(message.getEvidence()));
+        boolean isChecked = report.getProbesCheckedOrDefault(message.getName(), false);
         ProbeStatus.Finding unlessLasting = isChecked ? ProbeStatus.Finding.TRANSIENT : ProbeStatus.Finding.UNCHECKED;
         return new ProbeStatus(
                 message.getName(),

@@ -5,6 +5,7 @@ import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.ReceivedReports;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;
 import io.drover.proto.v1.ReportServiceGrpc;
@@ -62,6 +63,15 @@ public final class ReportServer extends ReportServiceGrpc.ReportServiceImplBase 
 
         @Override
         public void onNext(ReportRequest request) {
+            if (request.getFeatureLevel() < FeatureLevel.NEWEST) {
+                // The first release knows no levels, and so joins any cluster.
+                fail(RequestError.of(
+                        ErrorKind.REFUSED,
+                        "the report is not accepted",
+                        "this agent is too old for cluster functional level " + FeatureLevel.NEWEST,
+                        "install the version that the other nodes run"));
+                return;
+            }
             NodeReport report;
             try {
                 report = received.complete(ReportCodec.partialFromProto(request))

@@ -472,7 +472,7 @@ public final class RequestCodec {
         return text;
     }
 
-    /** Events, and coordinators before version 0.3, know the cluster's own acts by its name. No caller may have it. */
+    /** Events know the cluster's own acts by its name. No caller may have it. */
     private static String actor(String name) {
         if (name.isEmpty()) {
             return "unknown";

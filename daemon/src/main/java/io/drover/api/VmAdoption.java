@@ -22,15 +22,12 @@ final class VmAdoption {
         if (!asked.needsDiscovery()) {
             return submit(Adoption.asAsked(asked));
         }
-        return discovery
-                .lookFor(asked.name())
-                .thenCompose(found -> cluster.featureLevel().thenCompose(level -> {
-                    Adoption.Outcome outcome = Adoption.of(asked, found, level);
-                    return outcome instanceof Adoption.AdoptRole role
-                            ? new RoleAdoptionRunner(cluster, discovery, role, found)
-                                    .run(request.getContext(), this::submit)
-                            : submit(outcome);
-                }));
+        return discovery.lookFor(asked.name()).thenCompose(found -> {
+            Adoption.Outcome outcome = Adoption.of(asked, found);
+            return outcome instanceof Adoption.AdoptRole role
+                    ? new RoleAdoptionRunner(cluster, discovery, role, found).run(request.getContext(), this::submit)
+                    : submit(outcome);
+        });
     }
 
     private CompletionStage<AddVmResponse> submit(Adoption.Outcome outcome) {

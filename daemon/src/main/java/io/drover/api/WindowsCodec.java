@@ -120,11 +120,10 @@ final class WindowsCodec {
         return new WindowsCluster.Node(part.getName(), WindowsState.parse(part.getState(), WindowsNodeState.UNKNOWN));
     }
 
-    /** Agents up to release 0.6.0 do not name the group, which usually has the name of its VM. */
     private static WindowsCluster.Role role(WindowsClusterPart part) {
         return new WindowsCluster.Role(
                 part.getName(),
-                part.getGroup().isEmpty() ? part.getName() : part.getGroup(),
+                part.getGroup(),
                 part.getOwner(),
                 WindowsState.parse(part.getState(), RoleState.UNKNOWN));
     }

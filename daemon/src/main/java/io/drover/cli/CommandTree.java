@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,18 +47,20 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Loads commands on demand, because reading all their annotations takes longer than most of them run. */
 final class CommandTree {
-    /** The aliases of the commands' annotations, which are read only once a command is chosen. */
-    private static final Map<String, String> ALIASES =
-            Map.of("page", "web-ui", "maintenance", "rolling-update", "availability", "uptime");
-
     private CommandTree() {}
 
-    /** Builds a parser for the command that the arguments name, and no more than that needs. */
-    static CommandLine of(RootCommand program, String... args) {
-        Map<String, Supplier<Object>> commands = commands();
-        CommandLine root = new CommandLine(program);
+    /** Returns the arguments without {@link FormerNames}. */
+    static String[] withTodaysNames(CommandLine root, String... args) {
         List<String> words = afterOptions(root.getCommandSpec(), List.of(args));
-        String first = words.isEmpty() ? "" : ALIASES.getOrDefault(words.get(0), words.get(0));
+        return Stream.concat(Stream.of(args).limit(args.length - words.size()), FormerNames.replaced(words).stream())
+                .toArray(String[]::new);
+    }
+
+    /** Builds a parser for the command that the arguments name, and no more than that needs. */
+    static CommandLine of(CommandLine root, String... args) {
+        Map<String, Supplier<Object>> commands = commands();
+        List<String> words = afterOptions(root.getCommandSpec(), List.of(args));
+        String first = words.isEmpty() ? "" : words.get(0);
         if (List.of(args).equals(List.of("--version")) || List.of(args).equals(List.of("-V"))) {
             return root;
         } else if (words.isEmpty()) {
@@ -65,7 +68,7 @@ final class CommandTree {
         } else if (commands.containsKey(first) && !first.equals("completion")) {
             root.addSubcommand(first, narrowed(commands.get(first).get(), words.size() > 1 ? words.get(1) : ""));
         } else {
-            return whole(program);
+            return whole(root.getCommand());
         }
         return root;
     }
@@ -101,7 +104,6 @@ final class CommandTree {
                     && command.getAnnotation(Command.class).name().equals(name)) {
                 return CommandSpec.wrapWithoutInspection(group)
                         .name(annotation.name())
-                        .aliases(annotation.aliases())
                         .addSubcommand(name, new CommandLine(command));
             }
         }
@@ -147,8 +149,7 @@ final class CommandTree {
         commands.put("certs", CertsCommand::new);
         commands.put("host", HostCommand::new);
         commands.put("failover", FailoverCommand::new);
-        commands.put("arm", FailoverCommand.Arm::new);
-        commands.put("disarm", FailoverCommand.Disarm::new);
+
         commands.put("events", EventsCommand::new);
         commands.put("incident", IncidentCommand::new);
         commands.put("uptime", AvailabilityCommand::new);

@@ -32,10 +32,12 @@ public final class Drover {
     }
 
     /** Runs a command in the given environment and returns its exit code. */
-    public static int run(Surroundings surroundings, String... args) {
+    public static int run(Surroundings surroundings, String... typed) {
         RootCommand program = new RootCommand(surroundings);
         Drover drover = new Drover(program);
-        CommandLine commandLine = CommandTree.of(program, args);
+        CommandLine root = new CommandLine(program);
+        String[] args = CommandTree.withTodaysNames(root, typed);
+        CommandLine commandLine = CommandTree.of(root, args);
         Charset charset = Charset.defaultCharset();
         commandLine.setOut(new PrintWriter(surroundings.out(), true, charset));
         commandLine.setErr(new PrintWriter(surroundings.err(), true, charset));

@@ -1,7 +1,7 @@
 package io.drover.config;
 
 import io.drover.platform.files.SmallFiles;
-import io.drover.platform.files.YamlText;
+import io.drover.platform.files.TextFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -106,26 +106,20 @@ public final class ConfigFile {
     }
 
     /**
-     * Returns the text of a YAML file; see {@link YamlText}.
+     * Returns the text of a YAML file; see {@link TextFiles}.
      *
      * @param kind what the file should be, such as "a scenario"
      * @throws ConfigException if it is missing, unreadable or larger than 1 MiB
      */
     public static String text(Path file, String kind) {
         try {
-            return YamlText.read(file, MEBIBYTES_MAX);
+            return TextFiles.read(file, MEBIBYTES_MAX);
         } catch (SmallFiles.TooLargeException e) {
             throw ConfigException.of(file, "is larger than " + MEBIBYTES_MAX + "MiB", kind);
         } catch (NoSuchFileException e) {
             throw ConfigException.of(file, "there is no such file", kind);
-        } catch (YamlText.EncodingException e) {
-            throw new ConfigException(List.of(new ConfigProblem(
-                    file,
-                    e.line(),
-                    e.column(),
-                    "",
-                    String.valueOf(e.getMessage()),
-                    YamlText.EncodingException.EXPECTED)));
+        } catch (TextFiles.EncodingException e) {
+            throw ConfigException.of(file, String.valueOf(e.getMessage()), TextFiles.EncodingException.EXPECTED);
         } catch (IOException e) {
             throw ConfigException.of(file, "cannot be read: " + e, "a readable file");
         }

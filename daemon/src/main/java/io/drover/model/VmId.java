@@ -1,6 +1,5 @@
 package io.drover.model;
 
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Printable;
 import io.drover.model.text.ShellWords;
 import java.util.HexFormat;
@@ -110,7 +109,7 @@ public record VmId(String value) implements Comparable<VmId> {
         }
     }
 
-    /** Whether the name is valid below {@link FeatureLevel#FREE_NAMES}: see {@link NodeId} for the rule. */
+    /** Whether the name also fits the rule for a {@link NodeId}, and so a folder or a command line. */
     public boolean isPlain() {
         return Names.isPlain(value);
     }

@@ -2,9 +2,12 @@ package io.drover.node;
 
 import io.drover.coordination.Candidate;
 import io.drover.model.Limits;
+import io.drover.model.node.LiveNode;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.remedy.Remedy;
+import io.drover.model.settings.FeatureLevel;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Explains why a node cannot join and what to do about it. */
@@ -52,6 +55,19 @@ final class JoinProblems {
                                 + self.folder().configured().orElse("otherwise"),
                         "delete " + self.folder().file() + " and start the agent again: it joins under the new name");
         };
+    }
+
+    static RequestError besideOlderAgents(Identity self, List<LiveNode> older) {
+        String agents = older.stream()
+                .map(agent -> agent.id() + " (" + agent.version() + ")")
+                .collect(Collectors.joining(", "));
+        return RequestError.of(
+                ErrorKind.REFUSED,
+                "this host does not join the cluster as " + self.id(),
+                "this version needs cluster functional level " + FeatureLevel.NEWEST
+                        + ", and these agents work at a lower one: " + agents,
+                "to keep the VMs running, install release 0.7 on every node, run 'drover upgrade commit', and then install this version",
+                "stop all agents, and install this version on every node");
     }
 
     /** Formats the problem as one log line. */

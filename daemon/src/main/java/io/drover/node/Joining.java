@@ -4,10 +4,13 @@ import io.drover.coordination.Candidate;
 import io.drover.coordination.Membership;
 import io.drover.coordination.NotAdmittedException;
 import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordKind;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeRecord;
+import io.drover.model.node.OlderAgents;
 import io.drover.model.node.VoterSet;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
@@ -16,6 +19,7 @@ import io.drover.node.port.Failures;
 import io.drover.node.port.Loop;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -91,8 +95,31 @@ final class Joining {
                         + ", and its configuration says otherwise: give it another name, or remove it from the cluster"
                         + " and start it again");
             } else {
-                join();
+                joinUnlessBesideOlderAgents(false);
             }
+        });
+    }
+
+    /** Waits rather than ends: the agent's vote and its guests' lease last meanwhile, and a stopped agent's record expires. */
+    private void joinUnlessBesideOlderAgents(boolean hasTold) {
+        records.read(RecordKey.CONFIG, stored -> {
+            if (stored.filter(settings -> settings.featureLevel() >= FeatureLevel.NEWEST)
+                    .isPresent()) {
+                join();
+                return;
+            }
+            records.list(RecordKind.LIVE, live -> {
+                List<LiveNode> older = OlderAgents.inTheWay(self.id(), stored.isPresent(), live);
+                if (older.isEmpty()) {
+                    join();
+                } else if (!isStopped) {
+                    if (!hasTold) {
+                        String text = JoinProblems.line(JoinProblems.besideOlderAgents(self, older));
+                        ports.log().tell(Reason.of(Severity.WARNING, EventKind.NODE, self.id(), text));
+                    }
+                    loop.after(AGAIN, () -> joinUnlessBesideOlderAgents(true));
+                }
+            });
         });
     }
 

@@ -332,7 +332,7 @@ public final class Node {
             ClusterSettings settings = found.orElse(ClusterSettings.UNSTORED);
             lease.keeper().termsAre(settings.lease(), settings.longestLease());
             joining.requireLevel(settings.featureLevel());
-            reporting.levelIs(settings.featureLevel());
+
             settingsListeners.forEach(listener -> listener.accept(settings));
             termsKnown.complete(null);
         });

@@ -1,11 +1,13 @@
 package io.drover.node;
 
 import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -34,6 +36,17 @@ final class RecordReader {
     /** Reads a record now, and whenever it may have changed. */
     <T> void follow(RecordKey<T> key, Consumer<Optional<T>> reader) {
         store.watch(key, () -> loop.execute(() -> read(key, reader)));
+    }
+
+    <T> void list(RecordKind<T> kind, Consumer<List<T>> reader) {
+        loop.when(store.list(kind), (found, failure) -> {
+            if (failure != null) {
+                log.detail(() -> kind.folder() + " could not be listed: " + failure);
+                loop.after(AGAIN, () -> list(kind, reader));
+            } else {
+                reader.accept(found.stream().map(Versioned::value).toList());
+            }
+        });
     }
 
     <T> void read(RecordKey<T> key, Consumer<Optional<T>> reader) {

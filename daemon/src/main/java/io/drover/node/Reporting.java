@@ -94,7 +94,6 @@ final class Reporting {
     /** The guests that {@link #load} is sure to account for. */
     private Set<VmId> accountedFor = Set.of();
 
-    private int featureLevel = FeatureLevel.FIRST;
     private long sequence;
     /** Unlike the sequence, it never starts again. */
     private long sent;
@@ -184,11 +183,6 @@ final class Reporting {
     /** See {@link AbilityReport#updatesHost}. */
     void updatesHost() {
         updatesHost = true;
-    }
-
-    /** Notes the cluster's feature level. */
-    void levelIs(int level) {
-        featureLevel = level;
     }
 
     /** See {@link GuestKeeper.Neighbourhood#isOnShare}. */
@@ -390,14 +384,14 @@ final class Reporting {
     private NodeReport next(Subject now) {
         GuestKeeper keeper = now.keeper;
         List<VmId> mayStart = new ArrayList<>(keeper.mayStart());
-        mayStart.replaceAll(this::reported);
+
         List<GuestReport> guests = new ArrayList<>();
         List<GuestStatus> all = new ArrayList<>(keeper.inventory());
         keeper.awaiting().forEach(vm -> all.add(new GuestStatus(vm, GuestState.OFF, 0, false, "")));
         for (GuestStatus guest : all) {
             String message = guest.message().isEmpty() ? keeper.trouble(guest.vm()) : guest.message();
             guests.add(new GuestReport(
-                    reported(guest.vm()),
+                    guest.vm(),
                     guest.state(),
                     guest.memory(),
                     message,
@@ -448,7 +442,6 @@ final class Reporting {
                 new AbilityReport(
                         abilities(keeper),
                         FeatureLevel.NEWEST,
-                        true,
                         !ports.moves().hasRegistrations(),
                         now.facts.transport(),
                         now.facts.isQemu(),
@@ -481,7 +474,7 @@ final class Reporting {
         List<VmId> unconfirmed = new ArrayList<>();
         for (GuestStatus guest : inventory) {
             if (guest.state().isExecuting() && !poll.isWorking(guest.vm())) {
-                unconfirmed.add(reported(guest.vm()));
+                unconfirmed.add(guest.vm());
             }
         }
         return new PollReport(Duration.between(poll.at(), loop.instant()), Optional.of(poll.at()), unconfirmed);
@@ -493,10 +486,5 @@ final class Reporting {
             why.get().ifPresent(reasons::add);
         }
         return reasons;
-    }
-
-    /** An older coordinator would drop the whole report because of one guest whose name it cannot read. */
-    private VmId reported(VmId guest) {
-        return featureLevel >= FeatureLevel.FREE_NAMES ? guest : guest.plain();
     }
 }

@@ -311,11 +311,6 @@ final class AgentAccess implements ClusterAccess {
     }
 
     @Override
-    public CompletionStage<Integer> featureLevel() {
-        return here(view -> view.settings().featureLevel());
-    }
-
-    @Override
     public CompletionStage<List<OperationRecord>> operations() {
         return here(view -> view.operations().values().stream()
                 .sorted(Comparator.comparing(Operation::createdAt).reversed().thenComparing(Operation::id))

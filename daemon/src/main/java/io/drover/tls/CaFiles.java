@@ -1,9 +1,8 @@
 package io.drover.tls;
 
-import io.drover.platform.files.YamlText;
+import io.drover.platform.files.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -18,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the CAs that a setting names: PEM in any Unicode encoding, DER, PKCS #7, or PKCS #12 without a password. */
+/** Reads the CAs that a setting names: PEM in UTF-8 or UTF-16, DER, PKCS #7, or PKCS #12 without a password. */
 public final class CaFiles {
     private interface Format {
         Collection<? extends Certificate> parse() throws GeneralSecurityException, IOException;
@@ -33,11 +32,8 @@ public final class CaFiles {
      */
     public static Set<Certificate> read(Path file) throws IOException {
         byte[] bytes = Pem.readBytes(file);
-        List<Format> formats = List.of(
-                () -> ofStore(bytes),
-                () -> ofJdk(bytes),
-                () -> ofJdk(YamlText.decode(bytes).getBytes(StandardCharsets.UTF_8)),
-                () -> Pem.certificates(Pem.text(bytes)));
+        List<Format> formats =
+                List.of(() -> ofStore(bytes), () -> ofJdk(bytes), () -> Pem.certificates(TextFiles.decode(bytes)));
         // In files that were joined, one parser may see only some of the certificates.
         Set<Certificate> found = new HashSet<>();
         for (Format format : formats) {

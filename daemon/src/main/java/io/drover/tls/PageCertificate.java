@@ -29,10 +29,10 @@ public record PageCertificate(Path file, Optional<Path> keyFile, Optional<Path> 
 
     /** Reads the files. The message of a failure names the file and the cause. */
     public CertifiedKey read() throws IOException {
-        String text = Pem.read(file);
+
         try {
-            return text.contains("-----BEGIN ")
-                    ? CertifiedKey.parse(text + (keyFile.isPresent() ? "\n" + Pem.read(keyFile.get()) : ""))
+            return Pem.isPem(file)
+                    ? CertifiedKey.parse(Pem.read(file) + (keyFile.isPresent() ? "\n" + Pem.read(keyFile.get()) : ""))
                     : readStore(password());
         } catch (GeneralSecurityException e) {
             throw new IOException(file + ": " + e.getMessage(), e);

@@ -2,6 +2,7 @@ package io.drover.tls;
 
 import io.drover.platform.files.SharedFiles;
 import io.drover.platform.files.SmallFiles;
+import io.drover.platform.files.TextFiles;
 import io.grpc.util.CertificateUtils;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -32,11 +33,20 @@ public final class Pem {
 
     /** Reads a file of at most 1 MiB. UTF-16, as Windows PowerShell writes it, works too. */
     public static String read(Path file) throws IOException {
-        return text(readBytes(file));
+        try {
+            return TextFiles.decode(readBytes(file));
+        } catch (TextFiles.EncodingException e) {
+            throw new IOException(
+                    file + " is not PEM text (expected: " + TextFiles.EncodingException.EXPECTED + ")", e);
+        }
     }
 
-    static String text(byte[] bytes) {
-        return new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
+    static boolean isPem(Path file) throws IOException {
+        try {
+            return TextFiles.decode(readBytes(file)).contains("-----BEGIN ");
+        } catch (TextFiles.EncodingException binary) {
+            return false;
+        }
     }
 
     static byte[] readBytes(Path file) throws IOException {

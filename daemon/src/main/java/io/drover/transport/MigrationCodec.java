@@ -86,6 +86,7 @@ final class MigrationCodec {
                     .setEndpoint(accept.endpoint())
                     .setExpiry(Times.toProto(accept.expiry()))
                     .setMemoryPromised(memory)
+                    // A source of release 0.7 reads this.
                     .setAnswersProgress(true));
         } else if (action instanceof MigrationAction.SendAlive) {
             response.setAlive(Alive.getDefaultInstance());
@@ -113,8 +114,7 @@ final class MigrationCodec {
             case ACCEPT ->
                 new MigrationEvent.Accepted(
                         response.getAccept().getEndpoint(),
-                        duration(response.getAccept().getExpiry()),
-                        response.getAccept().getAnswersProgress());
+                        duration(response.getAccept().getExpiry()));
             case ALIVE -> new MigrationEvent.TargetAlive();
             case REJECT -> new MigrationEvent.Rejected(refusal(response.getReject()));
             case RESUMED -> new MigrationEvent.ResumedAtTarget();

@@ -7,7 +7,6 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.ReplicaPairModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.model.VmId;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.ProtectionLevel;
@@ -28,7 +27,7 @@ class FailoverHistoryTest {
 
     @BeforeEach
     void watch() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.settings(cluster.settings().upToDate());
         watched.pass(10);
     }
 

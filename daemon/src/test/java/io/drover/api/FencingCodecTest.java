@@ -49,14 +49,13 @@ class FencingCodecTest {
     }
 
     @Test
-    void anOlderAgentSeesOnlyTheOrdersThatNameNoHost() {
+    void closingOrdersKeepTheirHosts() {
         List<ClosingOrder> orders = List.of(
-                ClosingOrder.ofLastHost(DB),
+                ClosingOrder.ofUnreachable(DB, "HV1"),
                 new ClosingOrder(new VmId("web"), Set.of("HV1"), Set.of("HV2"), Set.of("HV3")));
         ReportResponse.Builder message = ReportResponse.newBuilder();
         orders.forEach(order -> FencingCodec.add(order, message));
 
-        assertThat(message.getOrphansList()).containsExactly("db");
         assertThat(FencingCodec.closings(message.build())).isEqualTo(orders);
     }
 }

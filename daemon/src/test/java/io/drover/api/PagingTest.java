@@ -11,6 +11,7 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsResponse;
 import io.drover.proto.v1.ListOperationsResponse;
 import io.drover.proto.v1.OperationRecord;
+import io.drover.proto.v1.StatusProblem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +83,7 @@ class PagingTest {
         String message = "x".repeat(150);
         for (int i = from; i < to; i++) {
             status.addProblems(message)
+                    .addProblemDetails(StatusProblem.getDefaultInstance())
                     .addVmsBuilder()
                     .setName("vm" + (100_000 + i))
                     .setMessage(message);

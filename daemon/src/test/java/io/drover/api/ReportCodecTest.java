@@ -46,9 +46,9 @@ class ReportCodecTest {
     @Test
     void whatAnAgentSaysOfItsHypervisorOutranksTheGuess() {
         for (AbilityReport said : List.of(
-                new AbilityReport(HostAbilities.UNKNOWN, 1, true, true, "other/tcp", true, true, true),
+                new AbilityReport(HostAbilities.UNKNOWN, 1, true, "other/tcp", true, true, true),
                 new AbilityReport(
-                        HostAbilities.UNKNOWN.withComputer("HV1"), 1, true, false, "qemu/tcp", false, false, false))) {
+                        HostAbilities.UNKNOWN.withComputer("HV1"), 1, false, "qemu/tcp", false, false, false))) {
             NodeReport report = UsualReport.of(NODE, 1).abilities(said).build();
 
             assertThat(ReportCodec.fromProto(ReportCodec.toProto(report))).isEqualTo(report);
@@ -71,7 +71,7 @@ class ReportCodecTest {
         HostAbilities host =
                 HostAbilities.UNKNOWN.withFailover(new FailoverFacts(Duration.ofSeconds(14), true, storage));
         NodeReport report = UsualReport.of(NODE, 1)
-                .abilities(new AbilityReport(host, 1, true, false, "hyperv", false, true, false))
+                .abilities(new AbilityReport(host, 1, false, "hyperv", false, true, false))
                 .build();
 
         assertThat(ReportCodec.fromProto(ReportCodec.toProto(report))).isEqualTo(report);
@@ -119,33 +119,6 @@ class ReportCodecTest {
                 with(new GuestWait(GuestWait.Kind.LOCKED_OUT, "its files"), "no result", ProbeStatus.Finding.TRANSIENT);
 
         assertThat(ReportCodec.fromProto(ReportCodec.toProto(report))).isEqualTo(report);
-    }
-
-    @Test
-    void olderReleasesGetTheirWordsAndAreUnderstoodByThem() {
-        NodeReport reworded = with(
-                new GuestWait(GuestWait.Kind.DEPENDENCIES, "others"), "not checked yet", ProbeStatus.Finding.UNCHECKED);
-        ReportRequest.Builder message = ReportCodec.toProto(reworded).toBuilder();
-        assertThat(message.getGuests(0).getWaitsFor()).isEqualTo("the VMs that it starts after");
-
-        NodeReport expected = with(GuestWait.DEPENDENCIES, "not checked yet", ProbeStatus.Finding.UNCHECKED);
-        assertThat(read(message)).isEqualTo(expected);
-        message.clearProbesChecked().getGuestsBuilder(0).clearWaitsForDependencies();
-        assertThat(read(message)).isEqualTo(expected);
-    }
-
-    @Test
-    void theHypervisorOfAnOlderAgentIsGuessed() {
-        ReportRequest.Builder message = ofOlderAgent();
-        assertThat(read(message).abilities().hasRegistrations()).isFalse();
-
-        message.getAbilitiesBuilder().setComputer("HV1");
-        assertThat(read(message).abilities().hasRegistrations()).isTrue();
-        assertThat(read(message).abilities().runsQemu()).isFalse();
-
-        message.setTransport("qemu/tcp").setKeepsSavedGuests(true);
-        assertThat(read(message).abilities().hasRegistrations()).isFalse();
-        assertThat(read(message).abilities().runsQemu()).isTrue();
     }
 
     @Test

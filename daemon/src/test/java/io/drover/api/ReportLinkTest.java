@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.model.report.NodeReport;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.proto.v1.GuestState;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;
@@ -121,8 +122,11 @@ class ReportLinkTest {
     }
 
     private static NodeReport report(long sequence) {
-        ReportRequest.Builder message =
-                ReportRequest.newBuilder().setNode("hv1").setIncarnation(1).setSequence(sequence);
+        ReportRequest.Builder message = ReportRequest.newBuilder()
+                .setNode("hv1")
+                .setIncarnation(1)
+                .setSequence(sequence)
+                .setFeatureLevel(FeatureLevel.NEWEST);
         message.addGuestsBuilder().setVm("web").setState(GuestState.GUEST_STATE_RUNNING);
         return ReportCodec.fromProto(message.build());
     }

@@ -21,7 +21,6 @@ import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.FailoverPolicy;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.VmTraits;
 import io.drover.proto.v1.AddVmRequest;
@@ -72,7 +71,6 @@ class RoleAdoptionRunnerTest {
     private volatile List<String> possible = List.of("hv1", "hv2", "hv3");
     private volatile String refused = "";
     private final AtomicInteger asked = new AtomicInteger();
-    private int level = FeatureLevel.CARE;
     private final ClusterModel model = ClusterModel.of(3).ticks(3);
     private volatile List<MobilityLimit> mobilityLimits = List.of(MobilityLimit.ROLE);
     private volatile List<String> networks = List.of();
@@ -187,7 +185,6 @@ class RoleAdoptionRunnerTest {
                 RoleAdoptionRunnerTest.class.getClassLoader(),
                 new Class<?>[] {ClusterAccess.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
-                    case "featureLevel" -> CompletableFuture.completedStage(level);
                     case "config" -> CompletableFuture.completedStage(GetConfigResponse.getDefaultInstance());
                     case "submit" ->
                         arguments[0] instanceof Request.AddVm vm ? add(vm) : submit((Request.Configure) arguments[0]);
@@ -269,14 +266,6 @@ class RoleAdoptionRunnerTest {
 
         assertThat(failure().toString()).contains("its owners cannot be read: access denied");
         assertThat(steps).containsExactly("owners");
-    }
-
-    @Test
-    void nothingIsDoneWhileOlderVersionsMayJoin() {
-        level = FeatureLevel.CARE - 1;
-
-        assertThat(failure().toString()).contains("functional level");
-        assertThat(steps).isEmpty();
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;
 import io.drover.proto.v1.WatchEventsRequest;
@@ -98,7 +99,10 @@ class SlowClientsTest {
         client.take(0);
         assertThat(client.asked()).isEqualTo(1);
 
-        reports.onNext(ReportRequest.newBuilder().setNode("node2").build());
+        reports.onNext(ReportRequest.newBuilder()
+                .setNode("node2")
+                .setFeatureLevel(FeatureLevel.NEWEST)
+                .build());
         client.take(0);
         assertThat(client.asked()).as("not answered yet").isEqualTo(1);
 

@@ -106,7 +106,8 @@ class DocumentedCommandsTest {
         }
         try {
             String[] arguments = words.subList(1, words.size()).toArray(String[]::new);
-            CommandTree.of(new RootCommand(Surroundings.ofProcess()), arguments).parseArgs(arguments);
+            CommandTree.of(new CommandLine(new RootCommand(Surroundings.ofProcess())), arguments)
+                    .parseArgs(arguments);
             return Optional.empty();
         } catch (ParameterException e) {
             return Optional.of(String.valueOf(e.getMessage()));

@@ -188,7 +188,8 @@ class DocumentsTest {
             ## The cluster's settings
 
             Change them with `drover config set NAME=VALUE`. See [how to choose](../concepts.md#choosing-the-settings).
-            `lease.toleratedInterruption`, also called `lease.blip`, is not stored: it sets `lease.duration`.
+            `lease.toleratedInterruption` is not stored: it sets `lease.duration`. JSON has the
+            [other names of the glossary](../glossary.md).
             """);
         append(ClusterSettings.SETTINGS, text);
         text.append("""
@@ -196,7 +197,6 @@ class DocumentsTest {
             ## A VM's settings
 
             Change them with `drover vm set VM NAME=VALUE`, or give them to `drover vm add` with `--set`.
-            The setting `protection` is stored and listed as `care`.
             """);
         append(VmSpec.SETTINGS, text);
         text.append(String.format(
@@ -369,6 +369,6 @@ class DocumentsTest {
         text.append("\n| Name | Default | Meaning |\n|---|---|---|\n");
         settings.all()
                 .forEach(setting -> text.append(
-                        "| `" + setting.name() + "` | " + setting.defaultText() + " | " + setting.meaning() + " |\n"));
+                        "| `" + setting.term() + "` | " + setting.defaultText() + " | " + setting.meaning() + " |\n"));
     }
 }

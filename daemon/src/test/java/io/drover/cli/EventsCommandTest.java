@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Timestamp;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.status.SeenEvents;
+import io.drover.proto.client.EventFilter;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ListEventsRequest;
-import io.drover.proto.v1.Severity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -47,13 +47,15 @@ class EventsCommandTest {
     void searchNeedsEveryWordInAnyCase() throws IOException {
         Event.Builder event = Event.newBuilder().setTopic("vm").setSubject("web");
         try (FakeCluster cluster = new FakeCluster()) {
-            cluster.events(
-                    event.setText("priority=high").build(),
-                    event.setText("has crashed").build());
 
             Run.Result result = new Run(home).agents(cluster.address()).drover("events", "--search", "PRIORITY web");
 
-            assertThat(result.out()).contains("priority=high").doesNotContain("crashed");
+            assertThat(result.exit()).isZero();
+            EventFilter asked =
+                    new EventFilter(cluster.requests(ListEventsRequest.class).get(0));
+            assertThat(asked)
+                    .accepts(event.setText("priority=high").build())
+                    .rejects(event.setText("has crashed").build());
         }
     }
 
@@ -72,26 +74,6 @@ class EventsCommandTest {
                 .setSequence(sequence)
                 .setAt(Timestamp.newBuilder().setSeconds(second))
                 .build();
-    }
-
-    @Test
-    void answerOfAnOlderAgentIsFiltered() throws IOException {
-        Event.Builder event =
-                Event.newBuilder().setTopic("vm").setSubject("web").setSeverity(Severity.SEVERITY_ERROR);
-        try (FakeCluster cluster = new FakeCluster()) {
-            cluster.events(
-                    event.clone().setText("wanted").build(),
-                    event.clone()
-                            .setText("harmless")
-                            .setSeverity(Severity.SEVERITY_INFO)
-                            .build(),
-                    event.clone().setText("foreign").setSubject("db").build());
-
-            Run.Result result =
-                    new Run(home).agents(cluster.address()).drover("events", "--vm", "web", "--severity", "Warning");
-
-            assertThat(result.out()).contains("wanted").doesNotContain("harmless", "foreign");
-        }
     }
 
     @ParameterizedTest

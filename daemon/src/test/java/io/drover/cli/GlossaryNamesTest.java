@@ -25,7 +25,7 @@ class GlossaryNamesTest {
     @CsvSource({
         "web-ui, page",
         "web-ui logout bob, page logout bob",
-        "uptime --since 1d, availability --since 1d",
+        "vm migrate a, -y vm move a",
         "rolling-update start, maintenance start",
         "failover suspend --for 1h, disarm --for 1h",
         "failover resume, arm",
@@ -37,10 +37,9 @@ class GlossaryNamesTest {
     }
 
     private static Object command(String line) {
-        String[] words = line.split(" ", -1);
-        List<CommandLine> path = CommandTree.of(new RootCommand(Surroundings.ofProcess()), words)
-                .parseArgs(words)
-                .asCommandLineList();
+        CommandLine root = new CommandLine(new RootCommand(Surroundings.ofProcess()));
+        String[] words = CommandTree.withTodaysNames(root, line.split(" ", -1));
+        List<CommandLine> path = CommandTree.of(root, words).parseArgs(words).asCommandLineList();
         return path.get(path.size() - 1).getCommand();
     }
 

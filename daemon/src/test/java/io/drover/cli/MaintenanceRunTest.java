@@ -2,9 +2,6 @@ package io.drover.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.api.ProblemTrailer;
-import io.drover.model.problem.ErrorKind;
-import io.drover.model.problem.RequestError;
 import io.drover.proto.v1.BlockedMove;
 import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.CancelOperationResponse;
@@ -43,8 +40,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a maintenance run does when the cluster changes under it. */
 class MaintenanceRunTest {
@@ -134,11 +129,6 @@ class MaintenanceRunTest {
 
         @Override
         public synchronized void drainNode(DrainNodeRequest request, StreamObserver<DrainNodeResponse> out) {
-            if (request.getForUpdate()) {
-                out.onError(ProblemTrailer.toStatus(
-                        RequestError.of(ErrorKind.REFUSED, "nothing is changed", "the agent is too old")));
-                return;
-            }
             DrainNodeResponse.Builder response = DrainNodeResponse.newBuilder();
             if (!request.getContext().getDryRun()) {
                 calls.add("drain " + request.getNode() + " within "
@@ -295,13 +285,11 @@ class MaintenanceRunTest {
                 .containsExactly("drain node1 within 2, IMMOVABLE_RUN", "drain node1 within 2, IMMOVABLE_SAVE");
     }
 
-    /** A coordinator up to release 0.3.0 names no cause. */
-    @ParameterizedTest
-    @CsvSource({"no_capacity, any words", "'', waiting for capacity: no node has room"})
-    void aHostWhoseRoomIsNeededAfterAFailureGoesBackIntoService(String cause, String message) {
+    @Test
+    void aHostWhoseRoomIsNeededAfterAFailureGoesBackIntoService() {
         cluster.duringDrain = () -> {
             cluster.status.addNodesBuilder().setName("node4").setState(NodeState.NODE_STATE_DOWN);
-            cluster.status.addVmsBuilder().setName("erp").setCause(cause).setMessage(message);
+            cluster.status.addVmsBuilder().setName("erp").setCause("no_capacity");
         };
 
         Run.Result result = run("--nodes node1 --limit 1s");

@@ -3,6 +3,7 @@ package io.drover.cli;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
 import io.drover.proto.v1.BlockedMove;
+import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Disk;
@@ -26,6 +27,7 @@ import io.drover.proto.v1.Plan;
 import io.drover.proto.v1.PlannedMove;
 import io.drover.proto.v1.ProbeStatus;
 import io.drover.proto.v1.Severity;
+import io.drover.proto.v1.StatusProblem;
 import io.drover.proto.v1.StepState;
 import io.drover.proto.v1.VmFailure;
 import io.drover.proto.v1.VmPriority;
@@ -59,6 +61,7 @@ final class Samples {
                 .setCluster("local")
                 .setHealth(ClusterHealth.CLUSTER_HEALTH_DEGRADED)
                 .addProblems("node3: Down since 5 min")
+                .addProblemDetails(StatusProblem.newBuilder().setKind("other"))
                 .setCoordinator("node2")
                 .setEpoch(3)
                 .setCoordinatorSince(before(130))
@@ -218,6 +221,8 @@ final class Samples {
                 .setState(state)
                 .setNode(node)
                 .setDesired(DesiredState.DESIRED_STATE_RUNNING)
+                .setCare(Care.CARE_PROTECTED)
+                .setProtection("highly_available")
                 .setGeneration(2)
                 .setMemory(GIB)
                 .setCpus(2)

@@ -2,7 +2,6 @@ package io.drover.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.settings.FeatureLevel;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.CompatibilityReport;
 import io.drover.proto.v1.DesiredState;
@@ -10,7 +9,6 @@ import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.EvacuateNodeRequest;
 import io.drover.proto.v1.FailbackMode;
-import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.MigrateVmRequest;
 import io.drover.proto.v1.MoveKind;
 import io.drover.proto.v1.Objection;
@@ -249,6 +247,8 @@ class WriteTest {
                         .setFailback(FailbackMode.FAILBACK_MODE_NONE)
                         .setBootImage("/vms/boot.img")
                         .setMaxRelocates(1)
+                        .setPrepareReplica(false)
+                        .setPlannedFailover(false)
                         .setReadyAfter(com.google.protobuf.Duration.newBuilder().setSeconds(30))
                         .build());
     }
@@ -272,19 +272,15 @@ class WriteTest {
     }
 
     @Test
-    void machineIsAskedForOnlyWhereItCanBeStoredAndAGuestBootsFromItsDisk() {
-        run().drover("vm", "add", "before-the-upgrade", "--memory", "1GiB", "--disk", "/vms/a");
-        GetStatusResponse.Builder upgraded = Samples.status().toBuilder();
-        upgraded.getSettingsBuilder().setFeatureLevel(FeatureLevel.MACHINES);
-        cluster.status(upgraded.build());
+    void machineIsAskedForOnlyWhereAGuestBootsFromItsDisk() {
         run().drover("vm", "add", "floppy", "--memory", "1GiB", "--disk", "/vms/a", "--boot-image", "/vms/f");
         run().drover("vm", "add", "disk", "--memory", "1GiB", "--disk", "pom.xml:raw");
 
         List<AddVmRequest> requests = cluster.requests(AddVmRequest.class);
         assertThat(requests)
                 .extracting(request -> request.getSpec().hasMachine())
-                .containsExactly(false, false, true);
-        assertThat(requests.get(2).getSpec().getDisks(0).getPath())
+                .containsExactly(false, true);
+        assertThat(requests.get(1).getSpec().getDisks(0).getPath())
                 .isEqualTo(Path.of("pom.xml").toAbsolutePath().toString());
     }
 

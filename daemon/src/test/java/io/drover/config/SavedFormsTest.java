@@ -47,24 +47,17 @@ class SavedFormsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void unicodeIsReadWithOrWithoutAMarkAndWithAnyLineEnds(String encoding) throws IOException {
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void unicodeIsReadWithAMarkAndWithAnyLineEnds(String encoding) throws IOException {
         String text = USUAL + "  migrationHost: büro\n";
-        for (String form : List.of(text, "\ufeff" + text.replace("\n", "\r\n"), text.replace("\n", "\r") + "\u001a")) {
-            assertThat(read(form, Charset.forName(encoding))).isEqualTo(read(text));
+        for (String form : List.of(text, text.replace("\n", "\r\n"), text.replace("\n", "\r"))) {
+            assertThat(read("\ufeff" + form, Charset.forName(encoding))).isEqualTo(read(text));
         }
     }
 
     @Test
-    void codePageMattersOnlyOutsideOfComments() throws IOException {
-        assertThat(read(USUAL, ANSI)).isEqualTo(read(USUAL));
-        assertThatThrownBy(() -> read(USUAL.replace("guests", "\"#1 Gäste\""), ANSI))
-                .hasMessageContainingAll("a.yaml:10:19:", "ANSI code page", "UTF-8");
-    }
-
-    @Test
-    void nonBreakingSpacesAreBlanks() throws IOException {
-        assertThat(read(USUAL.replace("\n", " \n").replace(' ', '\u00a0'))).isEqualTo(read(USUAL));
+    void aCodePageIsRefusedByName() {
+        assertThatThrownBy(() -> read(USUAL, ANSI)).hasMessageContainingAll("a.yaml", "ANSI code page", "UTF-8");
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.RejectReason;
+import io.drover.proto.v1.StatusProblem;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.WindowsCluster;
@@ -133,7 +134,10 @@ class DroverMetricsTest {
     @Test
     void problemsAreCountedByKindAndTheFirstOnesNamed() {
         GetStatusResponse.Builder status = picture().toBuilder();
-        IntStream.range(0, 30).forEach(i -> status.addProblems("VM vm " + i + " is failed: no disk"));
+        IntStream.range(0, 30)
+                .forEach(i -> status.addProblems("any words")
+                        .addProblemDetails(
+                                StatusProblem.newBuilder().setKind("vm_down").setSubject("vm " + i)));
         metrics.statusFrom(status::build);
 
         assertThat(lines())
@@ -316,7 +320,9 @@ class DroverMetricsTest {
                 .setQuorate(true)
                 .setEpoch(9)
                 .setQuorum(QuorumStatus.newBuilder().setSpare(1))
-                .addProblems("node node2 is up: probe raid warning: slow")
+                .addProblems("any words")
+                .addProblemDetails(
+                        StatusProblem.newBuilder().setKind("node_unhealthy").setSubject("node2"))
                 .addNodes(NodeStatus.newBuilder()
                         .setName("node1")
                         .setState(NodeState.NODE_STATE_PAUSED)

@@ -40,7 +40,7 @@ public final class UsualReport {
                 new ResourceReport(MEMORY, MEMORY, 4, 0, List.of(), Map.of()),
                 LEASE,
                 HEALTH,
-                new AbilityReport(HostAbilities.UNKNOWN, FeatureLevel.NEWEST, true, false, "", false, false, false),
+                new AbilityReport(HostAbilities.UNKNOWN, FeatureLevel.NEWEST, false, "", false, false, false),
                 "test",
                 "",
                 "",

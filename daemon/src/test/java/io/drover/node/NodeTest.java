@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.drover.coordination.Candidate;
 import io.drover.coordination.Coordination;
 import io.drover.coordination.Election;
-import io.drover.coordination.Epoch;
 import io.drover.coordination.Membership;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
@@ -24,7 +23,6 @@ import io.drover.model.node.NodeHome;
 import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
-import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
@@ -331,28 +329,33 @@ class NodeTest {
     }
 
     @Test
+    void anAgentJoinsAnOlderClusterOnlyOnceTheOlderAgentsAreGone() {
+        RecordKey<LiveNode> other = new RecordKey<>(RecordKind.LIVE, "b");
+        loop.end();
+        records.put(RecordKey.CONFIG, ClusterSettings.UNSTORED.asOfLevel(8));
+        records.put(other, new LiveNode(new NodeId("b"), 1, "b:7400", "b:7480", "0.6.0"));
+        startAgent(dataFolder("first"));
+        loop.pass(Duration.ofSeconds(5));
+
+        assertThat(node.isMember()).isFalse();
+        assertThat(log.texts())
+                .filteredOn(text -> text.startsWith("does not join"))
+                .singleElement()
+                .asString()
+                .contains("b (0.6.0)", "install release 0.7", "stop all agents");
+
+        records.removeUnseen(other);
+        loop.pass(Duration.ofSeconds(2));
+        assertThat(node.isMember()).isTrue();
+    }
+
+    @Test
     void agentThatIsTooOldForTheClusterEnds() {
-        records.put(RecordKey.CONFIG, ClusterSettings.UNSTORED.withFeatureLevel(FeatureLevel.NEWEST + 1));
+        records.put(RecordKey.CONFIG, ClusterSettings.UNSTORED.asOfLevel(FeatureLevel.NEWEST + 1));
 
         assertThatThrownBy(() -> loop.pass(Duration.ofSeconds(1)))
                 .rootCause()
                 .hasMessageContaining("too old for the cluster");
-    }
-
-    @Test
-    void aGuestIsReportedByItsAliasToAnOlderCoordinator() {
-        NodeId other = new NodeId("b");
-        VmId guest = new VmId("SQL Server 01");
-        guests.add(new GuestStatus(guest, GuestState.RUNNING, MEMORY, false, ""));
-        records.put(new RecordKey<>(RecordKind.LIVE, "b"), new LiveNode(other, 1, "b:7400", "b:7480", "0"));
-        records.put(RecordKey.EPOCH, new Epoch(1, other, loop.instant(), loop.instant()));
-        loop.pass(Duration.ofSeconds(5));
-        assertThat(reports.getLast().guests()).extracting(GuestReport::vm).containsExactly(guest.plain());
-
-        records.put(RecordKey.CONFIG, ClusterSettings.UNSTORED.withFeatureLevel(FeatureLevel.FREE_NAMES));
-        loop.pass(Duration.ofSeconds(2));
-
-        assertThat(reports.getLast().guests()).extracting(GuestReport::vm).containsExactly(guest);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.drover.sim.checks;
 
-import io.drover.model.settings.FeatureLevel;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.FileRule;
 import java.util.Optional;
@@ -15,11 +14,6 @@ final class FileInvariant extends Invariant {
     }
 
     void check(Optional<String> violation, boolean isLate) {
-        // A failover that began before an upgrade was committed still copies.
-        if (rule == FileRule.LARGE_FILES_ARE_RENAMED
-                && cluster.plan().settings().featureLevel() < FeatureLevel.MOVED_STATE_FILES) {
-            return;
-        }
         judges();
         violation.filter(unused -> !excuses(Excuse.LATE_CALL, isLate)).ifPresent(this::broken);
     }

@@ -4,7 +4,6 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.NodeState;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.OtherCopy;
@@ -101,7 +100,6 @@ final class NoStartBesideCopy extends Invariant {
         return cluster.coordinator()
                 .filter(agent -> agent.machine().agent().isResponsive())
                 .flatMap(agent -> agent.node().seat().view())
-                .filter(view -> view.settings().featureLevel() >= FeatureLevel.OTHER_COPIES)
                 .flatMap(view -> view.node(host).filter(node -> NodeStates.of(node, view) == NodeState.UP))
                 .isPresent();
     }

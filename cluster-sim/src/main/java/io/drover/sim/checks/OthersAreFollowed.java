@@ -1,9 +1,7 @@
 package io.drover.sim.checks;
 
-import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
@@ -44,16 +42,6 @@ final class OthersAreFollowed extends Invariant {
         }
     }
 
-    /** Until an upgrade is committed, records cannot ask an owner whether it runs the VM too, so it may. */
-    private boolean canAskOwner() {
-        return cluster.world()
-                        .ensemble()
-                        .truth(RecordKey.CONFIG)
-                        .orElse(cluster.plan().settings())
-                        .featureLevel()
-                >= FeatureLevel.CARE;
-    }
-
     private void ended(Truth.Change change) {
         VmId vm = change.vm();
         boolean isAsked = executions.record(vm).flatMap(VmRecord::stopRequest).isPresent()
@@ -69,8 +57,7 @@ final class OthersAreFollowed extends Invariant {
                 && !isAsked
                 && !isByLease
                 && !excuses(Excuse.RESET_WHEN_HUNG, executions.mayBeReset(vm, change.host()))
-                && !excuses(Excuse.LATE_CALL, change.isLate())
-                && !excuses(Excuse.OLD_FEATURE_LEVEL, !canAskOwner())) {
+                && !excuses(Excuse.LATE_CALL, change.isLate())) {
             broken("the only copy of " + vm + " " + change.why() + " on " + change.host() + "; its record says "
                     + executions
                             .record(vm)

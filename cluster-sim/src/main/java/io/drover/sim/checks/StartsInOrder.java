@@ -2,7 +2,6 @@ package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
@@ -90,7 +89,6 @@ final class StartsInOrder extends Invariant {
             if (since != null
                     && now - since > LAG
                     && executions.record(needed).filter(this::isDue).isPresent()
-                    && cluster.plan().settings().featureLevel() >= FeatureLevel.START_ORDER
                     && !excuses(Excuse.NEWS_DELAYED, !cluster.world().isFair() && now - since <= lagWithFaults)) {
                 broken(vm.id() + " " + what + ", and " + needed + " has waited to start since "
                         + Journal.seconds(since));

@@ -445,9 +445,7 @@ final class HistoryGenerator {
                 isLikeHyperv,
                 Optional.empty(),
                 isLikeHyperv,
-                dice.of("networks").chance(0.15),
-                // Without a stand-in, short faults of an agent reach the end of its lease.
-                dice.of("stand-in").chance(0.7));
+                dice.of("networks").chance(0.15));
     }
 
     private VmSpec spec(VmId vm) {
@@ -479,14 +477,8 @@ final class HistoryGenerator {
         if (profile == Profile.SHARES) {
             settings = settings.with(Map.of("health.storageWait", dice.between(5, 30) + "s"));
         }
-        if (profile == Profile.FILES) {
-            return settings.withFeatureLevel(dice.chance(0.2) ? FeatureLevel.OWN_DEFINITIONS : FeatureLevel.NEWEST);
-        }
-        boolean isUpgrading = !hasDegreesOfCare()
-                && profile != Profile.MEMORY
-                && profile != Profile.UPDATES
-                && dice.of("feature level").chance(0.1);
-        return isUpgrading ? settings : settings.withFeatureLevel(FeatureLevel.NEWEST);
+        // The first coordinator then replaces the old defaults, beside whatever else happens.
+        return dice.of("feature level").chance(0.1) ? settings.asOfLevel(FeatureLevel.NEWEST - 1) : settings.upToDate();
     }
 
     private void guestFaults() {

@@ -3,7 +3,6 @@ package io.drover.sim.fuzz;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmSpec;
@@ -40,14 +39,13 @@ final class ReplicaClusters {
         return new ClusterPlan(
                 nodes,
                 vms(dice, hosts, count > 2),
-                settings.withFeatureLevel(FeatureLevel.NEWEST),
+                settings,
                 Math.max(2, ClusterPlan.usualServers(count)),
                 driftPpm,
                 true,
                 Optional.empty(),
                 true,
-                false,
-                dice.chance(0.7));
+                false);
     }
 
     private static List<ClusterPlan.Vm> vms(Dice dice, List<NodeId> hosts, boolean hasThirdVoter) {

@@ -3,7 +3,6 @@ package io.drover.sim.fuzz;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.shell.ClusterPlan;
@@ -43,14 +42,13 @@ final class WindowsPlans {
         return new ClusterPlan(
                 nodes,
                 vms,
-                settings.withFeatureLevel(FeatureLevel.NEWEST),
+                settings,
                 Math.max(2, ClusterPlan.usualServers(count)),
                 driftPpm,
                 true,
                 Optional.empty(),
                 true,
                 false,
-                dice.chance(0.7),
                 Optional.of(windows(dice, members)));
     }
 

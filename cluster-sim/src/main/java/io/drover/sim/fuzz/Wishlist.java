@@ -13,7 +13,6 @@ import io.drover.model.settings.BalanceMode;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.FailoverPolicyBuilder;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.PlacementPolicy;
 import io.drover.model.settings.Rack;
 import io.drover.model.settings.Racks;
@@ -116,8 +115,7 @@ final class Wishlist {
         return usual.withPlacement(policy)
                 .withFailover(FailoverPolicyBuilder.builder(usual.failover())
                         .failback(dice.chance(0.5) ? FailbackMode.IMMEDIATE : FailbackMode.POLICY)
-                        .build())
-                .withFeatureLevel(FeatureLevel.NEWEST);
+                        .build());
     }
 
     private Rack rack(int number) {

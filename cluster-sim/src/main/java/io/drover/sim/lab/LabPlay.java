@@ -5,6 +5,7 @@ import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.VmState;
@@ -92,8 +93,8 @@ final class LabPlay {
         lab.nodes().forEach(lab::powerOn);
         lab.awaitAllWell(new TreeSet<>(lab.nodes()));
         ClusterSettings settings = scenario.plan().settings();
-        SortedMap<String, String> texts =
-                new TreeMap<>(ClusterSettings.SETTINGS.differences(settings, ClusterSettings.UNSTORED));
+        SortedMap<String, String> texts = new TreeMap<>(ClusterSettings.SETTINGS.differences(
+                settings, ClusterSettings.DEFAULTS.withLease(LeaseTerms.UNSTORED)));
         if (!texts.isEmpty()) {
             send(new Act.Configure(texts));
         }

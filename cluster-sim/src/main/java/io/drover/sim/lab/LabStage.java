@@ -41,13 +41,11 @@ final class LabStage implements AutoCloseable {
 
     private final Set<Integer> servers;
 
-    private final boolean guardsStandIn;
-
     /** The nodes whose agents a step has frozen, and no step has ended since. */
     private final Set<String> frozen = ConcurrentHashMap.newKeySet();
 
     LabStage(LabGuests guests, ClusterPlan plan) {
-        this.guardsStandIn = plan.guardsStandIn();
+
         this.guests = guests;
         this.lab = guests.cluster();
         this.servers = IntStream.rangeClosed(1, plan.servers()).boxed().collect(Collectors.toSet());
@@ -126,9 +124,6 @@ final class LabStage implements AutoCloseable {
             case THAW -> lab.freezeAgent(node, false);
             case RESTART -> lab.restartAgent(node);
             case STOP -> lab.stopAgent(node);
-        }
-        if (!guardsStandIn && lab.node(node).guard().isPresent()) {
-            lab.forbidStandIn(node);
         }
     }
 

@@ -3,7 +3,7 @@ package io.drover.sim.plan;
 import io.drover.model.NodeId;
 import io.drover.model.settings.Rack;
 import io.drover.model.text.Words;
-import io.drover.platform.files.YamlText;
+import io.drover.platform.files.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -94,7 +94,7 @@ public final class ProblemFiles {
 
     private static String text(Path file) {
         try {
-            return YamlText.read(file, MEBIBYTES_MAX);
+            return TextFiles.read(file, MEBIBYTES_MAX);
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " cannot be read: " + e.getMessage(), e);
         }

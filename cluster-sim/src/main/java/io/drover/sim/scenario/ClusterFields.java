@@ -6,9 +6,11 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.Rack;
 import io.drover.model.settings.RuleScope;
 import io.drover.model.settings.SettingDefinition;
+import io.drover.model.text.DurationText;
 import io.drover.model.text.RateText;
 import io.drover.model.text.SizeText;
 import io.drover.model.vm.StartAction;
@@ -131,8 +133,15 @@ final class ClusterFields {
         return changes(ClusterFields::clusterSettings);
     }
 
+    /** Returns how given values complete: as in a new cluster, or below today's level as an earlier release stored them. */
+    static Function<Map<String, String>, ClusterSettings> startingFrom(int level, boolean isHyperv) {
+        return given -> level < FeatureLevel.NEWEST
+                ? ClusterSettings.UNSTORED.with(given).leaseKnown().asOfLevel(level)
+                : ClusterSettings.initial(isHyperv, given);
+    }
+
     /** The cluster's settings at the start. Unlike later, they may say that it is disarmed. */
-    static Field<ClusterSettings> settings() {
+    static Field<ClusterSettings> settings(Function<Map<String, String>, ClusterSettings> completed) {
         return new Field<>(
                 section -> {
                     Optional<Section> failover = section.section("failover");
@@ -140,15 +149,23 @@ final class ClusterFields {
                             .orElse(true);
                     String why = ofFailover(section, failover, "disarmReason", ValueKind.TEXT)
                             .orElse("");
-                    ClusterSettings settings = ClusterSettings.UNSTORED
-                            .with(clusterSettings(section, failover))
-                            .leaseKnown();
+                    ClusterSettings settings = completed.apply(clusterSettings(section, failover));
                     return isArmed
                             ? settings
                             : settings.withFailover(settings.failover().disarmed(Optional.empty(), why));
                 },
                 (settings, out) -> {
-                    out.putAll(ClusterSettings.SETTINGS.differences(settings, ClusterSettings.UNSTORED));
+                    ClusterSettings usual = completed.apply(Map.of());
+                    out.putAll(ClusterSettings.SETTINGS.differences(settings, usual));
+                    if (!settings.lease().equals(usual.lease())) {
+                        // Either one alone would change the other's default.
+                        out.put(
+                                "lease.duration",
+                                DurationText.format(settings.lease().duration()));
+                        out.put(
+                                "lease.pauseBefore",
+                                DurationText.format(settings.lease().pauseBefore()));
+                    }
                     Field.optional("armed", ValueKind.TRUTH, true)
                             .write(settings.failover().armed(), out);
                 });

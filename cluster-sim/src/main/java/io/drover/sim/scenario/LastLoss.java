@@ -4,7 +4,6 @@ import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.checks.Excuse;
 import io.drover.sim.checks.Violation;
@@ -65,7 +64,7 @@ final class LastLoss {
         cluster.disturb();
         cluster.world().journal().note("* " + host + " is lost last, with the safe VMs " + waiting);
         int powerCycles = cluster.machine(host).powerCycles();
-        fail(cluster, host, view.get().settings().featureLevel(), seed);
+        fail(cluster, host, seed);
         if (waiting.removeIf(vm -> Unaided.awaitsConfirmation(cluster, vm))) {
             checks.tally().excused(Excuse.STRICT_FENCING);
         }
@@ -90,13 +89,11 @@ final class LastLoss {
         return !view.vm(vm).orElseThrow().spec().startAfter().isEmpty();
     }
 
-    private static void fail(SimCluster cluster, NodeId host, int featureLevel, long seed) {
-        // At lower levels, a running Hyper-V host has to hand its registrations over.
-        boolean needsNoAgent = !cluster.world().hasRegistrations() || featureLevel >= FeatureLevel.OWN_DEFINITIONS;
+    private static void fail(SimCluster cluster, NodeId host, long seed) {
         int manner = new Dice(seed).of("last loss").below(6);
         if (manner == 0) {
             cluster.machine(host).blueScreen();
-        } else if (manner == 1 && needsNoAgent) {
+        } else if (manner == 1) {
             cluster.kill(host);
         } else {
             cluster.machine(host).powerOff("somebody pulls the plug");

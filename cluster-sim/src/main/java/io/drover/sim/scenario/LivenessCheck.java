@@ -10,7 +10,6 @@ import io.drover.model.node.LeaseState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.operation.Operation;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.Racks;
 import io.drover.model.text.Words;
 import io.drover.model.vm.DesiredState;
@@ -22,7 +21,6 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmState;
 import io.drover.model.windows.WindowsNodeState;
-import io.drover.sim.checks.Excuse;
 import io.drover.sim.checks.Seating;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.SimAgent;
@@ -111,14 +109,6 @@ public final class LivenessCheck {
                 .isPresent();
     }
 
-    /** Returns an excuse for each VM that runs although it is meant to be off, and that the cluster leaves so. */
-    static List<Excuse> excuses(SimCluster cluster) {
-        return cluster.world().ensemble().truth(RecordKind.VMS).stream()
-                .filter(vm -> vm.phase() instanceof Phase.Stopped && isTold(cluster, vm))
-                .map(vm -> Excuse.OLD_FEATURE_LEVEL)
-                .toList();
-    }
-
     /** Returns the initial VMs that are no longer in the cluster. */
     static List<VmSpec> missing(SimCluster cluster) {
         return cluster.plan().vms().stream()
@@ -166,9 +156,7 @@ public final class LivenessCheck {
      * cluster follows others.
      */
     private static boolean isTold(SimCluster cluster, VmRecord vm) {
-        boolean follows =
-                cluster.world().hasRegistrations() && cluster.plan().settings().featureLevel() >= FeatureLevel.CARE;
-        return !follows
+        return !cluster.world().hasRegistrations()
                 && cluster.coordinator()
                         .flatMap(agent -> agent.node().seat().view())
                         .filter(view -> VmStates.of(vm, view).state() == VmState.RUNNING)

@@ -14,7 +14,6 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.settings.FailbackMode;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OutsideAct;
@@ -98,7 +97,6 @@ final class Operator {
     private boolean isOfTheSetup(Fault problem, ClusterView view) {
         Seating seating = new Seating(cluster);
         return switch (problem.kind()) {
-            case STALE_REGISTRATION -> view.settings().featureLevel() < FeatureLevel.OWN_DEFINITIONS;
             case VM_UNSAFE ->
                 vmOf(problem, view)
                         .filter(vm -> !seating.isSureOfAHost(vm.id()))

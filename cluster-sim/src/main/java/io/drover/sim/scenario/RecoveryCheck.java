@@ -116,7 +116,7 @@ final class RecoveryCheck {
         Optional<Violation> failure =
                 await(HEALTHY, BLAME_LASTS, objection).or(() -> scenario.hasPlans() ? unrest() : Optional.empty());
         operator.excuses().forEach(checks.tally()::excused);
-        LivenessCheck.excuses(cluster).forEach(checks.tally()::excused);
+
         return failure;
     }
 

@@ -5,13 +5,11 @@ import io.drover.config.Section;
 import io.drover.config.ValueKind;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Immovable;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.Racks;
-import io.drover.model.settings.RuleScope;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.sim.shell.ClusterPlan;
@@ -30,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /** Parses a scenario from YAML. Finds all errors in one pass, each with its line and column. */
@@ -99,10 +98,7 @@ public final class ScenarioReader {
         Scenario scenario = new Scenario(
                 root.optional("name", ValueKind.TEXT, String.valueOf(file.getFileName())),
                 root.optional("seed", ScenarioValues.SEED, 1L),
-                plan(
-                        guests,
-                        settings(cluster, levelOf(guests, timeline, windows.isPresent())),
-                        windowsFields.cluster(root)),
+                plan(guests, settings(cluster), windowsFields.cluster(root)),
                 root.section("faultRates").flatMap(FAULT_RATES::readWhole).orElse(FaultRates.FAIR),
                 faults(cluster.vm, cluster.node),
                 timeline,
@@ -151,40 +147,16 @@ public final class ScenarioReader {
                 root.optional("replaceServersAfter", ScenarioValues.MOMENT),
                 root.optional("atomicSwitchOver", ValueKind.TRUTH, false),
                 root.optional("secondNetwork", ValueKind.TRUTH, false),
-                root.optional("watchdogRenews", ValueKind.TRUTH, true),
                 windows);
     }
 
-    private static boolean startsMaintenance(List<Scenario.Moment> timeline) {
-        return timeline.stream()
-                .flatMap(moment -> moment.acts().stream())
-                .anyMatch(Act.StartMaintenance.class::isInstance);
-    }
-
-    private static boolean needsCare(List<ClusterPlan.Vm> vms, List<Scenario.Moment> timeline) {
-        return vms.stream().anyMatch(vm -> !vm.spec().isProtected())
-                || timeline.stream()
-                        .flatMap(moment -> moment.acts().stream())
-                        .anyMatch(act -> act instanceof Act.Outside
-                                || act instanceof Act.StopCluster
-                                || act instanceof Act.Maintenance
-                                || (act instanceof Act.Drain drain && drain.immovable() != Immovable.FAIL));
-    }
-
-    /** Returns the lowest functional level that can store these VMs and steps. */
-    private static int levelOf(List<ClusterPlan.Vm> vms, List<Scenario.Moment> timeline, boolean hasWindows) {
-        if (vms.stream().anyMatch(vm -> vm.spec().plannedFailover())) {
-            return FeatureLevel.PLANNED_FAILOVER;
-        } else if (startsMaintenance(timeline)) {
-            return FeatureLevel.OWN_MAINTENANCE;
-        }
-        return hasWindows || needsCare(vms, timeline) ? FeatureLevel.CARE : FeatureLevel.FIRST;
-    }
-
-    private ClusterSettings settings(ClusterFields cluster, int lowestLevel) {
+    private ClusterSettings settings(ClusterFields cluster) {
+        int level = root.optional("featureLevel", level(), FeatureLevel.NEWEST);
+        boolean isHyperv = root.optional("registrations", ValueKind.TRUTH, false);
+        Function<Map<String, String>, ClusterSettings> given = ClusterFields.startingFrom(level, isHyperv);
         ClusterSettings settings = root.section("settings")
-                .flatMap(ClusterFields.settings()::readWhole)
-                .orElse(ClusterSettings.UNSTORED);
+                .flatMap(ClusterFields.settings(given)::readWhole)
+                .orElseGet(() -> given.apply(Map.of()));
         Racks racks = Racks.NONE;
         try {
             racks = Racks.of(all(root.sections("racks"), number -> cluster.rack()));
@@ -192,24 +164,14 @@ public final class ScenarioReader {
             root.reject("racks", String.valueOf(e.getMessage()), "each rack and each node once");
         }
         List<AffinityRule> rules = all(root.sections("rules"), number -> cluster.rule("rule" + number));
-        // As in an upgraded cluster, the level is the lowest that can store the scenario's start.
-        int needed = lowestLevel;
-        if (rules.stream().anyMatch(rule -> rule.scope() != RuleScope.HOST)) {
-            needed = Math.max(needed, FeatureLevel.RULE_SCOPES);
-        }
-        if (!knownVms.stream().allMatch(VmId::isPlain)) {
-            needed = Math.max(needed, FeatureLevel.FREE_NAMES);
-        }
-        return settings.withRules(rules)
-                .withPlacement(settings.placement().withRacks(racks))
-                .withFeatureLevel(root.optional("featureLevel", level(needed), needed));
+        return settings.withRules(rules).withPlacement(settings.placement().withRacks(racks));
     }
 
-    private static ValueKind<Integer> level(int least) {
-        ValueKind<Integer> number = ValueKind.integer(least, FeatureLevel.NEWEST);
+    private static ValueKind<Integer> level() {
+        ValueKind<Integer> number = ValueKind.integer(FeatureLevel.FIRST, FeatureLevel.NEWEST);
         return new ValueKind<>(
                 NEWEST + ", or " + number.expected(),
-                least,
+                FeatureLevel.NEWEST,
                 text -> text.equalsIgnoreCase(NEWEST)
                         ? FeatureLevel.NEWEST
                         : number.reader().apply(text));

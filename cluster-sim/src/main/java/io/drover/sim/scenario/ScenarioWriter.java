@@ -37,11 +37,16 @@ public final class ScenarioWriter {
         file.put("registrations", plan.hasRegistrations());
         file.put("atomicSwitchOver", plan.isAtomic());
         file.put("secondNetwork", plan.hasSecondNetwork());
-        file.put("watchdogRenews", plan.guardsStandIn());
+
         plan.replaceAfter().ifPresent(time -> file.put("replaceServersAfter", time));
         int level = plan.settings().featureLevel();
-        file.put("featureLevel", level == FeatureLevel.NEWEST ? ScenarioReader.NEWEST : level);
-        file.put("settings", ClusterFields.settings().written(plan.settings()));
+        if (level < FeatureLevel.NEWEST) {
+            file.put("featureLevel", level);
+        }
+        file.put(
+                "settings",
+                ClusterFields.settings(ClusterFields.startingFrom(level, plan.hasRegistrations()))
+                        .written(plan.settings()));
         file.putAll("racks", plan.settings().placement().racks().list(), cluster.rack()::written);
         file.putAll("vms", plan.vms(), cluster.vm()::written);
         plan.windows().ifPresent(windows -> file.put(WindowsFields.KEY, WindowsFields.written(windows)));

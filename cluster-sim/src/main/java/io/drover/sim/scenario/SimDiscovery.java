@@ -39,10 +39,7 @@ final class SimDiscovery {
                 .orElseThrow(() -> new RequestException(
                         RequestError.of(ErrorKind.NO_COORDINATOR, "no host is asked", "the coordinator is not ready")));
         Adoption.Outcome outcome = asked.needsDiscovery()
-                ? Adoption.of(
-                        asked,
-                        discover(cluster, coordinator.machine(), view),
-                        view.settings().featureLevel())
+                ? Adoption.of(asked, discover(cluster, coordinator.machine(), view))
                 : Adoption.asAsked(asked);
         if (outcome instanceof Adoption.Refused refused) {
             throw new RequestException(refused.error());

@@ -67,10 +67,10 @@ final class AgentFailovers {
         };
         Function<FileTask, DefinitionImport.Result> work =
                 queued(failoverCopies, vm, request.generation(), (task, monitor) -> {
-                    DefinitionImport withDisk = new DefinitionImport(
-                            task.vm(), request.generation(), request.awaitsHandOver(), request.mayRename());
+                    DefinitionImport withDisk =
+                            new DefinitionImport(task.vm(), request.generation(), request.awaitsHandOver());
                     DefinitionImport.Result found =
-                            task.files().copyDefinition(withDisk, machine.id().value(), Rehearsed.NEVER, monitor);
+                            task.files().copyDefinition(withDisk, machine.id().value(), Rehearsed.UNTESTED, monitor);
                     task.check(found);
                     return found;
                 });

@@ -131,7 +131,7 @@ final class AgentStreams implements MoveStreams {
         } else if (said instanceof MigrationAction.SendSourceFailed failed) {
             return new MigrationEvent.SourceFailed(failed.text());
         } else if (said instanceof MigrationAction.SendAccept accept) {
-            return new MigrationEvent.Accepted(accept.endpoint(), accept.expiry(), true);
+            return new MigrationEvent.Accepted(accept.endpoint(), accept.expiry());
         } else if (said instanceof MigrationAction.SendReject reject) {
             return new MigrationEvent.Rejected(reject.refusal());
         } else if (said instanceof MigrationAction.SendAlive) {

@@ -3,7 +3,6 @@ package io.drover.sim.shell;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.StartAction;
@@ -30,7 +29,6 @@ import java.util.Optional;
  * @param replaceAfter how long a node may be down before the agents replace its server; empty if the servers are fixed
  * @param isAtomic whether, as with Hyper-V, a migrated guest runs on its target without being told to
  * @param hasSecondNetwork whether the hosts also share a network that carries only renewals
- * @param guardsStandIn whether guards renew for an absent agent and end a hung one, which releases up to 0.5.0 do not
  */
 @RecordBuilder
 public record ClusterPlan(
@@ -43,7 +41,6 @@ public record ClusterPlan(
         Optional<Duration> replaceAfter,
         boolean isAtomic,
         boolean hasSecondNetwork,
-        boolean guardsStandIn,
         Optional<Windows> windows) {
     /** Plans a cluster whose hosts are in no Windows cluster. */
     public ClusterPlan(
@@ -55,8 +52,7 @@ public record ClusterPlan(
             boolean hasRegistrations,
             Optional<Duration> replaceAfter,
             boolean isAtomic,
-            boolean hasSecondNetwork,
-            boolean guardsStandIn) {
+            boolean hasSecondNetwork) {
         this(
                 nodes,
                 vms,
@@ -67,7 +63,6 @@ public record ClusterPlan(
                 replaceAfter,
                 isAtomic,
                 hasSecondNetwork,
-                guardsStandIn,
                 Optional.empty());
     }
 
@@ -79,7 +74,7 @@ public record ClusterPlan(
             int servers,
             int driftPpm,
             boolean hasRegistrations) {
-        this(nodes, vms, settings, servers, driftPpm, hasRegistrations, Optional.empty(), false, false, true);
+        this(nodes, vms, settings, servers, driftPpm, hasRegistrations, Optional.empty(), false, false);
     }
 
     public ClusterPlan withNodes(List<Node> others) {
@@ -90,15 +85,12 @@ public record ClusterPlan(
         return ClusterPlanBuilder.builder(this).vms(others).build();
     }
 
-    /** Returns the same nodes, VMs and rules on Hyper-V, with the settings and the functional level of a new cluster. */
+    /** Returns the same nodes, VMs and rules on Hyper-V, with the settings of a new cluster. */
     public ClusterPlan asNewHypervCluster() {
         return ClusterPlanBuilder.builder(this)
-                .settings(ClusterSettings.initial(true, Map.of())
-                        .withFeatureLevel(FeatureLevel.NEWEST)
-                        .withRules(settings.rules()))
+                .settings(ClusterSettings.initial(true, Map.of()).withRules(settings.rules()))
                 .hasRegistrations(true)
                 .isAtomic(true)
-                .guardsStandIn(true)
                 .build();
     }
 

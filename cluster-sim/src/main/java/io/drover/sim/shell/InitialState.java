@@ -136,8 +136,9 @@ final class InitialState {
 
     private VmSpec recorded(ClusterPlan.Vm vm) {
         VmSpec spec = vm.spec().withUnleased(!vm.spec().isProtected());
+        // The first release stored no traits.
         boolean isDescribed =
-                world.hasRegistrations() && cluster.plan().settings().featureLevel() >= FeatureLevel.CARE;
+                world.hasRegistrations() && cluster.plan().settings().featureLevel() > FeatureLevel.FIRST;
         return vm.owner()
                 .filter(owner -> isDescribed)
                 .map(owner -> cluster.machine(owner).hypervisor().definitions().described(spec))

@@ -5,7 +5,6 @@ import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.world.Ensemble;
@@ -61,10 +60,7 @@ public final class LargeCluster {
             List<ClusterPlan.Node> nodes, List<ClusterPlan.Vm> vms, ClusterSettings settings, long seed) {
         int servers = ClusterPlan.usualServers(nodes.size());
         SimCluster cluster = new SimCluster(
-                new ClusterPlan(nodes, vms, settings.withFeatureLevel(FeatureLevel.NEWEST), servers, DRIFT_PPM, false),
-                seed,
-                Defects.NONE,
-                0);
+                new ClusterPlan(nodes, vms, settings.upToDate(), servers, DRIFT_PPM, false), seed, Defects.NONE, 0);
         Ensemble ensemble = cluster.world().ensemble();
         ensemble.writes().groupsWrites();
         // Otherwise every agent would claim all its VMs again as it joins.

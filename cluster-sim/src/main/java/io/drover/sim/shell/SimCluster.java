@@ -10,7 +10,6 @@ import io.drover.model.VmId;
 import io.drover.model.event.Reason;
 import io.drover.model.node.LeaseState;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
@@ -44,6 +43,7 @@ public final class SimCluster {
     private static final long WALL_OFFSET = 2 * SECOND;
     private static final long RESTART = 2 * SECOND;
 
+    private final ClusterSettings initialSettings;
     private final ProbeAnswers probeAnswers = new ProbeAnswers();
     private final HostUpdates updates = new HostUpdates(this);
     private final ClusterPlan plan;
@@ -83,6 +83,7 @@ public final class SimCluster {
      */
     public SimCluster(ClusterPlan plan, long seed, Defects defects, int journalKept) {
         this.plan = plan;
+        this.initialSettings = ClusterSettings.initial(plan.hasRegistrations(), Map.of());
         this.defects = defects;
         this.sabotage = new Sabotage(defects);
         Map<NodeId, Machine.Size> sizes = new LinkedHashMap<>();
@@ -120,9 +121,7 @@ public final class SimCluster {
             voters.add(node.id());
         }
         Machine machine = machine(node.id());
-        if (plan.guardsStandIn()) {
-            machine.guardStandsInBy(guard -> new SimAgentHost(this, machine, guard));
-        }
+        machine.guardStandsInBy(guard -> new SimAgentHost(this, machine, guard));
         machine.listen(new Machine.Listener() {
             @Override
             public void booted() {
@@ -351,7 +350,7 @@ public final class SimCluster {
     /** Returns what the coordinator would decide, with the defects of this run. */
     public List<Proposal> decide(ClusterView view) {
         ClusterView seen = sabotage.view(view);
-        List<Proposal> decisions = sabotage.decisions(seen, Coordinator.decide(seen, ClusterSettings.DEFAULTS));
+        List<Proposal> decisions = sabotage.decisions(seen, Coordinator.decide(seen, initialSettings));
         onDecision.run();
         return decisions;
     }
@@ -535,12 +534,7 @@ public final class SimCluster {
 
     /** Returns a host that is up and has yet to remove its registration of a VM which another host owns. */
     public Optional<NodeId> staleHostOf(VmRecord vm) {
-        boolean isToBeRetired = world().hasRegistrations()
-                && vm.phase() instanceof Phase.Placed
-                && world().ensemble()
-                        .truth(RecordKey.CONFIG)
-                        .filter(settings -> settings.featureLevel() >= FeatureLevel.OWN_DEFINITIONS)
-                        .isPresent();
+        boolean isToBeRetired = world().hasRegistrations() && vm.phase() instanceof Phase.Placed;
         return !isToBeRetired
                 ? Optional.empty()
                 : world().machines().stream()

@@ -71,7 +71,7 @@ class FailoverCallsTest {
                 new Mounts(site.hosts.mounts("HV2")),
                 EmulatedShares.of(site.hosts, "HV2"),
                 new KnownRegistrations(Optional.empty(), site.hosts::now),
-                vm -> Rehearsed.NEVER,
+                vm -> Rehearsed.UNTESTED,
                 site.hosts::now,
                 Optional.empty());
         return Emulated.adapter(calls, "HV2", parts);

@@ -95,7 +95,7 @@ class FailoverCrashesTest {
     /** A hostile host may keep a VM down, and would not have passed a rehearsal. */
     private void play(Optional<Misbehaviour> form, boolean hasCheckpoints) throws IOException {
         boolean isHostile = form.filter(Misbehaviour::isHostile).isPresent();
-        site.rehearsed = hasCheckpoints && !isHostile ? Rehearsed.CHECKPOINTS : Rehearsed.NEVER;
+        site.rehearsed = hasCheckpoints && !isHostile ? Rehearsed.PASSED_WITH_CHECKPOINTS : Rehearsed.UNTESTED;
         form.ifPresent(which -> site.hosts.hostNames().forEach(host -> site.hosts.misbehave(host, which, true)));
         for (int i = 0; i < STEPS; i++) {
             Guest vm = site.run("vm" + i);

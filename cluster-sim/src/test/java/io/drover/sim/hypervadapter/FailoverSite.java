@@ -46,7 +46,7 @@ final class FailoverSite implements AutoCloseable {
 
     final EmulatedHosts hosts;
     final List<Grounds> acts = new CopyOnWriteArrayList<>();
-    volatile Rehearsed rehearsed = Rehearsed.NEVER;
+    volatile Rehearsed rehearsed = Rehearsed.UNTESTED;
 
     /** How far the agents' clocks are ahead. */
     volatile Duration ahead = Duration.ZERO;

@@ -136,7 +136,7 @@ class HypervFailoversTest {
 
         assertThatThrownBy(vm.agent("HV1")::retire).hasMessageContainingAll("could merge", ".avhdx");
 
-        site.rehearsed = Rehearsed.CHECKPOINTS;
+        site.rehearsed = Rehearsed.PASSED_WITH_CHECKPOINTS;
         vm.agent("HV1").retire();
         assertThat(vm.on("HV1")).isEmpty();
         runsWithoutLoss("HV2");
@@ -144,7 +144,7 @@ class HypervFailoversTest {
 
     @Test
     void aLivingHostThatIsRehearsedLetsGoOfItsDefinitionOnceItIsIdle() {
-        site.rehearsed = Rehearsed.CHECKPOINTS;
+        site.rehearsed = Rehearsed.PASSED_WITH_CHECKPOINTS;
         Guest other = site.run("web");
         vm.hands("HV1").checkpoint();
         Agent old = vm.agent("HV1");
@@ -162,7 +162,7 @@ class HypervFailoversTest {
 
     @Test
     void aVmThatIsDownIsWorthARestartOfTheServiceButABackupIsNotInterrupted() {
-        site.rehearsed = Rehearsed.CHECKPOINTS;
+        site.rehearsed = Rehearsed.PASSED_WITH_CHECKPOINTS;
         Guest other = site.run("web");
         vm.hands("HV1").checkpoint();
         Agent old = vm.agent("HV1");
@@ -199,7 +199,7 @@ class HypervFailoversTest {
         failOver("HV1", "HV2");
         vm.agent("HV2").adapter.stop(vm.spec.id(), Duration.ZERO);
 
-        site.rehearsed = Rehearsed.CHECKPOINTS;
+        site.rehearsed = Rehearsed.PASSED_WITH_CHECKPOINTS;
         vm.agent("HV1").retire();
 
         await().until(() -> !hosts.losses().isEmpty());

@@ -70,13 +70,13 @@ class RehearsalTest {
         assertThat(stage.stepsThat(PASSED)).anyMatch(step -> step.matches("takeover on HV2: .*TPM and checkpoints"));
         assertThat(stage.changes()).isEmpty();
         assertThat(stage.hosts.losses()).isEmpty();
-        assertThat(stage.known()).containsExactly(Rehearsed.CHECKPOINTS, Rehearsed.TAKEOVERS);
+        assertThat(stage.known()).containsExactly(Rehearsed.PASSED_WITH_CHECKPOINTS, Rehearsed.PASSED);
 
         stage.hosts.host("HV2").equipment().install(Equipment.Release.SERVER_2025);
         RehearsalStage.HOSTS.forEach(stage::startAgent);
         stage.agents.values().forEach(HostRehearsals::tend);
 
-        assertThat(stage.known()).containsExactly(Rehearsed.CHECKPOINTS, Rehearsed.NEVER);
+        assertThat(stage.known()).containsExactly(Rehearsed.PASSED_WITH_CHECKPOINTS, Rehearsed.UNTESTED);
     }
 
     static Stream<Misbehaviour> hostileForms() {
@@ -92,10 +92,10 @@ class RehearsalTest {
 
         if (form == Misbehaviour.CRITICAL_REMOVAL_MERGES) {
             assertThat(stage.stepsThat(FAILED)).singleElement().asString().contains("has changed the VM's disks");
-            assertThat(stage.known()).containsOnly(Rehearsed.TAKEOVERS);
+            assertThat(stage.known()).containsOnly(Rehearsed.PASSED);
         } else {
             assertThat(stage.stepsThat(FAILED)).isNotEmpty().allMatch(step -> step.matches("(takeover|retirement) .*"));
-            assertThat(stage.known()).contains(Rehearsed.FAILED).doesNotContain(Rehearsed.CHECKPOINTS);
+            assertThat(stage.known()).contains(Rehearsed.FAILED).doesNotContain(Rehearsed.PASSED_WITH_CHECKPOINTS);
         }
         assertThat(stage.changes()).isEmpty();
     }
@@ -112,7 +112,7 @@ class RehearsalTest {
         stage.rehearse(WITH_RESTARTS);
 
         assertThat(stage.stepsThat(FAILED)).isEmpty();
-        assertThat(stage.known()).containsExactly(Rehearsed.CHECKPOINTS, Rehearsed.TAKEOVERS);
+        assertThat(stage.known()).containsExactly(Rehearsed.PASSED_WITH_CHECKPOINTS, Rehearsed.PASSED);
         assertThat(stage.changes()).isEmpty();
     }
 
@@ -121,7 +121,7 @@ class RehearsalTest {
         stage.hosts.misbehave("HV2", Misbehaviour.GUEST_STATE_KEEPS_PATH, true);
         stage.rehearse(Optional.empty());
         stage.startAgent("HV2");
-        assertThat(stage.known()).containsExactly(Rehearsed.NEVER, Rehearsed.FAILED);
+        assertThat(stage.known()).containsExactly(Rehearsed.UNTESTED, Rehearsed.FAILED);
 
         stage.misbehave(Misbehaviour.GUEST_STATE_KEEPS_PATH, false);
         stage.misbehave(Misbehaviour.REFERENCE_POINTS_LOST, true);
@@ -137,7 +137,7 @@ class RehearsalTest {
                         step -> assertThat(step).contains("HV2", "smbServers"),
                         step -> assertThat(step).contains("--restart-service"),
                         step -> assertThat(step).contains("--restart-service"));
-        assertThat(stage.known()).containsOnly(Rehearsed.TAKEOVERS);
+        assertThat(stage.known()).containsOnly(Rehearsed.PASSED);
     }
 
     @Test
@@ -154,7 +154,7 @@ class RehearsalTest {
                 .filteredOn(step -> step.verdict() == FAILED)
                 .extracting(TrialStep::name)
                 .containsOnly("live migration", "pause in time", "way back");
-        assertThat(stage.known()).containsOnly(Rehearsed.TAKEOVERS);
+        assertThat(stage.known()).containsOnly(Rehearsed.PASSED);
         assertThat(stage.changes()).isEmpty();
     }
 
@@ -200,7 +200,7 @@ class RehearsalTest {
         stage.rehearse(Optional.empty());
 
         assertThat(stage.stepsThat(FAILED)).singleElement().asString().contains("account may not use");
-        assertThat(stage.known()).containsOnly(Rehearsed.NEVER);
+        assertThat(stage.known()).containsOnly(Rehearsed.UNTESTED);
         assertThat(stage.changes()).isEmpty();
     }
 
@@ -212,7 +212,7 @@ class RehearsalTest {
         stage.rehearse(stage.plan(WITH_RESTARTS), () -> left.decrementAndGet() < 0);
 
         assertThat(stage.stepsThat(FAILED)).singleElement().asString().contains("interrupted");
-        assertThat(stage.known()).containsOnly(Rehearsed.NEVER);
+        assertThat(stage.known()).containsOnly(Rehearsed.UNTESTED);
         assertThat(stage.changes()).isEmpty();
     }
 

@@ -38,14 +38,14 @@ class RemovalTrialsTest {
 
         assertThat(stage.changes()).isEmpty();
         assertThat(stage.hosts.losses()).isEmpty();
-        assertThat(knownAfterRestart()).containsExactly(Rehearsed.CHECKPOINTS, Rehearsed.NEVER);
+        assertThat(knownAfterRestart()).containsExactly(Rehearsed.PASSED_WITH_CHECKPOINTS, Rehearsed.UNTESTED);
         assertThat(stage.agents.get("HV1").results())
                 .as("it is no test failover")
                 .isEmpty();
 
         stage.hosts.host("HV1").equipment().install(Equipment.Release.SERVER_2025);
 
-        assertThat(knownAfterRestart()).containsOnly(Rehearsed.NEVER);
+        assertThat(knownAfterRestart()).containsOnly(Rehearsed.UNTESTED);
     }
 
     @Test
@@ -55,7 +55,7 @@ class RemovalTrialsTest {
         assertThat(stage.testRemoval(RemovalUrgency.ROUTINE)).last().asString().contains("has changed the VM's disks");
 
         assertThat(stage.changes()).isEmpty();
-        assertThat(knownAfterRestart()).containsOnly(Rehearsed.NEVER);
+        assertThat(knownAfterRestart()).containsOnly(Rehearsed.UNTESTED);
         assertThat(stage.testRemoval(RemovalUrgency.VM_DOWN)).isEmpty();
     }
 

@@ -69,7 +69,7 @@ final class SelfTestStage implements LocalMachine, AutoCloseable {
                 new Mounts(hosts.mounts(HOST)),
                 EmulatedShares.of(hosts, HOST),
                 new KnownRegistrations(Optional.empty(), hosts::now),
-                vm -> Rehearsed.NEVER,
+                vm -> Rehearsed.UNTESTED,
                 () -> {
                     onTick.run();
                     return hosts.now();

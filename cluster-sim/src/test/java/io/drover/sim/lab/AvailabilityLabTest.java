@@ -28,8 +28,7 @@ class AvailabilityLabTest {
                 .ignoreExceptions()
                 .until(
                         () -> new ObjectMapper()
-                                .readTree(
-                                        lab.drover("availability", "-o", "json").out())
+                                .readTree(lab.drover("uptime", "-o", "json").out())
                                 .get("vms"),
                         vms -> vms.size() == 2);
     }
@@ -68,8 +67,7 @@ class AvailabilityLabTest {
             assertThat(outage.get("length").asDouble()).isCloseTo(seconds, within(5.0));
         });
         assertThat(unplanned(vms.get(1))).isEmpty();
-        assertThat(lab.drover("availability", "lost", "--csv", "outages").out())
-                .contains(",unplanned,host_lost," + first);
+        assertThat(lab.drover("uptime", "lost", "--csv", "outages").out()).contains(",unplanned,host_lost," + first);
         assertThat(lab.drover("incident", "--list").out()).contains("the cluster lost " + first);
     }
 }

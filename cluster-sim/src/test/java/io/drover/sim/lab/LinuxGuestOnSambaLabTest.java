@@ -82,7 +82,7 @@ class LinuxGuestOnSambaLabTest {
                 clusters.folder().resolve("samba"), disks, 3, SambaSettings.DEFAULT.withOption(TCP_TIMERS)));
         lab = clusters.database(
                 false,
-                Map.of("lease.blip", "10s"),
+                Map.of("lease.toleratedInterruption", "10s"),
                 node -> node.setMountPrefix(share(node.name()).commandPrefix(disks)));
         // A process that is blocked in a mount could not be killed.
         clusters.closeLater(() -> samba.hosts().forEach(SambaHost::powerOff));

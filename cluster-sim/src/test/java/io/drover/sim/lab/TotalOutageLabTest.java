@@ -36,7 +36,7 @@ class TotalOutageLabTest {
         awaitUnplanned(lab, reported + off);
 
         // The nodes share a kernel, whose boot id does not change. So the power cut is attributed to a crash.
-        assertThat(lab.drover("availability", "--csv", "outages").out())
+        assertThat(lab.drover("uptime", "--csv", "outages").out())
                 .contains(",unplanned,paused," + host, ",unplanned,crashed,");
         assertThat(lab.drover("incident").out()).contains("1 VM stopped");
     }
@@ -75,8 +75,7 @@ class TotalOutageLabTest {
                 .ignoreExceptions()
                 .until(
                         () -> new ObjectMapper()
-                                .readTree(
-                                        lab.drover("availability", "-o", "json").out())
+                                .readTree(lab.drover("uptime", "-o", "json").out())
                                 .at("/vms/0/all"),
                         all -> all.path("up").asDouble() > 5
                                 && Math.abs(all.path("unplanned").asDouble() - seconds) < TOLERANCE_SECONDS)

@@ -8,7 +8,6 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.shell.ClusterPlan;
@@ -87,7 +86,7 @@ class EstimateAccuracyTest {
             }
         }
         ClusterSettings settings = ClusterSettings.SETTINGS.with(
-                ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.NEWEST),
+                ClusterSettings.DEFAULTS.upToDate(),
                 ClusterSettings.SETTINGS.parse(Map.of("failover.startsPerNode", "1")));
         return new ClusterPlan(nodes, vms, settings, 3, 100, false);
     }

@@ -43,7 +43,6 @@ class FileFaultsTest {
                 nodes: {count: 3}
                 registrations: true
                 atomicSwitchOver: true
-                featureLevel: 7
                 vms: [{name: db, owner: node3}]
                 timeline: [{at: 3s, network: {node: node3, up: false}}]
                 until: 90s
@@ -76,7 +75,7 @@ class FileFaultsTest {
                 nodes: {count: 5}
                 registrations: true
                 atomicSwitchOver: true
-                featureLevel: 7
+                settings: {lease.duration: 3500ms}
                 vms: [{name: db, owner: node5, possibleOwners: [node3, node4, node5]}]
                 timeline:
                   - {at: 2s, files: {vm: db, action: checkpoint}}

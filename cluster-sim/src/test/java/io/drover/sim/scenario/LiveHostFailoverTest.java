@@ -21,7 +21,6 @@ class LiveHostFailoverTest {
         seed: %d
         nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
         registrations: true
-        featureLevel: 8
         faultRates: {callFailure: 0.1}
         faults:
           - {vm: db, startFails: %d, onlyOn: [node1]}

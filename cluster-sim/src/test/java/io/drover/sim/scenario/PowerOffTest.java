@@ -40,24 +40,23 @@ class PowerOffTest {
 
     @ParameterizedTest
     @CsvSource({
-        "MIGRATION_ONLY, 8, failover.closeHandles: true",
-        "MIGRATION_ONLY, 5, failover.closeHandles: true",
-        "MONITOR_ONLY, 6, failover.closeHandles: false",
-        "UNKNOWN, 7, failover.strictFencing: true",
-        "UNKNOWN, 2, failover.closeHandles: true",
-        "ROLE, 8, failover.closeHandles: false",
-        "UNKNOWN, 8, lease.keepPaused: 90s",
-        "UNKNOWN, 8, lease.killTime: 6s"
+        "MIGRATION_ONLY, failover.closeHandles: true",
+        "MONITOR_ONLY, failover.closeHandles: false",
+        "UNKNOWN, failover.strictFencing: true",
+        "UNKNOWN, failover.closeHandles: true",
+        "ROLE, failover.closeHandles: false",
+        "UNKNOWN, lease.keepPaused: 90s",
+        "UNKNOWN, lease.killTime: 6s"
     })
-    void hostWithOtherVmsStaysOnIfItsSaveFreesTheDisks(Other other, int level, String setting) {
-        assertThat(powerOffs(play(other, level, setting, CUT_OFF))).isZero();
+    void hostWithOtherVmsStaysOnIfItsSaveFreesTheDisks(Other other, String setting) {
+        assertThat(powerOffs(play(other, setting, CUT_OFF))).isZero();
     }
 
     @Test
     void hostWithOtherVmsStaysOnWhileItsWatchdogProcessSaves() {
         String steps = CUT_OFF + ", {at: 40s, process: {node: node3, action: kill}}";
 
-        assertThat(powerOffs(play(Other.UNKNOWN, 8, CLOSING, steps))).isZero();
+        assertThat(powerOffs(play(Other.UNKNOWN, CLOSING, steps))).isZero();
     }
 
     @Test
@@ -66,14 +65,14 @@ class PowerOffTest {
                 .mapToObj(number -> ", {name: vm" + number + ", memory: 512MiB, owner: node3, share: vms}")
                 .collect(Collectors.joining());
 
-        assertThat(powerOffs(play(vms, "", 8, CLOSING, Other.UNKNOWN.step + CUT_OFF)))
+        assertThat(powerOffs(play(vms, "", CLOSING, Other.UNKNOWN.step + CUT_OFF)))
                 .isZero();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"MIGRATION_ONLY", "MONITOR_ONLY", "UNKNOWN", "ROLE"})
     void crashedHostWithOtherVmsIsPoweredOffAfterTheTimeToSave(Other other) {
-        Result result = play(other, 8, CLOSING, CRASH);
+        Result result = play(other, CLOSING, CRASH);
 
         assertThat(powerOffs(result)).isOne();
         assertThat(outage(result)).isBetween(Duration.ofSeconds(48), Duration.ofSeconds(56));
@@ -82,27 +81,14 @@ class PowerOffTest {
     @ParameterizedTest
     @EnumSource(names = {"NOTHING", "STOPPED_VM"})
     void crashedHostWithoutOtherGuestsIsPoweredOffWhenItsLeaseEnds(Other other) {
-        assertThat(outage(play(other, 8, CLOSING, CRASH))).isLessThan(Duration.ofSeconds(20));
+        assertThat(outage(play(other, CLOSING, CRASH))).isLessThan(Duration.ofSeconds(20));
     }
 
     @Test
     void hostThatIsOffGetsNoTimeToSave() {
-        Result result = play(Other.MIGRATION_ONLY, 8, CLOSING, "{at: 40s, power: {node: node3, on: false}}");
+        Result result = play(Other.MIGRATION_ONLY, CLOSING, "{at: 40s, power: {node: node3, on: false}}");
 
         assertThat(outage(result)).isLessThan(Duration.ofSeconds(8));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        5 | failover.closeHandles: false                              | true
-        2 | failover.closeHandles: false                              | true
-        5 | failover.closeHandles: true                               | false
-        5 | failover.closeHandles: true, failover.strictFencing: true | true
-        """)
-    void hostIsPoweredOffIfNothingElseFreesTheConfiguration(int level, String settings, boolean serverCloses) {
-        String steps = "{at: 3s, fileServer: {keeps: 2h, closes: " + serverCloses + "}}, " + CUT_OFF;
-
-        assertThat(powerOffs(play(Other.UNKNOWN, level, settings, steps))).isOne();
     }
 
     @Test
@@ -111,7 +97,7 @@ class PowerOffTest {
                 + ", {at: 41s, fileServer: {keeps: 2h, closes: false}}, {at: 80s, device: {node: node3, mood: well}}"
                 + ", {at: 100s, fileServer: {keeps: 2h, closes: true}}";
 
-        assertThat(powerOffs(play(Other.NOTHING, 8, CLOSING, steps))).isOne();
+        assertThat(powerOffs(play(Other.NOTHING, CLOSING, steps))).isOne();
     }
 
     private static long powerOffs(Result result) {
@@ -124,23 +110,22 @@ class PowerOffTest {
         return result.vms().get(new VmId("db")).longestOutage();
     }
 
-    private static Result play(Other other, int level, String settings, String steps) {
-        return play(other.vm, other.key, level, settings, other.step + steps);
+    private static Result play(Other other, String settings, String steps) {
+        return play(other.vm, other.key, settings, other.step + steps);
     }
 
-    private static Result play(String vms, String key, int level, String settings, String steps) {
+    private static Result play(String vms, String key, String settings, String steps) {
         String text = """
             nodes: {count: 3, fencing: device, disk: 200GiB}
             registrations: true
             atomicSwitchOver: true
-            featureLevel: %d
-            settings: {lease.blip: 10s, %s}
+            settings: {lease.toleratedInterruption: 10s, lease.pauseBefore: 1s, %s}
             %s
             vms: [{name: db, owner: node3, share: vms}%s]
             timeline: [{at: 1s, fileServer: {keeps: 2h, closes: true}}, %s]
             until: 4m
             expect: {vms: {db: {node: [node1, node2], state: running}}}
-            """.formatted(level, settings, key, vms, steps);
+            """.formatted(settings, key, vms, steps);
         Result result = Play.play(ScenarioReader.read(text, Path.of("power-off.yaml")), 20_000);
         assertThat(result.broken()).isEmpty();
         return result;

@@ -11,7 +11,6 @@ class RemovalRaceTest {
     private static final String FAILOVER = """
             nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
             registrations: true
-            featureLevel: 7
             vms: [{name: erp, owner: node1, share: data}]
             until: 3m
             expect: {vms: {erp: {node: node2, state: running, restarts: 1}}}

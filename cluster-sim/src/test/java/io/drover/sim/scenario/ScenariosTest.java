@@ -58,13 +58,6 @@ class ScenariosTest {
                 .noneMatch(INNER_WORD.asPredicate());
     }
 
-    /** Otherwise each new level would leave the existing scenarios on the code for old clusters. */
-    @ParameterizedTest
-    @MethodSource("scenarios")
-    void aScenarioHasTheNewestLevelOrSaysWhyNot(Path file) throws IOException {
-        assertThat(Files.readAllLines(file)).anyMatch(line -> line.matches("featureLevel: (newest|\\d+ # .+)"));
-    }
-
     static Stream<Path> hypervScenarios() throws IOException {
         return scenarios().stream()
                 .filter(file -> ScenarioFiles.read(file, warning -> {}).plan().hasRegistrations());

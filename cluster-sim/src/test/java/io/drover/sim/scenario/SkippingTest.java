@@ -48,8 +48,7 @@ class SkippingTest {
         Scenario scenario = ScenarioReader.read("""
                 nodes: {count: 3}
                 registrations: true
-                featureLevel: 6
-                settings: {lease.blip: 10s}
+                settings: {lease.toleratedInterruption: 10s}
                 vms: [{name: vm1, owner: node1}, {name: vm2, owner: node2}, {name: vm3, owner: node3}]
                 timeline: [{at: 5m, power: {node: node2, on: false}}]
                 until: 7m

@@ -31,7 +31,6 @@ class SlowGuestsTest {
     private SimCluster play(String first, String later, String until) {
         return play("""
                 nodes: {count: 3}
-                featureLevel: 7
                 vms:
                   - {name: db, owner: node2, liveMigratable: false}
                   - {name: big, owner: node3}
@@ -102,7 +101,6 @@ class SlowGuestsTest {
                 nodes: {count: 3}
                 registrations: true
                 atomicSwitchOver: true
-                featureLevel: 7
                 vms: [{name: db, owner: node2}]
                 timeline:
                   - {at: 1s, slowShutdown: {vm: db, takes: 200s}}

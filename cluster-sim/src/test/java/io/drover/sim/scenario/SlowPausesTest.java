@@ -100,8 +100,7 @@ class SlowPausesTest {
             nodes: {count: 3}
             registrations: true
             atomicSwitchOver: true
-            featureLevel: 8
-            settings: {lease.blip: 10s, lease.pauseBefore: %dms, failover.closeHandles: true}
+            settings: {lease.toleratedInterruption: 10s, lease.pauseBefore: %dms, failover.closeHandles: true}
             vms:
             %s
             timeline:

@@ -10,7 +10,6 @@ import io.drover.model.maintenance.Immovable;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.NodeMode;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.Phase;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.kernel.Kernel;
@@ -68,11 +67,10 @@ final class UpdateTrial {
         nodes: [{name: node1}, {name: node2}, {name: node3, witness: %s}]
         registrations: true
         atomicSwitchOver: true
-        featureLevel: %d
-        settings: {lease.blip: 10s}
+        settings: {lease.toleratedInterruption: 10s}
         vms: [{name: vm1, owner: node1}, {name: vm2, owner: node2}%s]
         until: 1h
-        """.formatted(hosts == 2, FeatureLevel.NEWEST, hosts == 2 ? "" : ", {name: vm3, owner: node3}");
+        """.formatted(hosts == 2, hosts == 2 ? "" : ", {name: vm3, owner: node3}");
         cluster = new SimCluster(
                 ScenarioReader.read(text, Path.of("update.yaml")).plan(), seed, Defects.NONE, JOURNAL_LINES);
         kernel = cluster.world().kernel();

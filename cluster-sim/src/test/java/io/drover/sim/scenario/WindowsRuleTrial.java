@@ -117,7 +117,6 @@ public final class WindowsRuleTrial {
                 nodes: [{name: node1}, {name: node2}, {name: node3, witness: %b}]
                 registrations: true
                 atomicSwitchOver: true
-                featureLevel: newest
                 windowsCluster:
                   storage: %s
                   roles: [{name: sql, owner: node1, monitored: true}, {name: web, owner: node2}]

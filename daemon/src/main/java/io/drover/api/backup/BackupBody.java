@@ -1,17 +1,18 @@
 package io.drover.api.backup;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.IntConsumer;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
- * Streams the text after a backup's first line as it was written: without the zeros of a wide encoding, carriage
- * returns, and blanks at the end of a line or around the whole. Its memory does not depend on the file.
+ * Streams the text after a backup's first line as it was written: without carriage
+ * returns, and without blanks at the end of a line or around the whole. Its memory does not depend on the file.
  */
 final class BackupBody {
-    private static final int BUFFER_BYTES = 1 << 16;
+    private static final int BUFFER_SIZE = 1 << 16;
 
     private final IntConsumer out;
 
@@ -29,13 +30,11 @@ final class BackupBody {
     /** Returns how many characters it has passed on. */
     static int read(Path file, IntConsumer out) throws IOException {
         BackupBody body = new BackupBody(out);
-        byte[] buffer = new byte[BUFFER_BYTES];
-        try (InputStream in = Files.newInputStream(file)) {
+        char[] buffer = new char[BUFFER_SIZE];
+        try (Reader in = new UnicodeReader(Files.newInputStream(file))) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 for (int i = 0; i < count; i++) {
-                    if (buffer[i] != 0) {
-                        body.take(Byte.toUnsignedInt(buffer[i]));
-                    }
+                    body.take(buffer[i]);
                 }
             }
         }
@@ -47,7 +46,7 @@ final class BackupBody {
             lineEnds += previous == '\r' && next == '\n' ? 0 : 1;
             blanks.setLength(0);
         } else if (Character.isWhitespace(next)) {
-            if (blanks.length() < BUFFER_BYTES) {
+            if (blanks.length() < BUFFER_SIZE) {
                 blanks.append((char) next);
             }
         } else if (length > 0 || lineEnds > 0) {

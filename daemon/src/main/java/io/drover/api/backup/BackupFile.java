@@ -1,7 +1,9 @@
 package io.drover.api.backup;
 
 import com.google.protobuf.TextFormat;
+import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.LeaseTerms;
+import io.drover.model.settings.OldDefaults;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.platform.files.SharedFiles;
 import io.drover.proto.v1.Backup;
@@ -13,7 +15,9 @@ import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.VmStatus;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.Reader;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,13 +26,14 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /** A backup as text: a line with the format's version and a checksum, then Protocol Buffers' text format in ASCII. */
 public final class BackupFile {
     private static final int VERSION = 1;
     private static final Pattern HEADER =
-            Pattern.compile("[^#]{0,3}# Drover backup, format (\\d{1,9}), checksum (\\w+)\\h*[\r\n]");
-    private static final int HEADER_BYTES_MAX = 4096;
+            Pattern.compile("# Drover backup, format (\\d{1,9}), checksum (\\w+)\\h*[\r\n]");
+    private static final int HEADER_LENGTH_MAX = 4096;
 
     /** Twice the size of 40,000 VMs with a few disks each. */
     private static final long BYTES_MAX = 48L << 20;
@@ -37,10 +42,11 @@ public final class BackupFile {
 
     /** Takes a backup from a coordinator's answers. */
     public static Backup of(GetStatusResponse status, GetConfigResponse config) {
-        Backup.Builder backup = Backup.newBuilder()
-                .setCluster(status.getCluster())
-                .setFeatureLevel(status.getSettings().getFeatureLevel());
+        Backup.Builder backup = Backup.newBuilder().setCluster(status.getCluster());
         for (NodeStatus node : status.getNodesList()) {
+            if (node.getName().equals(status.getCoordinator())) {
+                backup.setRelease(node.getVersion());
+            }
             if (!node.getWitness()) {
                 backup.addNodes(node.getName());
             }
@@ -49,9 +55,8 @@ public final class BackupFile {
             }
         }
         config.getSettingsList().stream()
-                // It follows from lease.duration, and older versions do not know it.
+                // It follows from lease.duration.
                 .filter(setting -> !setting.getName().equals("lease.blip"))
-                .filter(setting -> !setting.getValue().equals(setting.getDefaultValue()))
                 .forEach(setting -> backup.putSettings(setting.getName(), setting.getValue()));
         config.getRulesList().forEach(rule -> backup.addRules(rule.getRule()));
         backup.addAllRacks(config.getRacksList());
@@ -66,22 +71,23 @@ public final class BackupFile {
     }
 
     /**
-     * Returns the saved settings that nobody has changed in the cluster. That includes the lease with which a Hyper-V
-     * cluster starts. Both arguments lack the settings that have their default, and an empty value restores that.
+     * Returns the saved settings that differ from the present ones, unless somebody has changed those. A backup of an
+     * earlier release does not bring its old defaults back.
      *
      * @param isLost whether the database was lost, so that the present values are only those with which a cluster starts
+     * @throws IllegalArgumentException if a saved name or value is wrong
      */
-    public static Map<String, String> settingsToRestore(
-            Map<String, String> saved, Map<String, String> present, boolean isLost) {
-        Map<String, String> wanted = new TreeMap<>(saved);
-        wanted.entrySet()
-                .removeIf(setting ->
-                        isLost ? present.entrySet().contains(setting) : present.containsKey(setting.getKey()));
-        Map<String, String> initial = LeaseTerms.SET_FOR_HYPERV;
-        boolean hasOwnLease = initial.keySet().stream().anyMatch(saved::containsKey)
-                && !saved.entrySet().containsAll(initial.entrySet());
-        if (hasOwnLease && (isLost || present.entrySet().containsAll(initial.entrySet()))) {
-            initial.keySet().forEach(name -> wanted.put(name, saved.getOrDefault(name, "")));
+    public static Map<String, String> settingsToRestore(Backup backup, Backup now, boolean isLost) {
+        ClusterSettings present = ClusterSettings.DEFAULTS.with(now.getSettingsMap());
+        ClusterSettings saved = ClusterSettings.DEFAULTS.with(backup.getSettingsMap());
+        Map<String, String> wanted = new TreeMap<>(ClusterSettings.SETTINGS.differences(
+                backup.getRelease().isEmpty() ? OldDefaults.replaced(saved, present) : saved, present));
+        if (!isLost) {
+            boolean isHyperv = now.getSettingsMap().entrySet().containsAll(LeaseTerms.SET_FOR_HYPERV.entrySet());
+            wanted.keySet()
+                    .removeAll(ClusterSettings.SETTINGS
+                            .differences(present, ClusterSettings.initial(isHyperv, Map.of()))
+                            .keySet());
         }
         return wanted;
     }
@@ -113,7 +119,7 @@ public final class BackupFile {
         }
     }
 
-    /** Reads a file, whatever line ends or encoding a copy has given it. The message of a failure names the cause. */
+    /** Reads a file, whatever line ends a copy has given it, also in UTF-16. The message of a failure names the cause. */
     public static Backup read(Path file) throws IOException {
         if (!Files.isRegularFile(file) || Files.size(file) > BYTES_MAX) {
             throw new IOException("it is not a file of at most 48 MiB");
@@ -137,8 +143,12 @@ public final class BackupFile {
     }
 
     private static String beginning(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(HEADER_BYTES_MAX), StandardCharsets.ISO_8859_1).replace("\0", "");
+        try (Reader in = new UnicodeReader(Files.newInputStream(file))) {
+            CharBuffer text = CharBuffer.allocate(HEADER_LENGTH_MAX);
+            in.read(text);
+            return text.flip().toString();
+        } catch (CharacterCodingException e) {
+            throw new IOException("it is not text in UTF-8, or in UTF-16 with a byte order mark", e);
         }
     }
 

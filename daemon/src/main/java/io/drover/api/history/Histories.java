@@ -120,8 +120,6 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
                         .join();
                 poll(view);
                 prepareQueries(view);
-            } else if (isVoter && !copiedPeers.containsAll(cluster.peers().keySet())) {
-                cluster.coordinator().ifPresent(this::copyFrom);
             }
         } catch (CompletionException | StatusRuntimeException e) {
             LOG.debug("availability: the coordinator is not seen: {}", e.toString());
@@ -167,17 +165,6 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
             Instant receivedAt = clock.instant().plus(offset);
             answers.add(failure == null ? () -> watcher.addLog(host, log, receivedAt) : () -> watcher.logFailed(host));
         });
-    }
-
-    /** A coordinator up to 0.5.0 does not offer its watches to the replicator. */
-    private void copyFrom(Channel coordinator) {
-        HistoryServiceGrpc.newBlockingStub(coordinator)
-                .withDeadlineAfter(CALL)
-                .listWatches(ListWatchesRequest.newBuilder()
-                        .setAfter(Times.toProto(watches.end()))
-                        .build())
-                .getWatchesList()
-                .forEach(watch -> watches.extend(watch, false));
     }
 
     @Override

@@ -171,7 +171,7 @@ public final class HistoryReplicator {
                     .whenComplete((done, failure) -> {
                         if (failure != null) {
                             copiedPeers.remove(node);
-                            // Expected from a host that has just died, and from agents up to 0.4.0.
+                            // Expected from a host that has just died.
                             LOG.debug("history: cannot be copied from {}: {}", node, failure.toString());
                         }
                     })
@@ -190,7 +190,7 @@ public final class HistoryReplicator {
                     .thenRun(() -> noteWhetherCopied(theirs));
         }
 
-        /** Agents up to 0.5.0 have watches, but list none. */
+        /** An agent that is starting has watches, but lists none. */
         private void noteWhetherCopied(SegmentList theirs) {
             if (!theirs.digest().isEmpty() && theirs.digest().equals(ofWatches.knownDigest)) {
                 copiedPeers.add(node);

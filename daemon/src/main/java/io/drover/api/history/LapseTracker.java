@@ -27,17 +27,28 @@ final class LapseTracker {
 
     private final VmId id;
     private final Consumer<Lapse> ended;
+    private final StopIntent intent = new StopIntent();
+    private Acquaintance acquaintance = Acquaintance.FIRST_POLL;
     private Optional<Open> lapse = Optional.empty();
     private Optional<VmFailure> lastFailure = Optional.empty();
-    private Optional<OutageCause> intent = Optional.empty();
-    private Instant intendedAt = Instant.MIN;
+
     private Instant migratingAt = Instant.MIN;
+
+    /** When the open lapse was first seen. An earlier confirmation does not end it. */
     private Instant downAt = Instant.MIN;
+
     private Instant confirmedAt;
     private Instant hostAliveAt = Instant.MIN;
     private String host = "";
-    private boolean isFirst = true;
-    private boolean wasConfirmed;
+
+    /** How much this coordinator has seen of the VM. */
+    private enum Acquaintance {
+        /** Nothing is known from before, so what a view shows may have begun at any time. */
+        FIRST_POLL,
+        /** It has not seen the VM work yet. */
+        UNCONFIRMED,
+        CONFIRMED
+    }
 
     private record Open(Instant since, OutageCause cause, String host, boolean isPresumedDown) {}
 
@@ -52,8 +63,7 @@ final class LapseTracker {
         this.ended = ended;
         this.confirmedAt = now;
         if (isNew) {
-            intent = Optional.of(OutageCause.STOPPED);
-            intendedAt = now;
+            intent.observe(Optional.of(OutageCause.STOPPED), now);
         }
     }
 
@@ -61,18 +71,31 @@ final class LapseTracker {
         noteSignOfLife(vm, view, now);
         if (vm.spec().isRole()) {
             pollRole(vm, view, windows, now);
-            return;
+        } else {
+            pollVm(vm, view, now);
         }
+        if (isFirstPoll()) {
+            acquaintance = Acquaintance.UNCONFIRMED;
+        }
+    }
+
+    private boolean isFirstPoll() {
+        return acquaintance == Acquaintance.FIRST_POLL;
+    }
+
+    private void pollVm(VmRecord vm, ClusterView view, Instant now) {
         Optional<VmWork.Confirmation> confirmation = VmWork.confirmation(vm, view);
         boolean awaitsUpdate =
-                confirmation.isEmpty() && (isFirst || isDownForHostWork()) && VmWork.isStoppedByUpdate(vm, view);
-        noteIntent(
+                confirmation.isEmpty() && (isFirstPoll() || isDownForHostWork()) && VmWork.isStoppedByUpdate(vm, view);
+        intent.observe(
                 VmWork.intent(vm, view)
                         .or(() -> Optional.of(OutageCause.HOST_WORK).filter(unused -> awaitsUpdate))
-                        .or(() -> isFirst && confirmation.isEmpty() ? VmWork.moveWithStop(vm, view) : Optional.empty()),
+                        .or(() -> isFirstPoll() && confirmation.isEmpty()
+                                ? VmWork.moveWithStop(vm, view)
+                                : Optional.empty()),
                 now);
         Optional<OutageCause> lack = confirmation.isPresent() ? Optional.empty() : Optional.of(VmWork.lack(vm, view));
-        if (isFirst || lapse.isPresent()) {
+        if (isFirstPoll() || lapse.isPresent()) {
             host = vm.phase().node().map(NodeId::value).orElse("");
         }
         if (vm.phase() instanceof Phase.Migrating) {
@@ -82,12 +105,11 @@ final class LapseTracker {
         newFailure(vm, view, lack).ifPresent(failure -> failed(failure, now));
         confirmation.ifPresent(found -> confirmed(found.host(), now.minus(found.age())));
         lack.ifPresent(cause -> lacks(vm, view, cause, now));
-        isFirst = false;
     }
 
     /** A new coordinator takes the last sign that the voters have seen, also of a host that it already presumes dead. */
     private void noteSignOfLife(VmRecord vm, ClusterView view, Instant now) {
-        Optional<NodeView> silent = isFirst
+        Optional<NodeView> silent = isFirstPoll()
                 ? vm.phase().node().flatMap(view::node)
                 : lapse.filter(open -> !open.isPresumedDown && !open.host.isEmpty())
                         .flatMap(open -> view.node(new NodeId(open.host)))
@@ -97,19 +119,19 @@ final class LapseTracker {
 
     /** A confirmation or a failure ends the intent. */
     private boolean isDownForHostWork() {
-        return lapse.isPresent() && intent.equals(Optional.of(OutageCause.HOST_WORK));
+        return lapse.isPresent() && intent.cause().equals(Optional.of(OutageCause.HOST_WORK));
     }
 
     /** Windows moves and restarts a role without Drover, so the reports count for more than the record. */
     private void pollRole(VmRecord vm, ClusterView view, WindowsClusters windows, Instant now) {
-        if (isFirst) {
+        if (isFirstPoll()) {
             host = vm.phase().node().map(NodeId::value).orElse("");
         }
         Optional<VmWork.Confirmation> confirmation = RoleWork.confirmation(vm, host, view);
         newFailure(vm, view, Optional.empty()).ifPresent(failure -> failed(failure, now));
-        if (RoleWork.isDownWith(vm, host, view) && !(isFirst && confirmation.isPresent())) {
+        if (RoleWork.isDownWith(vm, host, view) && !(isFirstPoll() && confirmation.isPresent())) {
             change(OutageCause.HOST_LOST, host, false, now);
-        } else if (confirmation.isEmpty() && (isFirst || lapse.isPresent() || isOverdue(now))) {
+        } else if (confirmation.isEmpty() && (isFirstPoll() || lapse.isPresent() || isOverdue(now))) {
             // A shorter gap may be the end of a live migration, and Windows has yet to give its reason for any other.
             OutageCause cause = RoleWork.lack(vm, view, windows);
             if (lapse.isEmpty() && cause != OutageCause.UNSEEN) {
@@ -119,16 +141,6 @@ final class LapseTracker {
             change(cause, host, cause == OutageCause.UNSEEN && VmWork.isPresumedDown(vm, view), now);
         }
         confirmation.ifPresent(found -> confirmed(found.host(), now.minus(found.age())));
-        isFirst = false;
-    }
-
-    private void noteIntent(Optional<OutageCause> found, Instant now) {
-        if (found.isPresent()) {
-            intent = found;
-            intendedAt = now;
-        } else if (now.isAfter(intendedAt.plus(START_TIME))) {
-            intent = Optional.empty();
-        }
     }
 
     /** A failure from before the first look counts only if it is recent, and the VM still waits for its start. */
@@ -137,7 +149,7 @@ final class LapseTracker {
         lastFailure = vm.failures().isEmpty()
                 ? Optional.empty()
                 : Optional.of(vm.failures().get(vm.failures().size() - 1));
-        if (isFirst) {
+        if (isFirstPoll()) {
             return lastFailure.filter(failure -> lack.equals(Optional.of(OutageCause.NOT_STARTED))
                     && failure.at().isAfter(view.now().minus(UnseenTime.SHORT)));
         }
@@ -145,7 +157,7 @@ final class LapseTracker {
     }
 
     private void failed(VmFailure failure, Instant now) {
-        intent = Optional.empty();
+        intent.end();
         OutageCause cause = failure.isFailover()
                 ? OutageCause.HOST_LOST
                 : failure.isHeldUp() ? OutageCause.STORAGE : OutageCause.CRASHED;
@@ -155,7 +167,7 @@ final class LapseTracker {
     }
 
     private void confirmed(NodeId by, Instant at) {
-        if (isFirst) {
+        if (isFirstPoll()) {
             confirmedAt = at;
         } else if (!at.isAfter(confirmedAt) || at.isBefore(downAt)) {
             return;
@@ -164,18 +176,16 @@ final class LapseTracker {
             close(at, by.value());
         } else if (!isOverdue(at)) {
             // A short gap is uptime only between two confirmations.
-            close(wasConfirmed ? confirmedAt : at, by.value());
+            close(acquaintance == Acquaintance.CONFIRMED ? confirmedAt : at, by.value());
         } else if (lapse.isEmpty()) {
             lapse = Optional.of(unconfirmed());
         } else if (lapse.get().since.plus(UnseenTime.SHORT).isBefore(at)) {
             // On a host whose polls are always slow, this moment of uptime limits how far back a later outage is dated.
             close(at.minusMillis(1), by.value());
         }
-        if (intendedAt.isBefore(at)) {
-            intent = Optional.empty();
-        }
+        intent.workedAt(at);
         confirmedAt = at;
-        wasConfirmed = true;
+        acquaintance = Acquaintance.CONFIRMED;
         host = by.value();
     }
 
@@ -183,17 +193,17 @@ final class LapseTracker {
         // Around the blackout of a live migration, the record and the two hosts' reports disagree for a moment.
         boolean mayBeBlackout = migratingAt.plus(Watcher.GAP_MAX).isAfter(now)
                 && (found == OutageCause.NOT_STARTED || found == OutageCause.PAUSED);
-        if ((mayBeBlackout || found == OutageCause.UNSEEN) && !isFirst && lapse.isEmpty() && !isOverdue(now)) {
+        if ((mayBeBlackout || found == OutageCause.UNSEEN) && !isFirstPoll() && lapse.isEmpty() && !isOverdue(now)) {
             return;
         }
         // A whole failover may fall between two looks.
         boolean hasNewOwner = VmWork.hasLeftSilentHost(vm, lapse.map(Open::host).orElse(host), view);
         boolean isTakenFromHost = (hasNewOwner || !(vm.phase() instanceof Phase.Placed))
-                && lapse.map(open -> open.cause == OutageCause.UNSEEN).orElse(!isFirst);
+                && lapse.map(open -> open.cause == OutageCause.UNSEEN).orElse(!isFirstPoll());
         OutageCause cause = switch (found) {
-            case NOT_STARTED -> intent.orElse(isTakenFromHost ? OutageCause.HOST_LOST : found);
+            case NOT_STARTED -> intent.cause().orElse(isTakenFromHost ? OutageCause.HOST_LOST : found);
             // A saved guest stays so for a moment after its start has been ordered.
-            case PAUSED -> intent.orElse(found);
+            case PAUSED -> intent.cause().orElse(found);
             default -> found;
         };
         // The record may already name the next owner.
@@ -248,7 +258,7 @@ final class LapseTracker {
     /** A host outlives its agent, whose watchdog process renews the lease for a while. */
     private Lapse.Builder withSignOfLife(Open open) {
         boolean tellsMore = hostAliveAt.isAfter(open.since.plus(Watcher.GAP_MAX))
-                || (!wasConfirmed && hostAliveAt.isAfter(Instant.MIN));
+                || (acquaintance != Acquaintance.CONFIRMED && hostAliveAt.isAfter(Instant.MIN));
         return open.cause == OutageCause.UNSEEN && tellsMore
                 ? toProto(open).setHostAliveUntil(Times.toProto(hostAliveAt))
                 : toProto(open);

@@ -68,9 +68,7 @@ record ApiMethod(String name, MethodDescriptor<Message, Message> grpc, AccessRol
             Map<String, Object> values = fields.defaults();
             // Unless it is given, the cluster chooses the most that the VM can have.
             values.remove("care");
-            // Older agents refuse fields that they do not know.
-            values.remove("prepareReplica");
-            values.remove("plannedFailover");
+
             fields.write(values, add.getSpecBuilder());
         }
         return request;

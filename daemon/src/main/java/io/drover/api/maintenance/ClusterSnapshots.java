@@ -14,7 +14,6 @@ import io.drover.model.node.NodeState;
 import io.drover.model.operation.Operation;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.FaultKind;
-import io.drover.model.problem.LegacyMessages;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.platform.messages.EnumMapping;
@@ -188,9 +187,7 @@ public final class ClusterSnapshots {
     }
 
     private static ClusterSnapshot.Vm vm(VmStatus vm, Set<String> withoutRoom) {
-        Cause cause = vm.getCause().isEmpty()
-                ? LegacyMessages.cause(vm.getMessage())
-                : Labelled.find(Cause.class, vm.getCause()).orElse(Cause.NONE);
+        Cause cause = Labelled.find(Cause.class, vm.getCause()).orElse(Cause.NONE);
         boolean hasOneOwner = vm.getSpec().getPossibleOwnersList().equals(List.of(vm.getNode()));
         boolean isPinned = hasOneOwner || !vm.getSpec().getLiveMigratable();
         boolean isWatched = vm.getCare() == Care.CARE_WATCHED;

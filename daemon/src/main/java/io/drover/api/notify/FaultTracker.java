@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -47,9 +46,6 @@ final class FaultTracker {
     private final Duration after;
     private final Predicate<Fault> isWanted;
 
-    /** The faults as this tracker has told them. Releases up to 0.5.0 drop their causes from the shared list. */
-    private final Map<String, Fault> toldHere = new HashMap<>();
-
     /** Since when each fault has differed from what the target was told. */
     private final Map<String, Instant> differsSince = new HashMap<>();
 
@@ -81,7 +77,7 @@ final class FaultTracker {
      * @param told the faults that the target takes to be present, by key
      */
     News poll(Instant now, Duration delay, List<Fault> seen, Map<String, Fault> told) {
-        toldHere.keySet().retainAll(told.keySet());
+
         waiting.values().removeIf(fault -> !isNews(fault, told));
         List<Fault> gone = gone(seen, told);
         Set<String> differing = Stream.concat(seen.stream().filter(fault -> isNews(fault, told)), gone.stream())
@@ -188,9 +184,7 @@ final class FaultTracker {
     private boolean isNews(Fault fault, Map<String, Fault> told) {
         return isWanted.test(fault)
                 && !fault.isPlanned()
-                && Stream.of(told, toldHere)
-                        .map(faults -> faults.get(fault.key()))
-                        .filter(Objects::nonNull)
+                && Stream.ofNullable(told.get(fault.key()))
                         .allMatch(before -> (fault.isCritical() && !before.isCritical())
                                 || (before.cause().isInProgress()
                                         && !fault.cause().isInProgress()));
@@ -245,7 +239,7 @@ final class FaultTracker {
 
     /** Starts the wait anew for faults that have been told. */
     void told(News news) {
-        news.begun().forEach(fault -> toldHere.put(fault.key(), fault));
+
         Stream.concat(news.begun().stream(), news.over().stream()).forEach(fault -> differsSince.remove(fault.key()));
     }
 

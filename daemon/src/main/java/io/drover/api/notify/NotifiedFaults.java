@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * What one target was notified of, and which agents notify it. Both are on the notice board. For outages of the board, a
  * file keeps the agents and what has been sent meanwhile. Blocks; for one thread.
  *
- * <p>The board has one fault's text on each line, as releases up to 0.3.0 expect it. Unless that text
- * tells all, the kind, subject, cause and nodes follow after tabs. The file has a line with the agents, then the same.
+ * <p>The board has one fault on each line: its text, kind, subject, cause, nodes and remedy, with tabs between them. Earlier
+ * releases stored fewer of these. The file has a line with the agents, then the same.
  */
 public final class NotifiedFaults {
     private static final Logger LOG = LoggerFactory.getLogger(NotifiedFaults.class);
@@ -107,18 +107,15 @@ public final class NotifiedFaults {
     }
 
     private static String line(Fault fault) {
-        boolean isRecognized = LegacyMessages.fault(fault.line()).key().equals(fault.key());
         String nodes = fault.nodes().stream().map(NodeId::value).collect(Collectors.joining(" "));
-        return isRecognized && fault.cause() == Cause.NONE && nodes.isEmpty()
-                ? fault.line()
-                : String.join(
-                        "\t",
-                        fault.line(),
-                        fault.kind().label(),
-                        fault.subject(),
-                        fault.cause().label(),
-                        nodes,
-                        fault.remedy().label());
+        return String.join(
+                "\t",
+                fault.line(),
+                fault.kind().label(),
+                fault.subject(),
+                fault.cause().label(),
+                nodes,
+                fault.remedy().label());
     }
 
     private static Fault fault(String line) {

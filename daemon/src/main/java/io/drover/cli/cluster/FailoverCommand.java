@@ -84,12 +84,4 @@ public final class FailoverCommand {
                     ArmResponse::getEffectsList);
         }
     }
-
-    /** The released name of {@link Suspend}. */
-    @Command(name = "disarm", hidden = true, description = "The same as 'drover failover suspend'.")
-    public static final class Disarm extends Suspend {}
-
-    /** The released name of {@link Resume}. */
-    @Command(name = "arm", hidden = true, description = "The same as 'drover failover resume'.")
-    public static final class Arm extends Resume {}
 }

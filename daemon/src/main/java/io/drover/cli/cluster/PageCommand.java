@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
 /** {@code drover web-ui}. */
 @Command(
         name = "web-ui",
-        aliases = "page",
         description = "Prints a one-time login link for the web UI."
                 + " For an unauthenticated cluster, prints the address of the web UI.",
         subcommands = {PageCommand.ListLogins.class, PageCommand.LogOut.class})

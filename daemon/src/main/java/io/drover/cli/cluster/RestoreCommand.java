@@ -16,7 +16,6 @@ import io.drover.proto.v1.AffinityRule;
 import io.drover.proto.v1.ArmRequest;
 import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
-import io.drover.proto.v1.CommitUpgradeRequest;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.GetStatusResponse;
@@ -147,10 +146,17 @@ public final class RestoreCommand extends WriteCommand {
                 .addAllRacks(without(backup.getRacksList(), now.getRacksList(), Rack::getName))
                 .addAllVms(without(backup.getVmsList(), now.getVmsList(), VmSpec::getName))
                 .addAllRules(without(backup.getRulesList(), now.getRulesList(), AffinityRule::getName));
-        missing.clearSettings()
-                .putAllSettings(BackupFile.settingsToRestore(
-                        backup.getSettingsMap(), now.getSettingsMap(), isInSafeMode && now.getVmsCount() == 0));
-        return missing.build();
+        try {
+            return missing.clearSettings()
+                    .putAllSettings(BackupFile.settingsToRestore(backup, now, isInSafeMode && now.getVmsCount() == 0))
+                    .build();
+        } catch (IllegalArgumentException e) {
+            throw CommandException.of(
+                    ExitCode.USAGE,
+                    "nothing was restored",
+                    String.valueOf(e.getMessage()),
+                    "use the version of Drover that has made the backup, or a later one");
+        }
     }
 
     private static <T> List<T> without(List<T> wanted, List<T> present, Function<T, String> name) {
@@ -162,16 +168,6 @@ public final class RestoreCommand extends WriteCommand {
     private List<Step> plan(ClusterClient client, Backup missing, GetStatusResponse status) {
         boolean isInSafeMode = BackupCommand.isInSafeMode(status);
         List<Step> steps = new ArrayList<>();
-        if (isInSafeMode && missing.getFeatureLevel() > status.getSettings().getFeatureLevel()) {
-            steps.add(new Step(
-                    "raise the cluster functional level",
-                    false,
-                    call(
-                            client,
-                            (stub, context) -> stub.commitUpgrade(CommitUpgradeRequest.newBuilder()
-                                    .setContext(context)
-                                    .build()))));
-        }
         if (missing.getSettingsCount() > 0) {
             SetConfigRequest.Builder request = SetConfigRequest.newBuilder().putAllValues(missing.getSettingsMap());
             steps.add(new Step(

@@ -62,9 +62,8 @@ public final class UpgradeCommand {
     @Command(
             name = "commit",
             description = {
-                "Raises the cluster functional level, which enables the new version's features."
-                        + " Upgrade all nodes first.",
-                "Afterwards, no node can be downgraded to the old version."
+                "Raises the cluster functional level to the newest that all nodes know.",
+                "This version has only one level, which the cluster takes by itself."
             })
     static final class Commit extends WriteCommand {
         @Override

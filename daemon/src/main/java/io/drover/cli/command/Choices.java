@@ -131,7 +131,7 @@ public final class Choices {
         }
     }
 
-    /** What a rule is about. Hosts are the default, which older agents accept only if it is left out. */
+    /** What a rule is about. Hosts are the default. */
     public static final class Scope implements ITypeConverter<RuleScope> {
 
         @Override

@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
 /** {@code drover host test-failover}. */
 @Command(
         name = "test-failover",
-        aliases = "rehearse",
         description = {
             "Runs a test failover between two Hyper-V hosts."
                     + " Uses temporary test VMs to check live migration, pausing, failover and the removal"

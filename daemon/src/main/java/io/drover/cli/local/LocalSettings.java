@@ -44,7 +44,7 @@ final class LocalSettings {
                         Words.find(written, List.copyOf(PATIENT.keySet())).ifPresent(patient::remove));
     }
 
-    /** Whether settings may change. A new cluster rises to the newest feature level only while it has the defaults. */
+    /** Whether settings may change. A new cluster gets its initial settings only while none are stored. */
     static boolean mayChange(GetStatusResponse status) {
         return status.getSettings().getFeatureLevel() >= FeatureLevel.NEWEST;
     }

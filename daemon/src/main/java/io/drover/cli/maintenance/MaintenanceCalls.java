@@ -3,13 +3,11 @@ package io.drover.cli.maintenance;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
 import io.drover.engine.maintenance.MaintenanceStep;
 import io.drover.engine.maintenance.StepResult;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.maintenance.DrainPolicy;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CancelOperationRequest;
@@ -38,7 +36,6 @@ record MaintenanceCalls(WriteCommand command, ClusterClient client) {
         return client.write(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()));
     }
 
-    /** Agents up to release 0.3.0 refuse it, and then expect none. */
     void giveSignOfLife(String runner) {
         SetMaintenanceRequest.Builder request =
                 SetMaintenanceRequest.newBuilder().setSignOfLife(true);
@@ -89,18 +86,7 @@ record MaintenanceCalls(WriteCommand command, ClusterClient client) {
     private DrainNodeResponse requestDrain(NodeId node, DrainPolicy policy, Duration limit, boolean isDryRun) {
         DrainNodeRequest.Builder request =
                 DrainPolicyCodec.toRequest(policy).setNode(node.value()).setDeadline(Times.toProto(limit));
-        try {
-            return send(request.setForUpdate(!isDryRun), isDryRun);
-        } catch (CommandException e) {
-            // Agents up to release 0.4.0 refuse the field.
-            if (isDryRun
-                    || e.code() != ExitCode.REFUSED
-                    || client.status().getNodesList().stream()
-                            .allMatch(other -> other.getFeatureLevel() > FeatureLevel.OWN_MAINTENANCE)) {
-                throw e;
-            }
-            return send(request.clearForUpdate(), false);
-        }
+        return send(request.setForUpdate(!isDryRun), isDryRun);
     }
 
     private DrainNodeResponse send(DrainNodeRequest.Builder request, boolean isDryRun) {

@@ -33,7 +33,6 @@ import picocli.CommandLine.Option;
 /** {@code drover rolling-update}. The cluster keeps the progress; it leads the run itself, or this process does. */
 @Command(
         name = "rolling-update",
-        aliases = "maintenance",
         description = "Starts and manages rolling updates of the hosts."
                 + " A rolling update drains, updates, reboots and resumes one host at a time."
                 + " To put a single host into maintenance mode, use 'drover node drain'.",

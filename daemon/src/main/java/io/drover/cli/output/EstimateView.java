@@ -19,7 +19,6 @@ public final class EstimateView {
                 .column("VM")
                 .numbers("FENCING")
                 .numbers("HANDLES")
-                .numbers("COPY")
                 .numbers("QUEUE")
                 .numbers("START")
                 .column("FAILOVER TIME");
@@ -30,7 +29,6 @@ public final class EstimateView {
                         vm.getName(),
                         part(estimate.getFencing()),
                         waitsForFiles(estimate) ? "unknown" : part(estimate.getHandles()),
-                        part(estimate.getCopy()),
                         part(estimate.getQueue()),
                         part(estimate.getStart()),
                         summary(estimate));

@@ -3,7 +3,6 @@ package io.drover.cli.output;
 import com.google.protobuf.ProtocolMessageEnum;
 import io.drover.api.json.ProtoWords;
 import io.drover.model.vm.ProtectionLevel;
-import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.FencingState;
 import io.drover.proto.v1.HealthLevel;
@@ -33,9 +32,8 @@ public final class StateLabels {
         return of(value).toLowerCase(Locale.ROOT);
     }
 
-    /** A VM's degree of care. Older agents do not say it, because they protect every VM. */
     public static String care(VmStatus vm) {
-        return of(vm.getCareValue() == 0 ? Care.CARE_PROTECTED : vm.getCare());
+        return of(vm.getCare());
     }
 
     public static Table.Cell state(NodeState state) {

@@ -1,7 +1,6 @@
 package io.drover.cli.shell;
 
 import io.drover.model.Labelled;
-import io.drover.model.problem.LegacyMessages;
 import io.drover.model.problem.RefusalCode;
 import io.drover.proto.v1.Problem;
 import java.util.List;
@@ -40,9 +39,8 @@ public final class CommandException extends RuntimeException {
 
     /** Wraps a problem reported by an agent. */
     public static CommandException of(Problem problem) {
-        RefusalCode refusal = problem.getCode().isEmpty()
-                ? LegacyMessages.refusal(problem.getWhat(), problem.getWhy())
-                : Labelled.find(RefusalCode.class, problem.getCode()).orElse(RefusalCode.OTHER);
+        RefusalCode refusal =
+                Labelled.find(RefusalCode.class, problem.getCode()).orElse(RefusalCode.OTHER);
         return new CommandException(
                 ExitCode.of(problem.getKind()),
                 refusal,

@@ -3,43 +3,23 @@ package io.drover.cli.shell;
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.platform.win32.Shell32Util;
 import java.io.File;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps names such as Büro-PC whole under the C locale, which cron jobs and containers have. Java then reads arguments
- * and writes output as ASCII, although such systems use UTF-8. On Windows it reads arguments in the system's code
- * page, and puts a question mark for each character outside it. Its launcher also replaces a pattern such as
- * {@code web*} with the names of files, because PowerShell passes it on without its quotes.
+ * Keeps arguments whole on Windows. Java reads them in the system's code page, and puts a question mark for each character
+ * outside it. Its launcher also replaces a pattern such as {@code web*} with the names of files, because PowerShell passes
+ * it on without its quotes.
  */
 public final class ProcessText {
-    /** Linux. */
-    private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
-
     private static final String MAIN_CLASS = "io.drover.cli.Drover";
 
     private ProcessText() {}
 
-    /** Returns the arguments of {@code main}, decoded anew if Java could not decode them and the system has them. */
+    /** Returns the arguments of {@code main} as they were typed. */
     public static String[] arguments(String[] decoded) {
-        if (File.separatorChar == '\\' && mayBeAltered(decoded)) {
-            return fromWindows(decoded);
-        } else if (!isAscii() || Arrays.stream(decoded).noneMatch(argument -> argument.contains("\ufffd"))) {
-            return decoded;
-        }
-        try {
-            String[] all = Files.readString(COMMAND_LINE).split("\0", -1);
-            int end = all.length - 1;
-            return end > decoded.length ? Arrays.copyOfRange(all, end - decoded.length, end) : decoded;
-        } catch (IOException e) {
-            return decoded;
-        }
+        return File.separatorChar == '\\' && mayBeAltered(decoded) ? fromWindows(decoded) : decoded;
     }
 
     /** Spares most commands the loading of the native library. A VM pattern matches files in the current folder. */
@@ -72,15 +52,5 @@ public final class ProcessText {
             // A policy may forbid the native library.
             return decoded;
         }
-    }
-
-    /** Returns a standard stream that writes UTF-8 where it would write ASCII. */
-    static PrintStream stream(PrintStream standard) {
-        return isAscii() ? new PrintStream(standard, true, StandardCharsets.UTF_8) : standard;
-    }
-
-    private static boolean isAscii() {
-        String encoding = System.getProperty("native.encoding", "");
-        return encoding.equals("ANSI_X3.4-1968") || encoding.equals("US-ASCII");
     }
 }

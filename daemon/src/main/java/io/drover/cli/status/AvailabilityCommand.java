@@ -24,7 +24,6 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code drover uptime}. */
 @Command(
         name = "uptime",
-        aliases = "availability",
         description = {
             "Shows each VM's monthly uptime percentage and its outages, with totals. The history is kept for 400 days.",
             "Planned downtime is excluded from the percentage."
@@ -75,13 +74,11 @@ public final class AvailabilityCommand extends BaseCommand.Client {
                 .addAllVms(vms)
                 .setTimeZone(here.zone().getId());
         period.read(here.clock().instant().atZone(here.zone()), request::setSince, request::setUntil);
-        GetAvailabilityResponse latest = all(client, request.clone());
-        // Coordinators up to version 0.4.0 refuse the option, and never report omitted outages.
-        boolean needsMore =
-                csv != Rows.MONTHS && latest.getVmsList().stream().anyMatch(vm -> vm.getOmittedOutages() > 0);
-        GetAvailabilityResponse answer = needsMore ? all(client, request.setAllOutages(true)) : latest;
+
+        boolean listsOutages = csv != Rows.MONTHS;
+        GetAvailabilityResponse answer = all(client, request.setAllOutages(listsOutages));
         answer.getVmsList().stream()
-                .filter(vm -> needsMore && vm.getOmittedOutages() > 0)
+                .filter(vm -> listsOutages && vm.getOmittedOutages() > 0)
                 .forEach(vm -> program()
                         .warn(vm.getOmittedOutages() + " earlier outages of " + vm.getVm()
                                 + " are not listed; use --until to see them"));

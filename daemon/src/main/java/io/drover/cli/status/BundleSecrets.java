@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.drover.config.FencingConfig;
 import io.drover.model.text.KnownSecrets;
-import io.drover.platform.files.YamlText;
+import io.drover.platform.files.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -128,7 +128,7 @@ final class BundleSecrets {
         }
         if (Files.isRegularFile(found.get())) {
             try (InputStream in = Files.newInputStream(found.get())) {
-                remember(YamlText.decode(in.readNBytes(FILE_BYTES_MAX)));
+                remember(TextFiles.decode(in.readNBytes(FILE_BYTES_MAX)));
             } catch (IOException e) {
                 // Only the agent's account may be able to read it, and the agent does not log it.
             }

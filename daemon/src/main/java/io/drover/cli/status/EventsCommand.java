@@ -66,8 +66,7 @@ public final class EventsCommand extends BaseCommand.Client {
                     .note("events may be missing from these unresponsive nodes: "
                             + String.join(", ", answer.getSilentNodesList()));
         }
-        // An older agent ignores the filters.
-        return answer.getEventsList().stream().filter(new EventFilter(request)).toList();
+        return answer.getEventsList();
     }
 
     private ExitCode list(ClusterClient client, ListEventsRequest request) {

@@ -94,13 +94,6 @@ public final class ValidateCommand extends BaseCommand.Client {
                 .filter(node -> names.isEmpty() && node.hasDrain())
                 .sorted(Comparator.comparing(NodeStatus::getName, NameOrder::compare))
                 .toList();
-        if (status.getNodesList().stream().noneMatch(NodeStatus::hasDrain) && status.getVmsCount() > 0) {
-            throw CommandException.of(
-                    ExitCode.FAILED,
-                    "the cluster cannot be validated",
-                    "the coordinator runs an older version of Drover that does not support validation",
-                    "upgrade " + status.getCoordinator());
-        }
         List<String> problems = FaultMessages.problems(status)
                 .filter(problem -> DECISIVE.contains(problem.kind()) || (names.isEmpty() && isOfHosts(problem)))
                 .map(Fault::text)
@@ -176,7 +169,6 @@ public final class ValidateCommand extends BaseCommand.Client {
                     .filter(ObstacleKind::isOptOut)
                     .isEmpty();
         }
-        // A coordinator up to 0.3.0 names no obstacle.
         return vm.getCare() == Care.CARE_PROTECTED && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
     }
 

@@ -10,7 +10,6 @@ import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
 import io.drover.model.problem.FaultRemedies;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
@@ -117,7 +116,7 @@ final class VmAddCommand extends WriteCommand {
                         ? usage("no VM was specified", NAMES_OR_ALL)
                         : usage("VM number " + (i + 1) + " of the file has no name", "add the key 'name' to each VM");
             }
-            AddVmRequest request = withMachine(entry.request(), client);
+            AddVmRequest request = withMachine(entry.request());
             meant.stream().distinct().forEach(name -> requests.add(VmBatch.named(request, name)));
         }
         return leavingOff(requests, client);
@@ -155,13 +154,12 @@ final class VmAddCommand extends WriteCommand {
         return !copies.isEmpty() && copies.stream().allMatch(each -> each.getState() == VmState.VM_STATE_OFF);
     }
 
-    /** A guest that boots from a disk gets the default machine as soon as the cluster can store it. */
-    private AddVmRequest withMachine(AddVmRequest request, ClusterClient client) {
+    /** A guest that boots from a disk gets the default machine. */
+    private static AddVmRequest withMachine(AddVmRequest request) {
         VmSpec spec = request.getSpec();
         boolean getsDefault = !spec.hasMachine()
                 && spec.getDisksCount() > 0
-                && spec.getBootImage().isEmpty()
-                && status(client).getSettings().getFeatureLevel() >= FeatureLevel.MACHINES;
+                && spec.getBootImage().isEmpty();
         return getsDefault
                 ? request.toBuilder()
                         .setSpec(spec.toBuilder().setMachine(MachineSpec.getDefaultInstance()))

@@ -182,10 +182,8 @@ public final class VmCommand {
     /** {@code drover vm migrate}. */
     @Command(
             name = "migrate",
-            aliases = "move",
             description = {
-                "Moves a running VM to another host, by live migration unless you specify --type."
-                        + " 'vm move' is an alias.",
+                "Moves a running VM to another host, by live migration unless you specify --type.",
                 "VMs that share an enforced affinity rule with this VM move with it.",
                 "For a role of a Windows failover cluster, Drover asks Windows for a live migration.",
                 "--with-storage and --disk also move the VM's files."

@@ -53,14 +53,14 @@ final class VmOptions {
     private String memory = "";
 
     @Option(
-            names = {"--protection", "--care"},
+            names = "--protection",
             paramLabel = "LEVEL",
             description = "The protection level: monitor-only, migration-only or highly-available."
                     + " Default: highly-available if the VM can fail over, otherwise migration-only.")
     private String care = "";
 
     @Option(
-            names = {"--adopt", "--take-over"},
+            names = "--adopt",
             description = "Adopt a role from a Windows failover cluster, with its priority, owners and"
                     + " anti-affinity. The VM keeps running.")
     private boolean takeOver;
@@ -309,9 +309,7 @@ final class VmOptions {
         Map<String, Object> values = fields.defaults();
         // Unless it is given, the cluster chooses the most that the VM can have.
         values.remove("care");
-        // Agents up to version 0.6.0 do not know both of these fields.
-        values.remove("prepareReplica");
-        values.remove("plannedFailover");
+
         values.putAll(SETTINGS.parse(settings));
         VmSpec.Builder spec = fields.write(values, VmSpec.newBuilder())
                 .addAllDisks(or(disks, entry.oneOrMore("disk", DISK)))

@@ -34,6 +34,7 @@ public final class SettingsCodec {
     public static ClusterSettingsRecord toProto(ClusterSettings settings, Provenance provenance) {
         return toProto(settings).toBuilder()
                 .setProvenance(provenance)
+                .setDefaultsRevision(settings.defaultsRevision())
                 .addAllIntegrations(IntegrationCodec.toProto(settings.integrations()))
                 .build();
     }
@@ -79,6 +80,7 @@ public final class SettingsCodec {
                 .longestLease(PolicyCodec.fromProto(
                         message.hasLongestLease() ? message.getLongestLease() : message.getLease()))
                 .featureLevel(Math.max(FeatureLevel.FIRST, message.getFeatureLevel()))
+                .defaultsRevision(message.getDefaultsRevision())
                 .forcedQuorum(
                         message.hasForcedQuorum()
                                 ? Optional.of(fromProto(message.getForcedQuorum()))

@@ -224,9 +224,7 @@ final class ActionResults {
         if (call.isStart()) {
             vm.memory = vm.memory.withLateStart(core.in(Timeouts.LATE_EFFECT));
             vm.ownership().startRetry.failed(kind, core.now);
-            boolean isRefused = kind == FailureKind.SAVED_STATE_UNUSABLE
-                    && call.kind() == GuestCall.Kind.RESTORE
-                    && savedStates.areRecorded();
+            boolean isRefused = kind == FailureKind.SAVED_STATE_UNUSABLE && call.kind() == GuestCall.Kind.RESTORE;
             note(
                     vm,
                     record -> isRefused

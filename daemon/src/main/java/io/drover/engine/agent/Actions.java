@@ -44,6 +44,8 @@ final class Actions {
                 }
             }
             case RESET -> vm.reset.begin();
+            case SEPARATE -> vm.ownership().separations.tried(core.now);
+            case TIDY -> vm.ownership().tidying.tried(core.now);
             case SAVE, SAVE_FOR_LEASE -> vm.suspension.saveRequestedAt(core.now);
             case HAND_OVER -> vm.handOver.begins(core.now);
             case COPY_DEFINITION ->

@@ -1,7 +1,6 @@
 package io.drover.engine.agent;
 
 import io.drover.model.VmId;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.ProtectedGuests;
@@ -71,7 +70,7 @@ final class ClusteredGuests {
     }
 
     void agentStops() {
-        standsDown = !core.settings.failover().isArmed(core.now) && core.settings.featureLevel() >= FeatureLevel.CARE;
+        standsDown = !core.settings.failover().isArmed(core.now);
         core.allChanged();
     }
 
@@ -87,7 +86,7 @@ final class ClusteredGuests {
     void follow(TrackedVm vm) {
         VmRecord record = vm.seenRecord().record();
         boolean isNamed = record.phase().nodes().contains(core.self);
-        boolean isVisitor = core.followsOthers() && !isNamed && (vm.guest() == null || vm.presence.hasArrived());
+        boolean isVisitor = core.hasRegistrations && !isNamed && (vm.guest() == null || vm.presence.hasArrived());
         boolean isReliedOn = !record.spec().isUnleased() && !isVisitor;
         boolean isWanted = isToBeCovered(record.spec()) && core.lease.isHeld() && (isNamed || vm.guest() != null);
         if ((isReliedOn || isWanted) && !isOneOfSeveral(vm, record)) {
@@ -141,7 +140,7 @@ final class ClusteredGuests {
                     "keeps running, but cannot fail over until the agent of " + core.self + " is back"));
         }
         // If somebody moved it back while this host is cut off, it would be paused for nothing.
-        boolean isGone = core.followsOthers()
+        boolean isGone = core.hasRegistrations
                 && vm.guest() == null
                 && (vm.presence.isGone() || vm.identity.copyReport().isPresent())
                 && !record.phase().nodes().contains(core.self);

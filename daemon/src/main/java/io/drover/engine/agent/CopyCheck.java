@@ -1,6 +1,5 @@
 package io.drover.engine.agent;
 
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.Phase;
@@ -73,10 +72,8 @@ final class CopyCheck {
     }
 
     private boolean mustAsk(TrackedVm vm, VmRecord record, GuestCall call) {
-        boolean isFirstStart = call.isStart()
-                && core.hasRegistrations
-                && core.settings.featureLevel() >= FeatureLevel.OTHER_COPIES
-                && !core.lease.isFresh(vm.lastActiveId);
+        boolean isFirstStart = call.isStart() && core.hasRegistrations && !core.lease.isFresh(vm.lastActiveId);
+
         return core.lease.mayBegin()
                 && (!record.conflictingHosts().isEmpty() || mayBeOldCopy(vm, record) || isFirstStart);
     }

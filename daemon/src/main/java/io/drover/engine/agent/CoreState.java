@@ -7,7 +7,6 @@ import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.report.LocalFolder;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
@@ -33,6 +32,12 @@ final class CoreState {
     final Duties duties;
     final LeaseHold lease = new LeaseHold();
     final SortedMap<VmId, TrackedVm> vms = new TreeMap<>();
+    /** Why the last failed poll has failed. */
+    String lookFailure = "";
+
+    /** Until when a start that an earlier incarnation of this boot has asked for may take effect. */
+    Instant inheritedStartsUntil = Instant.MIN;
+
     ClusterSettings settings = ClusterSettings.UNSTORED;
     Instant now = Instant.MIN;
 
@@ -79,16 +84,6 @@ final class CoreState {
         this.hasRegistrations = hasRegistrations;
         this.localFolder = localFolder;
         this.duties = new Duties(self, incarnation, hasRegistrations);
-    }
-
-    /** Whether people can reach the guests without Drover, and the cluster can record what they do. */
-    boolean followsOthers() {
-        return hasRegistrations && settings.featureLevel() >= FeatureLevel.CARE;
-    }
-
-    /** Whether a VM that is not registered here is taken over into a folder of its own. */
-    boolean copiesDefinitions() {
-        return hasRegistrations && settings.featureLevel() >= FeatureLevel.OWN_DEFINITIONS;
     }
 
     long nextId() {
@@ -221,5 +216,15 @@ final class CoreState {
 
     ShutdownWait.Host forShutdown() {
         return new ShutdownWait.Host(settings, isHostLeaving, hasRegistrations, now);
+    }
+
+    /** Returns whether the record gives the VM to another node, or to none yet. */
+    boolean isElsewhere(SeenVm seen) {
+        Phase phase = seen.record().phase();
+        return !phase.nodes().contains(self) || phase instanceof Phase.Assigned;
+    }
+
+    Optional<TrackedVm> find(VmId vm) {
+        return Optional.ofNullable(vms.get(vm));
     }
 }

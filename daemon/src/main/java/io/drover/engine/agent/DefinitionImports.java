@@ -2,11 +2,8 @@ package io.drover.engine.agent;
 
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Severity;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DefinitionPath;
-import io.drover.model.vm.GuestState;
-import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Shares;
 import io.drover.model.vm.VmRecord;
 import java.util.Optional;
@@ -42,9 +39,8 @@ final class DefinitionImports {
                     "has its configuration copied to " + copy.target());
         }
         boolean awaitsHandOver = !record.isFailedOver() && vm.startWait.tries() < TRIES_FOR_HAND_OVER;
-        boolean mayRename = core.settings.featureLevel() >= FeatureLevel.MOVED_STATE_FILES;
-        return GuestCall.copyDefinition(
-                new DefinitionImport(record.spec(), record.generation(), awaitsHandOver, mayRename));
+
+        return GuestCall.copyDefinition(new DefinitionImport(record.spec(), record.generation(), awaitsHandOver));
     }
 
     /** Returns the file work that a VM whose start is due can do before it has a slot. */
@@ -63,8 +59,8 @@ final class DefinitionImports {
         return vm.guest() == null && isCopied(record.spec().definition()) && record.isFailedOver();
     }
 
-    private boolean isCopied(String definition) {
-        return core.copiesDefinitions()
+    boolean isCopied(String definition) {
+        return core.hasRegistrations
                 && Shares.isShared(definition)
                 && DefinitionPath.of(definition).isPresent();
     }
@@ -84,46 +80,5 @@ final class DefinitionImports {
                     "is imported in place on " + core.self + ", so its former host may not be able to take it again: "
                             + result.whyInPlace());
         }
-    }
-
-    /**
-     * Has a running VM's definition moved away from another host's registration of it, unless it is only watched.
-     * For a VM that is off, {@link LostDefinitions} searches for the definition instead.
-     */
-    void separate(TrackedVm vm) {
-        vm.ownership().search.request(!vm.is(GuestState.RUNNING));
-        Repetition tries = vm.ownership().separations;
-        if (isSettledHere(vm) && !vm.seenRecord().record().spec().isWatched() && !core.now.isBefore(tries.dueAt())) {
-            tries.tried(core.now);
-            actions.call(vm, GuestCall.of(GuestCall.Kind.SEPARATE));
-        }
-    }
-
-    /** Has the leftovers of a running VM cleared away now and then. Called at least every ten seconds. */
-    void tidy(TrackedVm vm) {
-        Repetition rounds = vm.ownership().tidying;
-        if (!core.now.isBefore(rounds.dueAt()) && isSettledHere(vm)) {
-            rounds.tried(core.now);
-            actions.call(vm, GuestCall.of(GuestCall.Kind.TIDY));
-        }
-    }
-
-    /** Returns whether the VM runs here from the definition on record, and nobody is busy with it. */
-    private boolean isSettledHere(TrackedVm vm) {
-        SeenVm seen = vm.record();
-        GuestStatus guest = vm.guest();
-        return seen != null
-                && guest != null
-                && core.copiesDefinitions()
-                && core.lease.mayBegin()
-                && core.lease.isFresh(vm.known.request())
-                && core.isPlacedHere(seen)
-                && guest.state() == GuestState.RUNNING
-                && guest.busyWith().isEmpty()
-                && guest.definition().equalsIgnoreCase(seen.record().spec().definition())
-                && isCopied(guest.definition())
-                && seen.record().storageMove().isEmpty()
-                && !vm.hasSession
-                && !vm.pending.isBusy();
     }
 }

@@ -2,8 +2,6 @@ package io.drover.engine.agent;
 
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.HostedVm;
-import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.ByteCount;
 import io.drover.model.text.Words;
 import io.drover.model.vm.DefinitionPath;
@@ -39,11 +37,7 @@ public final class Descriptions {
      * @param definition from a survey that began after the guest last changed
      */
     public static Optional<Duty> duty(
-            VmRecord record,
-            GuestStatus guest,
-            Optional<HostedVm> definition,
-            ClusterSettings settings,
-            HostAbilities host) {
+            VmRecord record, GuestStatus guest, Optional<HostedVm> definition, HostAbilities host) {
         VmSpec before = record.spec();
         if (guest.state() == GuestState.PAUSED && DefinitionPath.areRelated(guest.definition(), before.definition())) {
             // It may have stood here while another host took the VM over.
@@ -54,7 +48,7 @@ public final class Descriptions {
             known = known.withResizePending(false);
         }
         // A storage move that is asked for writes its own result.
-        if (record.storageMove().isEmpty() && settings.featureLevel() >= FeatureLevel.MACHINES) {
+        if (record.storageMove().isEmpty()) {
             if (guest.devices().isPresent()) {
                 boolean hasMovedDisks = record.lastMigration()
                         .filter(move -> move.source().equals(move.target()))

@@ -31,6 +31,13 @@ public sealed interface Duty
 
     /** Stop waiting for the shutdown of a guest that has no lease, and take these steps against it. */
     record SelfFence(boolean turnsOff, boolean pauses) implements Duty {
+        static final SelfFence WAIT = new SelfFence(false, false);
+        static final SelfFence PAUSE = new SelfFence(false, true);
+
+        SelfFence andTurnOff() {
+            return new SelfFence(true, pauses);
+        }
+
         @Override
         public Precondition precondition() {
             return Precondition.NONE;

@@ -5,7 +5,6 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Severity;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.report.ClosingOrder;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
@@ -51,12 +50,8 @@ final class HandleClosing {
     /** Notes the coordinator's confirmation of whose handles may be closed. */
     void confirmed(TrackedVm vm, ClosingOrder order) {
         ClosingAttempts attempts = vm.ownership().closing;
-        SeenVm seen = vm.record();
         ClosingOrder before = attempts.order;
-        attempts.order = order.computers().isEmpty() && seen != null
-                ? ClosingOrder.ofUnreachable(
-                        vm.id, seen.record().spec().traits().host())
-                : order;
+        attempts.order = order;
         if (before != null && !before.covers(attempts.order)) {
             attempts.nextAt = Instant.MIN;
         }
@@ -201,7 +196,6 @@ final class HandleClosing {
         ClosingAttempts attempts = vm.ownership().closing;
         if (!attempts.isLockedAgain
                 || !core.isPlacedHere(seen)
-                || core.settings.featureLevel() < FeatureLevel.REOPENED_FILES
                 || seen.record().reopenedBy().containsAll(attempts.closed)) {
             return Optional.empty();
         }

@@ -64,7 +64,7 @@ final class LostDefinitions implements VmRule {
                                 && (vm.identity.hasRetired()
                                         || vm.ownership().search.isRequested()))
                         || (isRegistered && hasFailedToStart))
-                && core.copiesDefinitions()
+                && core.hasRegistrations
                 && core.lease.mayBegin()
                 && core.settings.failover().mode() != FailoverPolicy.Mode.SAFE_MODE
                 && !vm.hasSession

@@ -1,7 +1,6 @@
 package io.drover.engine.agent;
 
 import io.drover.model.TimeOrder;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.SavedState;
 import io.drover.model.vm.VmRecord;
@@ -41,10 +40,7 @@ record MemoryKeepers(CoreState core) implements VmRule {
     public Answer decide(TrackedVm vm, SeenVm seen) {
         VmRecord record = seen.record();
         SavedState known = record.savedState();
-        if (!core.hasRegistrations
-                || core.settings.featureLevel() < FeatureLevel.SAVED_STATES
-                || !core.isPlacedHere(seen)
-                || vm.hasSession) {
+        if (!core.hasRegistrations || !core.isPlacedHere(seen) || vm.hasSession) {
             return Answer.NONE;
         } else if (vm.is(GuestState.SAVED)) {
             return known.isByDrover() && !known.isKeptBy(core.self)

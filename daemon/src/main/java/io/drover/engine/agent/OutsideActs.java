@@ -40,11 +40,11 @@ final class OutsideActs implements VmRule {
     private static final Duration LEAVES_WITHIN = Duration.ofSeconds(15);
 
     private final CoreState core;
-    private final SelfFencing selfFencing;
+    private final HeldGuests held;
 
-    OutsideActs(CoreState core, SelfFencing selfFencing) {
+    OutsideActs(CoreState core, HeldGuests held) {
         this.core = core;
-        this.selfFencing = selfFencing;
+        this.held = held;
     }
 
     /** Notes what a poll shows of others' acts. Drover's own calls have changed {@code before} already. */
@@ -138,7 +138,7 @@ final class OutsideActs implements VmRule {
     boolean isStray(TrackedVm vm) {
         // A guest that runs under this lease cannot have been failed over, so it may well be the only one.
         boolean isLeftBehind = vm.presence.isOwn() && !(vm.presence.isOnlyReceived() && vm.is(GuestState.RUNNING));
-        if (!core.followsOthers()
+        if (!core.hasRegistrations
                 || vm.record() == null
                 || isLeftBehind
                 || hasOutlastedFailover(vm, vm.record().record())
@@ -148,7 +148,7 @@ final class OutsideActs implements VmRule {
         // Memory that was saved, or paused for a lease, may be older than the disks, unless it has just come with the
         // VM.
         boolean hasJustCome = vm.presence.hasArrived() && (vm.is(GuestState.PAUSED) || vm.is(GuestState.SAVED));
-        boolean isPausedByHand = vm.is(GuestState.PAUSED) && !selfFencing.isHeldHere(vm);
+        boolean isPausedByHand = vm.is(GuestState.PAUSED) && !held.isHeldHere(vm);
         return (vm.is(GuestState.RUNNING)
                         || hasJustCome
                         || isPausedByHand
@@ -174,14 +174,14 @@ final class OutsideActs implements VmRule {
      */
     private boolean isFoundAgain(TrackedVm vm, VmRecord record) {
         GuestStatus guest = vm.guest();
-        boolean isHeld = selfFencing.isHeldHere(vm) || (vm.is(GuestState.SAVED) && vm.suspension.isSavedForLease());
+        boolean isHeld = held.isHeldHere(vm) || (vm.is(GuestState.SAVED) && vm.suspension.isSavedForLease());
         boolean hasDied = vm.is(GuestState.OFF)
                 && !(vm.presence.hasArrived() && vm.local().isShutDown());
         return record.outsideAct()
                         .filter(act ->
                                 act.kind() == Kind.TAKEN_AWAY && !act.node().equals(core.self))
                         .isPresent()
-                && core.copiesDefinitions()
+                && core.hasRegistrations
                 && guest != null
                 && guest.definition().equalsIgnoreCase(record.spec().definition())
                 && (isHeld || hasDied);
@@ -199,7 +199,7 @@ final class OutsideActs implements VmRule {
         if (phase.nodes().contains(core.self) && !(phase instanceof Phase.Placed)) {
             vm.presence.expected();
         }
-        if (core.isPlacedHere(seen) && !vm.hasSession && !selfFencing.hasStopped(vm, seen)) {
+        if (core.isPlacedHere(seen) && !vm.hasSession && !held.hasStopped(vm, seen)) {
             ReportedCrashes.observe(core, vm, record);
             observeJob(vm, record);
             if (record.has(Kind.SAVED) && vm.suspension.isSavedByOthers()) {
@@ -215,7 +215,7 @@ final class OutsideActs implements VmRule {
         boolean isRecordTooOld = vm.guest() != null
                 && (core.isPlacedHere(seen) || isReceived(seen.record().phase()))
                 && !vm.presence.isOwn()
-                && core.followsOthers();
+                && core.hasRegistrations;
         return (isRecordTooOld ? Answer.notYet(Wait.Reason.OWNER, Instant.MAX) : Answer.NONE)
                 .or(() -> byPhase(vm, seen));
     }
@@ -226,7 +226,7 @@ final class OutsideActs implements VmRule {
         if (vm.hasSession || (phase instanceof Phase.Migrating && phase.nodes().contains(core.self))) {
             return Answer.NONE;
         } else if (core.isPlacedHere(seen)) {
-            return asOwner(vm, record, selfFencing.hasStopped(vm, seen));
+            return asOwner(vm, record, held.hasStopped(vm, seen));
         } else if (isStray(vm)) {
             return asFinder(vm, record);
         } else if (phase.nodes().contains(core.self)) {
@@ -258,7 +258,7 @@ final class OutsideActs implements VmRule {
     }
 
     private Answer asOwner(TrackedVm vm, VmRecord record, boolean isHeld) {
-        if (vm.presence.hasVanished() && core.followsOthers()) {
+        if (vm.presence.hasVanished() && core.hasRegistrations) {
             return store(
                     record.takenAwayFrom(core.self, vm.presence.wentWhileOff()),
                     "has gone from " + core.self
@@ -269,7 +269,7 @@ final class OutsideActs implements VmRule {
         if (record.has(Kind.FOUND)) {
             return answerFinder(vm, record);
         }
-        if (vm.identity.hasCopy() && vm.guest() == null && core.followsOthers()) {
+        if (vm.identity.hasCopy() && vm.guest() == null && core.hasRegistrations) {
             return Answer.of(new Duty.Store(
                     record.stopped(core.self),
                     EventKind.VM_GIVEN_BACK,
@@ -338,7 +338,7 @@ final class OutsideActs implements VmRule {
         } else if (record.has(Kind.SAVED)) {
             return Duties.isToRun(record) ? LEAVE_ALONE : Answer.NONE;
         }
-        return vm.suspension.isSavedByOthers() && core.followsOthers() && Duties.isToRun(record)
+        return vm.suspension.isSavedByOthers() && core.hasRegistrations && Duties.isToRun(record)
                 ? store(
                         record.withOutsideAct(Kind.SAVED, core.self, core.now),
                         "was saved outside Drover, and stays saved")

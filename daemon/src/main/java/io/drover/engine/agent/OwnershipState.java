@@ -33,6 +33,9 @@ final class OwnershipState {
 
     final DefinitionSearch search = new DefinitionSearch();
 
+    /** Until when the coordinator's order holds to move the configuration away from another host's registration. */
+    Instant separationWantedUntil = Instant.MIN;
+
     final Repetition separations = new Repetition(new BackOff(Duration.ofMinutes(1), Duration.ofHours(6)));
     final Repetition tidying = new Repetition(new BackOff(Duration.ofSeconds(20), Duration.ofHours(6)));
 

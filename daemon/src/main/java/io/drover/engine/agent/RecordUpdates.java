@@ -40,12 +40,12 @@ final class RecordUpdates implements VmRule {
             return Answer.NONE;
         }
         VmRecord record = seen.record();
-        boolean restsHere = core.followsOthers()
+        boolean restsHere = core.hasRegistrations
                 && record.phase().equals(new Phase.Stopped(Optional.of(core.self)))
                 && record.desired() == DesiredState.OFF
                 && guest.state() == GuestState.OFF;
         boolean isOwned = core.isPlacedHere(seen)
-                && (guest.state() == GuestState.RUNNING || (core.followsOthers() && !vm.isOff()));
+                && (guest.state() == GuestState.RUNNING || (core.hasRegistrations && !vm.isOff()));
         if (!isOwned && !restsHere) {
             return Answer.NONE;
         }
@@ -55,10 +55,6 @@ final class RecordUpdates implements VmRule {
             return survey;
         }
         return survey.or(() -> Answer.of(Descriptions.duty(
-                record,
-                guest,
-                surveys.of(vm),
-                core.settings,
-                surveys.abilities().withLocalFolder(core.localFolder))));
+                record, guest, surveys.of(vm), surveys.abilities().withLocalFolder(core.localFolder))));
     }
 }

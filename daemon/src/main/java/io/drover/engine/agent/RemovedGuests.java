@@ -10,16 +10,16 @@ import io.drover.model.vm.GuestState;
  */
 final class RemovedGuests {
     private final ClusteredGuests clustered;
-    private final SelfFencing selfFencing;
+    private final HeldGuests held;
 
-    RemovedGuests(ClusteredGuests clustered, SelfFencing selfFencing) {
+    RemovedGuests(ClusteredGuests clustered, HeldGuests held) {
         this.clustered = clustered;
-        this.selfFencing = selfFencing;
+        this.held = held;
     }
 
     /** Takes a guest for unmanaged once it needs no call, or has had its one. */
     void observe(TrackedVm vm) {
-        if (vm.known.isLetGo() || !(isSaved(vm) || selfFencing.isHeldHere(vm))) {
+        if (vm.known.isLetGo() || !(isSaved(vm) || held.isHeldHere(vm))) {
             clustered.hasNoRecord(vm);
         }
     }

@@ -33,7 +33,7 @@ final class Retirements implements VmRule {
     @Override
     public Answer decide(TrackedVm vm, SeenVm seen) {
         // Restored records may name a definition that has been replaced since.
-        if (!core.copiesDefinitions()
+        if (!core.hasRegistrations
                 || core.settings.failover().mode() == FailoverPolicy.Mode.SAFE_MODE
                 || vm.hasSession) {
             return Answer.NONE;

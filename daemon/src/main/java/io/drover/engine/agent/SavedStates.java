@@ -1,7 +1,6 @@
 package io.drover.engine.agent;
 
 import io.drover.model.event.Grounds;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.SavedState;
@@ -22,14 +21,10 @@ final class SavedStates implements VmRule {
         this.core = core;
     }
 
-    boolean areRecorded() {
-        return core.settings.featureLevel() >= FeatureLevel.SAVED_STATES;
-    }
-
     @Override
     public Answer decide(TrackedVm vm, SeenVm seen) {
         VmRecord record = seen.record();
-        if (!areRecorded() || !core.isPlacedHere(seen) || vm.hasSession || record.has(OutsideAct.Kind.SAVED)) {
+        if (!core.isPlacedHere(seen) || vm.hasSession || record.has(OutsideAct.Kind.SAVED)) {
             return Answer.NONE;
         }
         SavedState known = record.savedState();

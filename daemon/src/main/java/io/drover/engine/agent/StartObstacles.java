@@ -3,7 +3,6 @@ package io.drover.engine.agent;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Severity;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Shares;
@@ -50,18 +49,12 @@ final class StartObstacles {
         String detailed = awaited.get() + " (" + text + ")";
         vm.ownership().trouble = "waiting for " + detailed;
         // A copy has no time limit, so only its progress shows that the wait will end.
-        vm.memory = vm.memory.withNotBefore(core.in(
-                vm.startWait.failed(kind == FailureKind.COPYING ? detailed : awaited.get(), showsOpenFiles(kind))));
+        vm.memory = vm.memory.withNotBefore(core.in(vm.startWait.failed(
+                kind == FailureKind.COPYING ? detailed : awaited.get(), kind == FailureKind.STORAGE_LOCKED)));
         if (kind == FailureKind.HOST_SILENT) {
             vm.memory = vm.memory.withLateStart(core.in(Timeouts.LATE_EFFECT));
         }
         return true;
-    }
-
-    /** Hyper-V may not say why an import has failed. Only one in place can fail for another host's open configuration. */
-    private boolean showsOpenFiles(FailureKind kind) {
-        return kind == FailureKind.STORAGE_LOCKED
-                || (kind == FailureKind.IMPORT_FAILED && core.settings.featureLevel() < FeatureLevel.OWN_DEFINITIONS);
     }
 
     private static boolean isSavedOnShare(TrackedVm vm) {

@@ -1,7 +1,6 @@
 package io.drover.engine.agent;
 
 import io.drover.model.settings.FailoverPolicy;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
@@ -73,9 +72,7 @@ final class StartQueue {
 
     /** Returns whether a VM's start keeps the start order. Only the coordinator knows, so it may have to be asked. */
     boolean isInOrder(TrackedVm vm, VmSpec spec) {
-        return spec.startAfter().isEmpty()
-                || core.settings.featureLevel() < FeatureLevel.START_ORDER
-                || vm.gate.isCleared();
+        return spec.startAfter().isEmpty() || vm.gate.isCleared();
     }
 
     void clear(TrackedVm vm) {

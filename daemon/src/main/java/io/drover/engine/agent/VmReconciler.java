@@ -25,8 +25,8 @@ final class VmReconciler {
     private final SelfFencing selfFencing;
     private final RemovedGuests removed;
     private final HandleClosing closing;
-    private final DefinitionImports imports;
     private final StartQueue starts;
+
     private final OutsideActs outsideActs;
     private final CopyCheck copies;
     private final Surveys surveys;
@@ -34,6 +34,7 @@ final class VmReconciler {
     private final RecordUpdates recordUpdates;
     private final UnrecordedRestarts unrecorded;
     private final LettingGo lettingGo;
+    private final Housekeeping housekeeping;
 
     /** In the order in which they are asked. */
     final List<VmRule> rules;
@@ -54,6 +55,7 @@ final class VmReconciler {
             DutyDispatch dispatch,
             ActionResults results,
             SelfFencing selfFencing,
+            HeldGuests held,
             RemovedGuests removed,
             HandleClosing closing,
             DefinitionImports imports,
@@ -67,22 +69,23 @@ final class VmReconciler {
         this.selfFencing = selfFencing;
         this.removed = removed;
         this.closing = closing;
-        this.imports = imports;
         this.starts = starts;
-        this.outsideActs = new OutsideActs(core, selfFencing);
+
+        this.outsideActs = new OutsideActs(core, held);
         this.copies = new CopyCheck(core);
         this.surveys = surveys;
         this.startConditions = new StartConditions(core, starts, copies, closing, imports);
         this.recordUpdates = new RecordUpdates(core, closing, surveys);
         this.unrecorded = new UnrecordedRestarts(core);
         this.lettingGo = new LettingGo(core, clustered, surveys);
+        this.housekeeping = new Housekeeping(core, imports, starts);
         this.rules = List.of(
-                clustered.rule(selfFencing::hasStopped),
+                clustered.rule(held::hasStopped),
                 new LostDefinitions(core),
                 new Retirements(core),
                 new HostRestart(core),
                 outsideActs,
-                selfFencing::release,
+                held::release,
                 unhealthy,
                 new MemoryKeepers(core),
                 new SavedStates(core),
@@ -95,6 +98,13 @@ final class VmReconciler {
             vm.suspension.orderResumeUntil(core.in(ORDER_HOLDS));
             core.changed(vm);
         }
+    }
+
+    /** Notes that another host has a registration of the VM. For a VM that is off, {@link LostDefinitions} searches instead. */
+    void orderSeparation(TrackedVm vm) {
+        vm.ownership().search.request(!vm.is(GuestState.RUNNING));
+        vm.ownership().separationWantedUntil = core.in(ORDER_HOLDS);
+        core.changed(vm);
     }
 
     /** See {@link OutsideActs#isStray}. */
@@ -176,10 +186,7 @@ final class VmReconciler {
         if (vm.is(GuestState.RUNNING)) {
             vm.runs(seen.record().spec(), core.now);
             closing.guestRuns(vm);
-            if (!starts.isImporting()) {
-                // The VMs that are still down need the share first.
-                imports.tidy(vm);
-            }
+
         } else if (vm.cancelledShutdown.isPossible(core.now)) {
             vm.memory = vm.memory.withStartable(true);
         }
@@ -211,7 +218,8 @@ final class VmReconciler {
                 .or(() -> untilNextAttempt(vm))
                 .or(() -> firstAnswer(vm, seen)
                         .orWhileWaiting(() -> recordUpdates.decide(vm, seen))
-                        .orWhileWaiting(() -> lettingGo.decide(vm)));
+                        .orWhileWaiting(() -> lettingGo.decide(vm))
+                        .orWhileWaiting(() -> housekeeping.decide(vm, seen)));
         return new Decision(
                 wanted.duty(),
                 wanted.subjectTo(duty -> untilSurelyOff(vm, duty).or(() -> startConditions.decide(vm, seen, duty))));
@@ -248,7 +256,7 @@ final class VmReconciler {
     private Answer untilNextAttempt(TrackedVm vm) {
         Instant notBefore = vm.memory.notBefore().orElse(Instant.MIN);
         // A VM is given back at once for a copy, which the next agent could not tell from the VM with moved files.
-        boolean hasOnlyACopy = vm.guest() == null && vm.identity.copyReport().isPresent() && core.followsOthers();
+        boolean hasOnlyACopy = vm.guest() == null && vm.identity.copyReport().isPresent() && core.hasRegistrations;
         return core.now.isBefore(notBefore) && !hasOnlyACopy
                 ? Answer.waitFor(Wait.Reason.NEXT_ATTEMPT, notBefore)
                 : Answer.NONE;

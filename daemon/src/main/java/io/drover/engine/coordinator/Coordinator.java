@@ -67,7 +67,7 @@ public final class Coordinator {
      */
     public static List<Proposal> decide(ClusterView view, ClusterSettings initial) {
         Round round = new Round(view);
-        if (SafeMode.advance(round, initial)) {
+        if (SafeMode.advance(round) || Upgrades.advance(round, initial)) {
             return round.proposals();
         }
         Fencing.advance(round);
@@ -111,7 +111,7 @@ public final class Coordinator {
         HostTurns.advance(round);
         Arming.advance(round);
         LeaseChanges.advance(round);
-        Upgrades.advance(round, initial);
+
         QuorumForcing.advance(round);
         MissedUpdates.advance(round);
         TurnReports.advance(round);

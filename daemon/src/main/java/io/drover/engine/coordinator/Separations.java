@@ -5,7 +5,6 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.StaleRegistrations;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
@@ -26,8 +25,7 @@ public final class Separations {
     private List<VmRecord> shared = List.of();
 
     public void poll(ClusterView view) {
-        boolean isAllowed = view.settings().featureLevel() >= FeatureLevel.OWN_DEFINITIONS
-                && view.settings().failover().isArmed(view.now());
+        boolean isAllowed = view.settings().failover().isArmed(view.now());
         shared = isAllowed
                 ? view.nodes().values().stream()
                         .filter(node -> node.report()

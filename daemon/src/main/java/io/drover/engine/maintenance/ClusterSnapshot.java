@@ -164,7 +164,7 @@ public sealed interface ClusterSnapshot {
      * @param ownsPause false if an administrator has drained or resumed the node since
      * @param blockingVms the VMs that keep it from being rebooted
      * @param hasRebooted empty unless a reboot was ordered and the host's boot id is known
-     * @param shortfall why it does not work again after its commands; a coordinator up to release 0.6.0 finds none
+     * @param shortfall why it does not work again after its commands
      */
     record Update(
             boolean ownsPause, List<String> blockingVms, Optional<Boolean> hasRebooted, Optional<Shortfall> shortfall) {

@@ -147,7 +147,7 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
 
     /** Returns whether the host's drain has completed, and no VM runs there that the policy does not allow. */
     boolean isEmpty(DrainPolicy policy) {
-        // A coordinator up to release 0.4.0 gives a paused host no VMs.
+        // A host that a person has drained has no update yet.
         List<String> blocking = host().update()
                 .map(ClusterSnapshot.Update::blockingVms)
                 .orElseGet(() -> policy.leavesOthers() ? List.of() : host().otherVms());

@@ -61,12 +61,8 @@ public sealed interface MigrationEvent {
     /** The node holds its lease again. */
     record LeaseHeld() implements ForSource, ForTarget {}
 
-    /**
-     * The target is ready.
-     *
-     * @param answersProgress whether it answers each progress report with {@link TargetAlive}; older versions do not
-     */
-    record Accepted(String endpoint, Duration expiry, boolean answersProgress) implements ForSource {}
+    /** The target is ready. It answers each progress report with {@link TargetAlive}. */
+    record Accepted(String endpoint, Duration expiry) implements ForSource {}
 
     /** The target's agent has handled a progress report. */
     record TargetAlive() implements ForSource {}

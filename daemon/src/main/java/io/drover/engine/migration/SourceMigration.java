@@ -71,7 +71,6 @@ public final class SourceMigration extends MigrationSide {
 
     private State state = State.OFFERED;
     private boolean isTargetGone;
-    private boolean doesTargetAnswer;
 
     /** When the first progress report since the target's last answer was sent. */
     private Optional<Duration> unansweredSince = Optional.empty();
@@ -129,7 +128,7 @@ public final class SourceMigration extends MigrationSide {
         } else if (event instanceof MigrationEvent.Timer) {
             timer();
         } else if (event instanceof MigrationEvent.Accepted accepted) {
-            doesTargetAnswer = accepted.answersProgress();
+
             accepted(accepted.endpoint());
         } else if (event instanceof MigrationEvent.TargetAlive) {
             unansweredSince = Optional.empty();
@@ -333,10 +332,9 @@ public final class SourceMigration extends MigrationSide {
     }
 
     private boolean isTargetSilent() {
-        return doesTargetAnswer
-                && unansweredSince
-                        .filter(since -> now.minus(since).compareTo(TARGET_SILENCE) >= 0)
-                        .isPresent();
+        return unansweredSince
+                .filter(since -> now.minus(since).compareTo(TARGET_SILENCE) >= 0)
+                .isPresent();
     }
 
     private AttemptFailure targetSilent() {

@@ -7,6 +7,7 @@ import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Makes room for a demand with the fewest and smallest moves that it finds. VMs leave one host for third hosts. If
@@ -30,18 +32,32 @@ final class RoomMaker {
 
     private final Layout layout;
     private final Function<NodeId, List<VmSpec>> movable;
+
+    /** How many looks at hosts the search may take. */
     private final long effort;
+
     private final Map<NodeId, List<VmSpec>> smallestFirst = new HashMap<>();
     private final List<Shift> shifts = new ArrayList<>();
 
     /** The parties for which no room was found although any host would have done. Larger ones need not be tried. */
     private final List<PlacementGroup> hopeless = new ArrayList<>();
 
-    private record Cost(int moves, long bytes) {
+    /** The moves after which a host takes a demand. */
+    private record Way(NodeId host, List<Shift> shifts) {
+        static final Comparator<Way> CHEAPEST_FIRST =
+                Comparator.<Way>comparingInt(way -> way.shifts.size()).thenComparingLong(Way::bytes);
 
-        boolean isBelow(Cost other) {
-            return moves != other.moves ? moves < other.moves : bytes < other.bytes;
+        long bytes() {
+            return shifts.stream()
+                    .mapToLong(shift -> shift.move().vm().memory())
+                    .sum();
         }
+    }
+
+    /** Whether a VM that makes room needs a host with room, or may have room made for it in turn. */
+    private enum Reach {
+        DIRECT,
+        CHAINED
     }
 
     RoomMaker(Layout layout, Function<NodeId, List<VmSpec>> movable, long effort) {
@@ -56,7 +72,7 @@ final class RoomMaker {
 
     /** Moves VMs aside in the layout, and returns the host that can now take the demand. If empty, nothing changed. */
     Optional<Host> makeRoom(Demand demand) {
-        if (layout.looks() > effort
+        if (isExhausted()
                 || demand.memory() > layout.memoryFree()
                 || hopeless.stream()
                         .anyMatch(group -> group.memory() <= demand.memory()
@@ -64,63 +80,64 @@ final class RoomMaker {
             return Optional.empty();
         }
         VmId beneficiary = demand.first().id();
-        Optional<Host> host = cheapest(demand, beneficiary, false).or(() -> cheapest(demand, beneficiary, true));
+        Optional<Host> host =
+                cheapest(demand, beneficiary, Reach.DIRECT).or(() -> cheapest(demand, beneficiary, Reach.CHAINED));
         if (host.isEmpty() && demand.isUnbound(layout.affinity())) {
             hopeless.add(demand.group());
         }
         return host;
     }
 
-    private Optional<Host> cheapest(Demand demand, VmId beneficiary, boolean mayChain) {
+    private boolean isExhausted() {
+        return layout.looks() > effort;
+    }
+
+    /** Makes the cheapest of the first ways that it finds, and returns that host. */
+    private Optional<Host> cheapest(Demand demand, VmId beneficiary, Reach reach) {
         Fit fit = layout.fit(demand);
-        int mark = layout.mark();
-        int known = shifts.size();
-        Host best = null;
-        Cost least = new Cost(Integer.MAX_VALUE, 0);
-        List<Shift> way = List.of();
-        int compared = 0;
+        List<Way> ways = new ArrayList<>();
         for (Host host : layout.open()) {
-            if (compared == COMPARED || layout.looks() > effort) {
+            if (ways.size() == COMPARED || isExhausted()) {
                 break;
             }
-            if (demand.allows(host) && fit.suitsIfEmpty(host) && clear(host.id(), demand, beneficiary, mayChain)) {
-                List<Shift> made = shifts.subList(known, shifts.size());
-                Cost cost = new Cost(
-                        made.size(),
-                        made.stream()
-                                .mapToLong(shift -> shift.move().vm().memory())
-                                .sum());
-                if (cost.isBelow(least)) {
-                    best = host;
-                    least = cost;
-                    way = List.copyOf(made);
-                }
-                compared++;
+            if (demand.allows(host) && fit.suitsIfEmpty(host)) {
+                tryOut(host.id(), demand, beneficiary, reach).ifPresent(ways::add);
             }
-            layout.undo(mark);
-            shifts.subList(known, shifts.size()).clear();
         }
-        way.forEach(this::make);
-        return Optional.ofNullable(best).map(host -> layout.host(host.id()));
+        Optional<Way> best = ways.stream().min(Way.CHEAPEST_FIRST);
+        best.ifPresent(way -> way.shifts.forEach(this::make));
+        return best.map(way -> layout.host(way.host));
+    }
+
+    /** Returns the way to clear a host. The layout is as before afterwards. */
+    private Optional<Way> tryOut(NodeId node, Demand demand, VmId beneficiary, Reach reach) {
+        int mark = layout.mark();
+        int known = shifts.size();
+        boolean isClear = clear(node, demand, beneficiary, reach);
+        List<Shift> made = shifts.subList(known, shifts.size());
+        Optional<Way> way = isClear ? Optional.of(new Way(node, List.copyOf(made))) : Optional.empty();
+        layout.undo(mark);
+        made.clear();
+        return way;
     }
 
     /** Moves VMs off a host until it takes the demand. The caller undoes the moves if that fails. */
-    private boolean clear(NodeId node, Demand demand, VmId beneficiary, boolean mayChain) {
-        while (layout.looks() <= effort) {
+    private boolean clear(NodeId node, Demand demand, VmId beneficiary, Reach reach) {
+        while (!isExhausted()) {
             Host host = layout.host(node);
             if (Layout.takes(host, demand, layout.fit(demand))) {
                 return true;
             }
-            if (!shiftOne(host, demand, beneficiary, mayChain)) {
+            if (!shiftOne(host, demand, beneficiary, reach)) {
                 return false;
             }
         }
         return false;
     }
 
-    private boolean shiftOne(Host host, Demand demand, VmId beneficiary, boolean mayChain) {
+    private boolean shiftOne(Host host, Demand demand, VmId beneficiary, Reach reach) {
         List<VmSpec> candidates = candidates(host, demand);
-        for (boolean chains : mayChain ? List.of(false, true) : List.of(false)) {
+        for (Reach each : EnumSet.range(Reach.DIRECT, reach)) {
             Set<Long> failed = new HashSet<>();
             for (VmSpec vm : candidates) {
                 boolean isUnbound = new Demand(PlacementGroup.of(vm), Set.of(), Set.of()).isUnbound(layout.affinity());
@@ -128,7 +145,8 @@ final class RoomMaker {
                     continue;
                 }
                 Demand aside = new Demand(PlacementGroup.of(vm), Set.of(host.id()), Set.of());
-                Optional<Host> target = chains ? cheapest(aside, beneficiary, false) : layout.tightest(aside);
+                Optional<Host> target =
+                        each == Reach.CHAINED ? cheapest(aside, beneficiary, Reach.DIRECT) : layout.tightest(aside);
                 if (target.isPresent()) {
                     make(new Shift(
                             new PlanChecker.Move(vm, host.id(), target.get().id()), beneficiary));
@@ -140,7 +158,8 @@ final class RoomMaker {
     }
 
     /**
-     * Returns the VMs that a rule keeps from the demand; or else the smallest that suffices first, then the largest.
+     * Returns the VMs that a rule keeps from the demand; or else those that free enough, smallest first, and then the
+     * others, largest first.
      */
     private List<VmSpec> candidates(Host host, Demand demand) {
         List<VmSpec> here = new ArrayList<>(smallestFirst.computeIfAbsent(host.id(), this::residents));
@@ -152,10 +171,10 @@ final class RoomMaker {
             return here;
         }
         long lack = demand.memory() - host.memoryFree();
-        int tooSmall = (int) here.stream().filter(vm -> vm.memory() < lack).count();
-        Collections.reverse(here.subList(0, tooSmall));
-        Collections.rotate(here, -tooSmall);
-        return here;
+        List<VmSpec> enough = here.stream().filter(vm -> vm.memory() >= lack).toList();
+        List<VmSpec> tooSmall = new ArrayList<>(here.subList(0, here.size() - enough.size()));
+        Collections.reverse(tooSmall);
+        return Stream.concat(enough.stream(), tooSmall.stream()).toList();
     }
 
     private List<VmSpec> residents(NodeId node) {

@@ -50,7 +50,7 @@ public record FailoverParts(
         InstantSource clock = InstantSource.system();
         KnownRegistrations known =
                 new KnownRegistrations(dataFolder.map(folder -> folder.resolve("registrations")), clock);
-        return new FailoverParts(mounts, new MountedShares(mounts), known, vm -> Rehearsed.NEVER, clock, dataFolder);
+        return new FailoverParts(mounts, new MountedShares(mounts), known, vm -> Rehearsed.UNTESTED, clock, dataFolder);
     }
 
     /** Returns the file operations on these shares, with random folder names. */

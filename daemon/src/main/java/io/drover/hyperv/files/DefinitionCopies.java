@@ -63,7 +63,7 @@ public final class DefinitionCopies {
         DefinitionPath target = source.next(request.generation(), tags.get());
         List<Transfer> transfers = vmFiles.definition(source, target, checkpointDisks);
         try {
-            copyOrDefer(transfers, target, request.mayRename(), monitor);
+            copyOrDefer(transfers, target, monitor);
             if (!vmFiles.definition(source, target, checkpointDisks).equals(transfers)
                     || !idleDisks(request.vm()).equals(disks)) {
                 throw new ShareFiles.InUse(source.file());
@@ -82,15 +82,14 @@ public final class DefinitionCopies {
         largeFiles.finish(definition, monitor);
     }
 
-    private void copyOrDefer(List<Transfer> transfers, DefinitionPath target, boolean mayRename, CopyMonitor monitor)
-            throws IOException {
+    private void copyOrDefer(List<Transfer> transfers, DefinitionPath target, CopyMonitor monitor) throws IOException {
         List<Transfer> small = new ArrayList<>();
         List<Transfer> deferred = new ArrayList<>();
         Map<Transfer, Stamp> large = new LinkedHashMap<>();
         for (Transfer each : transfers) {
             if (!isLarge(each)) {
                 small.add(each);
-            } else if (mayRename && each.mayRename() && isClosed(each.source())) {
+            } else if (each.mayRename() && isClosed(each.source())) {
                 deferred.add(each);
             } else {
                 large.put(each, files.stamp(each.source()));

@@ -313,7 +313,7 @@ public final class HostRehearsals implements PlannedFailoverHost, AutoCloseable 
         synchronized (turn) {
             outcome = reversion().run(copy, acts);
         }
-        if (outcome.hadCopy() || results.at(vm.definition()) == Rehearsed.NEVER) {
+        if (outcome.hadCopy() || results.at(vm.definition()) == Rehearsed.UNTESTED) {
             results.keep(new HostResult(
                     Shares.of(vm.definition()).orElse(""),
                     build,

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +38,7 @@ public final class HostResults {
         for (String share : found.stringPropertyNames()) {
             List<String> fields = List.of(found.getProperty(share, "").split("\n", FIELDS));
             try {
-                Rehearsed outcome = Rehearsed.valueOf(fields.get(0));
+                Rehearsed outcome = outcome(fields.get(0));
                 byShare.put(
                         share,
                         new HostResult(share, fields.get(1), outcome, Instant.parse(fields.get(2)), fields.get(3)));
@@ -52,7 +53,7 @@ public final class HostResults {
         String share = Shares.of(vm.definition()).orElse("");
         boolean isProved =
                 !hasFault(share) && removals.sparesCheckpoints(share, build).orElse(false);
-        return isProved ? Rehearsed.CHECKPOINTS : at(vm.definition());
+        return isProved ? Rehearsed.PASSED_WITH_CHECKPOINTS : at(vm.definition());
     }
 
     /** Returns whether a {@link RemovalTrial} could tell anything new about a share. */
@@ -82,7 +83,7 @@ public final class HostResults {
                 .filter(result -> result.share().equals(share))
                 .map(HostResult::outcome)
                 .findFirst()
-                .orElse(Rehearsed.NEVER);
+                .orElse(Rehearsed.UNTESTED);
     }
 
     /** Returns the results that count. While the build is unknown, those are the failures. */
@@ -122,8 +123,25 @@ public final class HostResults {
         Properties all = new Properties();
         next.forEach((share, each) -> all.setProperty(
                 share,
-                String.join("\n", each.outcome().name(), each.build(), each.at().toString(), each.detail())));
+                String.join(
+                        "\n", stored(each.outcome()), each.build(), each.at().toString(), each.detail())));
         stored.write(all);
         byShare.put(result.share(), result);
+    }
+
+    private static String stored(Rehearsed outcome) {
+        return switch (outcome) {
+            case UNTESTED -> "NEVER";
+            case FAILED -> "FAILED";
+            case PASSED -> "TAKEOVERS";
+            case PASSED_WITH_CHECKPOINTS -> "CHECKPOINTS";
+        };
+    }
+
+    private static Rehearsed outcome(String word) {
+        return Stream.of(Rehearsed.values())
+                .filter(outcome -> stored(outcome).equals(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("unknown outcome: " + word));
     }
 }

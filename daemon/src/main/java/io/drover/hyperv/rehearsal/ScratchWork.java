@@ -70,7 +70,7 @@ final class ScratchWork implements AutoCloseable {
                 shared.mounts(),
                 shared.files(),
                 new KnownRegistrations(Optional.empty(), shared.clock()),
-                vm -> Rehearsed.CHECKPOINTS,
+                vm -> Rehearsed.PASSED_WITH_CHECKPOINTS,
                 shared.clock(),
                 Optional.empty());
         this.adapter = HypervHypervisor.of(config, parts, wire);

@@ -119,7 +119,7 @@ public final class Trials {
 
     private String withoutCheckpoints() {
         return "it needs --restart-service; "
-                + (plan.ofFirst().known() == Rehearsed.CHECKPOINTS
+                + (plan.ofFirst().known() == Rehearsed.PASSED_WITH_CHECKPOINTS
                         ? "an earlier test failover has passed it"
                         : "until then, the host cannot remove a VM's stale registration while that VM has checkpoints");
     }
@@ -133,8 +133,9 @@ public final class Trials {
         String fault = log.faults().getOrDefault(host.name(), "");
         boolean hasFailed = faults.containsKey(host.name());
         if (hasFailed || takesOver) {
-            boolean isProved = sparesCheckpoints || (before.known() == Rehearsed.CHECKPOINTS && fault.isEmpty());
-            Rehearsed passed = isProved ? Rehearsed.CHECKPOINTS : Rehearsed.TAKEOVERS;
+            boolean isProved =
+                    sparesCheckpoints || (before.known() == Rehearsed.PASSED_WITH_CHECKPOINTS && fault.isEmpty());
+            Rehearsed passed = isProved ? Rehearsed.PASSED_WITH_CHECKPOINTS : Rehearsed.PASSED;
             results.put(
                     host.name(),
                     new HostResult(

@@ -1,7 +1,19 @@
 package io.drover.hyperv.wsman;
 
+import com.google.common.escape.Escaper;
+import com.google.common.escape.Escapers;
+
 /** Writes XML text and elements. */
 final class XmlText {
+    /** A parser would turn a plain carriage return into a line feed. Apostrophes stay, as in the queries of recordings. */
+    private static final Escaper ESCAPER = Escapers.builder()
+            .addEscape('&', "&amp;")
+            .addEscape('<', "&lt;")
+            .addEscape('>', "&gt;")
+            .addEscape('"', "&quot;")
+            .addEscape('\r', "&#13;")
+            .build();
+
     private XmlText() {}
 
     /** Returns whether XML 1.0 can represent the text. */
@@ -18,22 +30,9 @@ final class XmlText {
                 || each >= 0x10000;
     }
 
-    /**
-     * Escapes text for an element or a double-quoted attribute. A carriage return is written as a character reference,
-     * or a parser would turn it into a line feed. In an attribute, all whitespace would become spaces.
-     */
+    /** Escapes text for an element or a double-quoted attribute. */
     static void escape(StringBuilder xml, String value) {
-        for (int i = 0; i < value.length(); i++) {
-            char each = value.charAt(i);
-            switch (each) {
-                case '&' -> xml.append("&amp;");
-                case '<' -> xml.append("&lt;");
-                case '>' -> xml.append("&gt;");
-                case '"' -> xml.append("&quot;");
-                case '\r' -> xml.append("&#13;");
-                default -> xml.append(each);
-            }
-        }
+        xml.append(ESCAPER.escape(value));
     }
 
     /** Writes an element that contains text. */

@@ -1,6 +1,5 @@
 package io.drover.model.maintenance;
 
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.TimeText;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -45,11 +44,6 @@ public final class MaintenanceWindow {
         }
         WindowRule rule = WindowSyntax.parse(text);
         return new MaintenanceWindow(WindowSyntax.stored(text, rule), Optional.of(rule));
-    }
-
-    /** Returns whether it opens on several days of the week, which needs {@link FeatureLevel#WINDOW_DAYS}. */
-    public boolean hasSeveralDays() {
-        return rule.filter(known -> known.days().size() > 1).isPresent();
     }
 
     /** Returns the opening that lasts now, or else the next one; empty for {@link #NONE}. */

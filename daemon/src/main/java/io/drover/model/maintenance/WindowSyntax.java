@@ -1,6 +1,5 @@
 package io.drover.model.maintenance;
 
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.CalendarText;
 import io.drover.model.text.ZoneText;
 import java.time.DayOfWeek;
@@ -30,7 +29,7 @@ final class WindowSyntax {
             + String.join("|", WEEKS) + "|" + String.join("|", WEEK_WORDS)
             + ") )?(?<days>.*?)(?: ?(?:\\+|plus) ?(?<later>\\d{1,3})(?: ?d| days?)?)?");
 
-    /** The only form that agents below {@link FeatureLevel#WINDOW_DAYS} read. */
+    /** The form in which a window is stored. */
     private static final Pattern STRICT = Pattern.compile(
             "(?:(?:last|1st|2nd|3rd|4th) +)?(?<day>[a-z]{3,9})(?:\\+1?\\d)? +"
                     + "(?:[01]?\\d|2[0-3]):\\d\\d *- *(?:[01]?\\d|2[0-3]):\\d\\d +(?<zone>\\S+)",
@@ -70,7 +69,7 @@ final class WindowSyntax {
                 ZoneText.parse(parts.group(4)));
     }
 
-    /** Returns the typed text if older agents can read it, and otherwise the rule in their form, as far as possible. */
+    /** Returns the typed text if it has the stored form, and otherwise the rule in that form. */
     static String stored(String typed, WindowRule rule) {
         Matcher strict = STRICT.matcher(typed);
         if (strict.matches()

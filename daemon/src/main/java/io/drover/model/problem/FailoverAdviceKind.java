@@ -27,8 +27,6 @@ public enum FailoverAdviceKind implements Labelled {
     SAMBA_TIMEOUT,
     /** The failover of a QEMU guest waits for the storage to release locks. */
     LOCK_TIMEOUT,
-    /** At the cluster functional level, a failover copies memory-sized files. */
-    FEATURE_LEVEL,
     /** A VM has configuration version 5.0, which a failover imports in place. */
     OLD_CONFIGURATION,
     /** A share has too little free space to copy the state files of one host's VMs. */

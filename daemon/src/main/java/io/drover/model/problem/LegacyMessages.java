@@ -15,16 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes what releases up to 0.3.0 sent and stored only as sentences. No other class may read Drover's own English.
+ * Recognizes what earlier releases have stored only as sentences. No other class may read Drover's own English.
  * The patterns describe those releases, so they stay as they are when a message is reworded. Pure.
  */
 public final class LegacyMessages {
-    /** What a guest waits for, in reports, until its dependencies are ready. Older coordinators go by these words. */
-    public static final String DEPENDENCIES = "the VMs that it starts after";
-
-    /** The evidence, in reports, of a probe without a result. Older coordinators go by these words. */
-    private static final String UNCHECKED = "not checked yet";
-
     private static final Map<Maintenance.Setback.Kind, String> SETBACKS = Map.of(
             Maintenance.Setback.Kind.LEFT_ALONE, "it was left alone",
             Maintenance.Setback.Kind.CANCELLED, "the rolling update was cancelled",
@@ -138,34 +132,9 @@ public final class LegacyMessages {
                 Optional.empty());
     }
 
-    /** Returns the cause in the message of a VM's status, as far as any program went by it. */
-    public static Cause cause(String message) {
-        return message.startsWith("waiting for capacity") ? Cause.NO_CAPACITY : Cause.NONE;
-    }
-
     /** Returns whether the cluster gave this reason when it disarmed itself. */
     public static boolean isSafeMode(String disarmReason) {
         return disarmReason.startsWith(SAFE_MODE);
-    }
-
-    /** Returns the code of a refusal, for those that a command goes by. */
-    public static RefusalCode refusal(String what, String why) {
-        if (why.equals("it is not a voter") || why.startsWith("it does so in the place of another")) {
-            return RefusalCode.NOT_A_VOTER;
-        } else if (why.startsWith("it is to be off, and runs on")) {
-            return RefusalCode.VM_RUNS;
-        }
-        return what.matches("the certificate of .* is revoked") ? RefusalCode.CERTIFICATE_REVOKED : RefusalCode.OTHER;
-    }
-
-    /** Returns whether a guest that is reported to wait for this waits for its dependencies. */
-    public static boolean isDependencies(String waitsFor) {
-        return waitsFor.equals(DEPENDENCIES);
-    }
-
-    /** Returns whether a probe with this evidence has a result. */
-    public static boolean isChecked(String evidence) {
-        return !evidence.equals(UNCHECKED);
     }
 
     /** Returns what a text in the record of a maintenance run means. That record still has the format of those releases. */

@@ -28,13 +28,6 @@ public final class PlannedFailoverObstacles {
                 .holding(vm);
     }
 
-    public static Obstacle levelTooLow() {
-        return of(
-                "level",
-                "the cluster functional level does not allow planned failovers",
-                Remedy.later("once all nodes run this version", Action.of(ActionKind.COMMIT_UPGRADE)));
-    }
-
     public static Obstacle notRehearsed(NodeId source, NodeId target) {
         return of(
                 "not_rehearsed",

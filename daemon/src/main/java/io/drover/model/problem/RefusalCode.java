@@ -19,9 +19,6 @@ public enum RefusalCode implements Labelled {
     /** The coordinator is too old to read the record. */
     UNREADABLE_RECORD,
 
-    /** The cluster functional level still allows releases that would not understand the change. */
-    FEATURE_LEVEL,
-
     /** The cluster is stopped. */
     CLUSTER_STOPPED,
 

@@ -74,15 +74,6 @@ public final class ReplicaObstacles {
                 Remedy.of(ActionKind.SHOW_VM, vm));
     }
 
-    /** Is for a cluster whose agents may still refuse a replica that is extended. */
-    public static Obstacle extended(VmSpec vm, NodeId host) {
-        return Obstacles.of(
-                ObstacleKind.EXTENDED_REPLICATION,
-                "",
-                "it uses extended replication, which needs a higher cluster functional level",
-                byHand(vm, host));
-    }
-
     public static Obstacle onlyExtendedReplica(VmSpec vm, NodeId host) {
         return Obstacles.of(
                 ObstacleKind.EXTENDED_REPLICATION,
@@ -124,10 +115,8 @@ public final class ReplicaObstacles {
     }
 
     /** Is for a VM that runs on its host, or is about to. */
-    public static Obstacle hostIsUp(VmId vm, NodeId host, NodeId replicaHost, boolean canPlan) {
-        Remedy planned = canPlan
-                ? Remedy.of("otherwise move it without losing data", byPlannedFailover(vm, replicaHost))
-                : Remedy.of("otherwise use a planned failover in Hyper-V, which loses no data");
+    public static Obstacle hostIsUp(VmId vm, NodeId host, NodeId replicaHost) {
+        Remedy planned = Remedy.of("otherwise move it without losing data", byPlannedFailover(vm, replicaHost));
         return Obstacles.of(
                 ObstacleKind.NOT_CONFIRMED_OFF,
                 "",

@@ -175,9 +175,6 @@ public enum ActionKind implements Labelled {
     /** Restore a backup of the cluster database. */
     RESTORE,
 
-    /** Raise the cluster functional level. */
-    COMMIT_UPGRADE,
-
     /** Start a rolling update. */
     START_UPDATE,
 

@@ -7,10 +7,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * What a host and its agent can do.
  *
  * @param featureLevel the highest {@link FeatureLevel} that the agent knows
- * @param queuesStarts whether it limits concurrent starts to {@code failover.startsPerNode}; older agents start all
- *     assigned VMs at once
  * @param keepsSavedGuests whether saved guests cannot leave its host, so that a quick migration restarts them
- * @param transport the hypervisor and transport of its migrations; empty if it is too old to say
+ * @param transport the hypervisor and transport of its migrations
  * @param runsQemu whether the node runs QEMU guests, whose machines are on record
  * @param hasRegistrations whether its host registers VMs whose files are on shares, as Hyper-V does
  * @param updatesHost whether its configuration names the commands that update and reboot its host
@@ -19,7 +17,6 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 public record AbilityReport(
         HostAbilities host,
         int featureLevel,
-        boolean queuesStarts,
         boolean keepsSavedGuests,
         String transport,
         boolean runsQemu,

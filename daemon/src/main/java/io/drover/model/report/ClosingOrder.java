@@ -18,11 +18,6 @@ public record ClosingOrder(VmId vm, Set<String> off, Set<String> unreachable, Se
         running = Set.copyOf(running);
     }
 
-    /** Returns the only form that releases up to 0.5.0 know. It names no host, and means the one in the VM's traits. */
-    public static ClosingOrder ofLastHost(VmId vm) {
-        return new ClosingOrder(vm, Set.of(), Set.of(), Set.of());
-    }
-
     /** Returns an order for one host that is presumed dead. */
     public static ClosingOrder ofUnreachable(VmId vm, String computer) {
         return new ClosingOrder(vm, Set.of(), Set.of(computer), Set.of());

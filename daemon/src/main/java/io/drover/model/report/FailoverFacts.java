@@ -10,6 +10,5 @@ import java.time.Duration;
  *     the devices of other hosts
  */
 public record FailoverFacts(Duration lease, boolean canFenceCoordinator, StorageFacts storage) {
-    /** Also the facts of an agent up to version 0.4.0, which reports none. */
     public static final FailoverFacts UNKNOWN = new FailoverFacts(Duration.ZERO, false, StorageFacts.UNKNOWN);
 }

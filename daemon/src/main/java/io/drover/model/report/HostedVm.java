@@ -1,6 +1,5 @@
 package io.drover.model.report;
 
-import io.drover.model.VmId;
 import io.drover.model.text.Printable;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestState;
@@ -14,8 +13,8 @@ import java.util.Optional;
 /**
  * A VM as its host describes it, whether or not it is in the cluster.
  *
- * @param name what its agent calls it; from an agent up to 0.3.0, this may not be a valid {@link VmId}
- * @param nameOnHost what its host calls it; empty from such an agent
+ * @param name what its agent calls it
+ * @param nameOnHost what its host calls it
  * @param hypervisorId empty if the hypervisor uses only names
  * @param definition the path of the file that defines it; empty if there is none
  * @param memory bytes that it takes now, or that it starts with

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  * @param loginServers the host names of the domain controllers, one of which it needs to log in to its hypervisor
  * @param windows present if its host is in a Windows failover cluster, or may be
  * @param ensembleSize the members of the cluster's own ZooKeeper ensemble, if its server is one; 0 otherwise
- * @param observer empty for agents up to release 0.5.0
+ * @param observer what it knows of other hosts, and how its own is probed
  * @param updates empty for agents up to release 0.7.0
  */
 @RecordBuilder

@@ -10,11 +10,10 @@ import java.util.Optional;
  * How current the guest states in a node's report are. Only the availability history uses it.
  *
  * @param age the time since the last successful poll of the hypervisor
- * @param at when that poll began, on the agent's own clock; empty up to release 0.6.0
+ * @param at when that poll began, on the agent's own clock; empty before the first
  * @param unconfirmed guests that are reported as running, although that poll did not find them working
  */
 public record PollReport(Duration age, Optional<Instant> at, List<VmId> unconfirmed) {
-    /** Also assumed for agents up to version 0.4.0. */
     public static final PollReport CURRENT = new PollReport(Duration.ZERO, Optional.empty(), List.of());
 
     public PollReport {

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param longestLease the longest terms that a node or voter unaware of {@code lease} may still be using; never shorter
  *     than {@code lease}
  * @param featureLevel the cluster's {@link FeatureLevel}; may exceed what this version knows
+ * @param defaultsRevision the revision of the {@link OldDefaults} that have been replaced
  * @param forcedQuorum present from a forced quorum until a majority is back
  * @param maintenanceRun the current or last maintenance run
  */
@@ -88,6 +89,7 @@ public record ClusterSettings(
         List<AffinityRule> rules,
         LeaseTerms longestLease,
         int featureLevel,
+        int defaultsRevision,
         Optional<ForcedQuorum> forcedQuorum,
         @Setting.Group PlacementPolicy placement,
         @Setting.Group HealthPolicy health,
@@ -103,10 +105,9 @@ public record ClusterSettings(
     public static final SettingTable<ClusterSettings> SETTINGS = new SettingTable<>(ClusterSettings.class, "");
 
     /**
-     * The settings where none are stored: the defaults, but with {@link LeaseTerms#UNSTORED},
-     * {@link FailoverPolicy#UNSTORED} and {@link
-     * HealthPolicy#UNSTORED}. Two migrations per host is Hyper-V's own default (Set-VMHost,
-     * MaximumVirtualMachineMigrations); the cluster-wide limit of one that Windows introduced in 2022 makes drains slow and is not followed.
+     * What the first release meant by settings that it had not stored. Two migrations per host is Hyper-V's own default
+     * (Set-VMHost, MaximumVirtualMachineMigrations). The cluster-wide limit of one that Windows introduced in 2022 makes
+     * drains slow, and is not followed.
      */
     public static final ClusterSettings UNSTORED = SETTINGS.defaults(
             LeaseTerms.UNSTORED,
@@ -114,6 +115,7 @@ public record ClusterSettings(
             List.of(),
             LeaseTerms.UNSTORED,
             FeatureLevel.FIRST,
+            0,
             Optional.empty(),
             PlacementPolicy.DEFAULTS,
             HealthPolicy.UNSTORED,
@@ -131,7 +133,8 @@ public record ClusterSettings(
             .lease(LeaseTerms.DEFAULTS)
             .failover(FailoverPolicy.DEFAULTS)
             .health(HealthPolicy.DEFAULTS)
-            .build();
+            .build()
+            .upToDate();
 
     public ClusterSettings {
         rules = List.copyOf(rules);
@@ -184,8 +187,25 @@ public record ClusterSettings(
         return ClusterSettingsBuilder.builder(this).failover(failover).build();
     }
 
-    public ClusterSettings withFeatureLevel(int level) {
-        return ClusterSettingsBuilder.builder(this).featureLevel(level).build();
+    /** Returns whether the settings have today's level, and the values that an earlier release chose are replaced. */
+    public boolean isUpToDate() {
+        return featureLevel >= FeatureLevel.NEWEST && defaultsRevision >= OldDefaults.REVISION;
+    }
+
+    /** Returns a copy in which every value counts as chosen. */
+    public ClusterSettings upToDate() {
+        return ClusterSettingsBuilder.builder(this)
+                .featureLevel(Math.max(featureLevel, FeatureLevel.NEWEST))
+                .defaultsRevision(Math.max(defaultsRevision, OldDefaults.REVISION))
+                .build();
+    }
+
+    /** Returns the settings as an earlier release has stored them at this level. */
+    public ClusterSettings asOfLevel(int level) {
+        return ClusterSettingsBuilder.builder(this)
+                .featureLevel(level)
+                .defaultsRevision(0)
+                .build();
     }
 
     public ClusterSettings withForcedQuorum(Optional<ForcedQuorum> forced) {
@@ -207,15 +227,8 @@ public record ClusterSettings(
                 .build();
     }
 
-    public boolean keepsUpdateHistory() {
-        return featureLevel >= FeatureLevel.UPDATE_HISTORY;
-    }
-
-    /** Returns a copy with this history, or these settings if the feature level keeps none. */
     public ClusterSettings withUpdateHistory(UpdateHistory history) {
-        return keepsUpdateHistory()
-                ? ClusterSettingsBuilder.builder(this).updateHistory(history).build()
-                : this;
+        return ClusterSettingsBuilder.builder(this).updateHistory(history).build();
     }
 
     /** Returns the order of the maintenance run, if it is for the coordinator to lead that now or later. */

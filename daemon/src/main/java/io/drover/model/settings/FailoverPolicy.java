@@ -107,7 +107,7 @@ public record FailoverPolicy(
     public static final FailoverPolicy DEFAULTS =
             SETTINGS.defaults(Mode.ARMED, Optional.empty(), "", 0L, 0L, Optional.empty());
 
-    /** The policy where none is stored. A cluster from before {@link #closeHandles} existed has to opt in. */
+    /** The policy where none is stored, as before {@link #closeHandles} existed. */
     public static final FailoverPolicy UNSTORED = SETTINGS.with(DEFAULTS, Map.of("failover.closeHandles", false));
 
     /** Returns whether the record says armed. {@link #isArmed} also knows when a disarming has run out. */

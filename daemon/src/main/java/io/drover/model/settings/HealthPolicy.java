@@ -43,8 +43,7 @@ public record HealthPolicy(
         @Setting(
                 label = "Evacuate a host with a hardware fault",
                 byDefault = "true",
-                help =
-                        "whether the VMs of a host with an uncorrected or fatal hardware error migrate away; false in clusters from before 0.4.0")
+                help = "whether the VMs of a host with an uncorrected or fatal hardware error migrate away")
         boolean emptyOnFault,
 
         @Setting(
@@ -56,7 +55,7 @@ public record HealthPolicy(
 
     public static final HealthPolicy DEFAULTS = SETTINGS.defaults();
 
-    /** What holds where nothing is stored. An upgrade must not begin to move VMs. */
+    /** The policy where none is stored, as before {@link #emptyOnFault} existed. */
     public static final HealthPolicy UNSTORED = SETTINGS.with(DEFAULTS, Map.of("health.emptyOnFault", false));
 
     /** Returns whether one of these waits is over. A wait of zero never is. */

@@ -91,7 +91,7 @@ public record LeaseTerms(
     /** The settings in which {@link #HYPERV} differs from the defaults, as text. */
     public static final Map<String, String> SET_FOR_HYPERV = Map.copyOf(SETTINGS.differences(HYPERV, DEFAULTS));
 
-    /** The terms where none are stored: the defaults of versions 0.1 and 0.2, which their clusters keep. */
+    /** The terms where none are stored: the defaults of releases 0.1 and 0.2. */
     public static final LeaseTerms UNSTORED = DEFAULTS.withDuration(Duration.ofMillis(3500));
 
     /**

@@ -1,20 +1,12 @@
 package io.drover.model.vm;
 
-import io.drover.model.settings.FeatureLevel;
-
 /**
  * A request to copy the definition of a VM that this host owns, and has not registered, into a folder of its own.
  *
  * @param generation that of the VM's record. A second request for it finds the copy of the first, once that is on record
  * @param awaitsHandOver whether to fail while another host has the definition open, because it may yet hand it over
- * @param mayRename whether memory-sized files may be renamed; see {@link FeatureLevel#MOVED_STATE_FILES}
  */
-public record DefinitionImport(VmSpec vm, long generation, boolean awaitsHandOver, boolean mayRename) {
-    /** Creates a request that may rename files. */
-    public DefinitionImport(VmSpec vm, long generation, boolean awaitsHandOver) {
-        this(vm, generation, awaitsHandOver, true);
-    }
-
+public record DefinitionImport(VmSpec vm, long generation, boolean awaitsHandOver) {
     /**
      * What to import.
      *

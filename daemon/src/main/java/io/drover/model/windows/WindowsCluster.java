@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * @param name empty if it does not answer
  * @param roles the VMs that it has on that host
  * @param otherRoles those of its other VMs that have failed, or whose owner is {@linkplain WindowsNodeState#isOut out}.
- *     No agent may be left to report them. Empty from an agent up to release 0.6.0
+ *     No agent may be left to report them.
  * @param volumes its Cluster Shared Volumes
  * @param trouble why it does not answer; empty if it does
  */

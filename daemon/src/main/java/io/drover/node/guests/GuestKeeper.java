@@ -132,7 +132,7 @@ public final class GuestKeeper {
                 localFolder);
         this.poll = new LatestPoll(ports.self(), core);
         this.permits = new LeasePermits(lease::state);
-        this.eras = new ShareEras(ports, () -> lease.era(core.settings()), () -> protectedHere(ports.self()));
+        this.eras = new ShareEras(ports, () -> lease.era(core.facts().settings()), () -> protectedHere(ports.self()));
         this.runner = new ActionRunner(ports, permits, eras, this::isOnShare, this::feed);
         this.turnOffs = new AgentTurnOffs(ports, lease);
         this.wake = new Alarm(loop, this::wakeUp);
@@ -166,7 +166,7 @@ public final class GuestKeeper {
     private List<VmSpec> protectedHere(NodeId self) {
         return inventory().stream()
                 .filter(guest -> guest.state().isInMemory())
-                .flatMap(guest -> core.record(guest.vm()).stream())
+                .flatMap(guest -> core.facts().record(guest.vm()).stream())
                 .map(SeenVm::record)
                 .filter(vm -> vm.spec().isProtected() && vm.phase().nodes().contains(self))
                 .map(VmRecord::spec)
@@ -179,7 +179,8 @@ public final class GuestKeeper {
     }
 
     private boolean isOnShare(VmId vm) {
-        return core.record(vm)
+        return core.facts()
+                .record(vm)
                 .map(seen -> others.isOnShare(seen.record().spec()))
                 .orElse(false);
     }
@@ -190,7 +191,7 @@ public final class GuestKeeper {
 
     /** See {@link NodeCore#lateStarts}. */
     public Map<VmId, Instant> lateStarts() {
-        return core.lateStarts();
+        return core.facts().lateStarts();
     }
 
     /**
@@ -205,10 +206,10 @@ public final class GuestKeeper {
     }
 
     private void awaitStandDown(Instant limit, CompletableFuture<Boolean> done) {
-        if (core.isStandingDown() && !isClosed && loop.instant().isBefore(limit)) {
+        if (core.facts().isStandingDown() && !isClosed && loop.instant().isBefore(limit)) {
             loop.after(LOOK_AGAIN, () -> awaitStandDown(limit, done));
         } else {
-            done.complete(!core.isStandingDown());
+            done.complete(!core.facts().isStandingDown());
         }
     }
 
@@ -304,7 +305,8 @@ public final class GuestKeeper {
                             .sinceSave(vm, loop.nanos())
                             .ifPresent(ago -> give(new NodeEvent.SaveWasAsked(vm, ago))));
         }
-        List<GuestStatus> before = event instanceof NodeEvent.Looked ? core.guests() : List.of();
+        List<GuestStatus> before =
+                event instanceof NodeEvent.Looked ? core.facts().guests() : List.of();
         List<NodeDecision> decisions =
                 core.on(event instanceof NodeEvent.Looked looked ? turnOffs.withNotes(looked) : event, loop.instant());
         if (event instanceof NodeEvent.Looked looked) {
@@ -328,7 +330,9 @@ public final class GuestKeeper {
      */
     private boolean isNews(NodeEvent event, List<NodeDecision> decisions, List<GuestStatus> before) {
         if (event instanceof NodeEvent.Looked) {
-            return !decisions.isEmpty() || !hasReportedPoll || !before.equals(core.guests());
+            return !decisions.isEmpty()
+                    || !hasReportedPoll
+                    || !before.equals(core.facts().guests());
         }
         // Each report is answered with the standing orders. If those caused a report, the two would never rest.
         return !(event instanceof NodeEvent.Recurring)
@@ -342,7 +346,7 @@ public final class GuestKeeper {
         } else if (decision instanceof NodeDecision.NoteHeldForLease held) {
             lease.noteHeldForLease(held.vm());
         } else if (decision instanceof NodeDecision.TurnOffForLease off) {
-            turnOffs.request(off.vm(), () -> core.isRunning(off.vm()));
+            turnOffs.request(off.vm(), () -> core.facts().isRunning(off.vm()));
         } else if (decision instanceof NodeDecision.KeepProtected keep) {
             // A guest that is about to be added may have to be paused before its record is read.
             guests.learn(keep.guests());
@@ -382,7 +386,7 @@ public final class GuestKeeper {
 
     /** Returns whether the hypervisor has been polled. */
     public boolean hasLooked() {
-        return core.hasLooked();
+        return core.facts().hasLooked();
     }
 
     /** Returns the last successful poll of the hypervisor. Thread-safe. */
@@ -400,43 +404,47 @@ public final class GuestKeeper {
 
     /** See {@link NodeCore#whyNotLooked}. */
     public Optional<String> whyNotLooked() {
-        return core.whyNotLooked();
+        return core.facts().whyNotLooked();
     }
 
     /** Returns each guest's last status from the hypervisor. */
     public Collection<GuestStatus> inventory() {
-        return core.guests();
+        return core.facts().guests();
     }
 
     /** Returns whether this host's disk lists the guest as clustered, so that lease and guard cover it. */
     public boolean isListed(VmId vm) {
-        return core.isListed(vm);
+        return core.facts().isListed(vm);
     }
 
     /** Returns whether a guest with no record stays listed long enough to write one. */
     public boolean isExpected(VmId vm) {
-        return core.isExpected(vm);
+        return core.facts().isExpected(vm);
     }
 
     /** Returns the VMs that are not running here but may start at any moment, given the records read so far. */
     public List<VmId> mayStart() {
-        return core.mayStart();
+        return core.facts().mayStart();
     }
 
     /** Returns a VM's problem on this node, or an empty string. */
     public String trouble(VmId vm) {
-        return core.trouble(vm);
+        return core.facts().trouble(vm);
     }
 
     /** Returns whether a guest is known to be only watched, or not in the cluster. */
     public boolean isLeftAlone(VmId vm) {
-        return core.record(vm).filter(seen -> seen.record().spec().isWatched()).isPresent()
-                || core.isOutsideCluster(vm);
+        return core.facts()
+                        .record(vm)
+                        .filter(seen -> seen.record().spec().isWatched())
+                        .isPresent()
+                || core.facts().isOutsideCluster(vm);
     }
 
     /** Returns whether a VM is {@linkplain LeftToHypervisor left to Hyper-V} if it cannot migrate. No lease covers it. */
     public boolean mayBeLeftToHypervisor(VmId vm) {
-        return core.record(vm)
+        return core.facts()
+                .record(vm)
                 .map(SeenVm::record)
                 .filter(record -> LeftToHypervisor.suits(record)
                         && record.spec().isUnleased()
@@ -446,22 +454,23 @@ public final class GuestKeeper {
 
     /** See {@link NodeCore#hasMemoryToHandOver}. */
     public boolean hasMemoryToHandOver(VmId vm) {
-        return core.hasMemoryToHandOver(vm);
+        return core.facts().hasMemoryToHandOver(vm);
     }
 
     /** See {@link NodeCore#waitsFor}. */
     public GuestWait waitsFor(VmId vm) {
-        return core.waitsFor(vm);
+        return core.facts().waitsFor(vm);
     }
 
     /** See {@link NodeCore#isWarmingUp}. */
     public boolean isWarmingUp(VmId vm) {
-        return core.isWarmingUp(vm);
+        return core.facts().isWarmingUp(vm);
     }
 
     /** Tries the ports that guests which have just started are expected to open. */
     public void askAwaitedPorts() {
-        core.awaitedPorts()
+        core.facts()
+                .awaitedPorts()
                 .forEach((vm, sign) -> loop.when(guests.accepts(sign.host(), sign.port()), (isOpen, failure) -> {
                     if (failure == null && isOpen) {
                         feed(new NodeEvent.Ready(vm));
@@ -471,39 +480,39 @@ public final class GuestKeeper {
 
     /** See {@link NodeCore#awaiting}. */
     public List<VmId> awaiting() {
-        return core.awaiting();
+        return core.facts().awaiting();
     }
 
     /** See {@link NodeCore#toBeAdded}. */
     public List<VmId> toBeAdded() {
-        return core.toBeAdded();
+        return core.facts().toBeAdded();
     }
 
     /** See {@link NodeCore#strays}. */
     public SortedMap<VmId, Long> strays() {
-        return core.strays();
+        return core.facts().strays();
     }
 
     /** See {@link NodeCore#abilities}. */
     public HostAbilities abilities() {
-        return core.abilities();
+        return core.facts().abilities();
     }
 
     /** Returns each guest's memory in bytes. */
     public Map<VmId, Long> memoryTaken() {
         Map<VmId, Long> taken = new HashMap<>();
-        core.guests().forEach(guest -> taken.put(guest.vm(), guest.memory()));
+        core.facts().guests().forEach(guest -> taken.put(guest.vm(), guest.memory()));
         return taken;
     }
 
     /** Returns the cluster settings as last read. */
     public ClusterSettings settings() {
-        return core.settings();
+        return core.facts().settings();
     }
 
     /** Returns why the node cannot receive a guest now, or empty if it can. */
     public Optional<String> notReceiving() {
-        return core.notReceiving();
+        return core.facts().notReceiving();
     }
 
     public boolean isLeaseHeld() {
@@ -522,6 +531,6 @@ public final class GuestKeeper {
 
     /** Returns whether a registration has only just arrived, and is not passed on yet. */
     public boolean holdsHandOver() {
-        return core.holdsHandOver();
+        return core.facts().holdsHandOver();
     }
 }

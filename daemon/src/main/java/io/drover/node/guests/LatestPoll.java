@@ -55,9 +55,10 @@ final class LatestPoll {
         answer.guests().forEach(guest -> listed.put(key(guest), guest));
         Map<VmId, GuestStatus> guests = new LinkedHashMap<>();
         Set<VmId> owned = new LinkedHashSet<>();
-        for (GuestStatus known : core.guests()) {
+        for (GuestStatus known : core.facts().guests()) {
             GuestStatus found = listed.get(key(known));
-            Optional<VmRecord> own = core.record(known.vm())
+            Optional<VmRecord> own = core.facts()
+                    .record(known.vm())
                     .map(SeenVm::record)
                     .filter(vm -> vm.phase().nodes().contains(self));
             if (found != null) {
@@ -65,7 +66,9 @@ final class LatestPoll {
                         known.vm(),
                         own.isPresent() ? diskEffects.apply(own.get().spec(), found) : found);
             }
-            if (own.isPresent() || (core.record(known.vm()).isEmpty() && core.isListed(known.vm()))) {
+            if (own.isPresent()
+                    || (core.facts().record(known.vm()).isEmpty()
+                            && core.facts().isListed(known.vm()))) {
                 owned.add(known.vm());
             }
         }

@@ -436,8 +436,7 @@ public final class CoordinatorSeat implements Election.Listener {
             return;
         }
         Epoch mine = epoch.get();
-        Optional<Transaction> transaction =
-                mirror.records().transaction(mine.number(), proposal, heard::allReadStepPages);
+        Optional<Transaction> transaction = mirror.records().transaction(mine.number(), proposal);
         if (transaction.isEmpty()) {
             then.accept(new CommitOutcome.Conflict("a record has changed"));
             return;

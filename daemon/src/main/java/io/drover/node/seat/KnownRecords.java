@@ -26,7 +26,6 @@ import io.drover.model.report.HostAbilities;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,7 +38,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -196,15 +194,11 @@ final class KnownRecords {
         return view.withUnreadable(unreadable);
     }
 
-    /**
-     * Converts a proposal to a transaction. Returns empty if a record it changes is gone or only partly known.
-     *
-     * @param mayUsePages whether every agent that could coordinate next can read step pages
-     */
-    Optional<Transaction> transaction(long epoch, Proposal proposal, BooleanSupplier mayUsePages) {
+    /** Converts a proposal to a transaction. Returns empty if a record it changes is gone or only partly known. */
+    Optional<Transaction> transaction(long epoch, Proposal proposal) {
         List<Change> changes = new ArrayList<>();
         for (Proposal.Put put : proposal.puts()) {
-            List<Change> more = changes(put, mayUsePages);
+            List<Change> more = changes(put);
             if (more.isEmpty()) {
                 return Optional.empty();
             }
@@ -213,11 +207,9 @@ final class KnownRecords {
         return Optional.of(new Transaction(Optional.of(epoch), proposal.operation(), changes));
     }
 
-    private List<Change> changes(Proposal.Put put, BooleanSupplier mayUsePages) {
+    private List<Change> changes(Proposal.Put put) {
         if (put instanceof Proposal.Put.Op operation) {
-            return writeOperation(
-                    operation.next(),
-                    settings().featureLevel() >= FeatureLevel.STEP_PAGES && mayUsePages.getAsBoolean());
+            return writeOperation(operation.next());
         } else if (put instanceof Proposal.Put.ForgetOp forget) {
             List<Change> changes = deletePages(forget.operation(), 0);
             find(RecordKey.of(forget.operation())).ifPresent(seen -> changes.add(0, new Change.Delete<>(seen)));
@@ -226,14 +218,14 @@ final class KnownRecords {
         return change(put).stream().toList();
     }
 
-    private List<Change> writeOperation(Operation next, boolean mayUsePages) {
+    private List<Change> writeOperation(Operation next) {
         RecordKey<Operation> key = RecordKey.of(next.id());
         if (value(key)
                 .filter(head -> StepPages.join(head, this::value).isEmpty())
                 .isPresent()) {
             return List.of();
         }
-        List<StepPage> pages = mayUsePages ? StepPages.split(next) : List.of();
+        List<StepPage> pages = StepPages.split(next);
         // The operation's own record is always written: its version guards the pages that are not.
         List<Change> changes = new ArrayList<>(List.of(write(key, StepPages.head(next, pages))));
         for (int number = 0; number < pages.size(); number++) {

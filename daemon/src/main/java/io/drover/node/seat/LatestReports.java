@@ -7,7 +7,6 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.node.RenewalSeen;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.NodeReport;
-import io.drover.model.settings.FeatureLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -69,12 +68,6 @@ final class LatestReports {
                 && one.strays().equals(other.strays())
                 && one.observer().equals(other.observer())
                 && one.health().level() == other.health().level();
-    }
-
-    /** Agents that predate feature levels join a cluster whatever its level is. */
-    boolean allReadStepPages() {
-        return heard.values().stream()
-                .allMatch(last -> last.report().abilities().featureLevel() >= FeatureLevel.STEP_PAGES);
     }
 
     /** Returns what a node has last said that it offers. */

@@ -34,13 +34,12 @@ public final class SecretText {
             bytes = in.readNBytes(BYTES_MAX + 1);
         }
         // Editors and shells add blank lines at the end, which are never part of a secret.
-        String line = YamlText.decode(bytes).replaceFirst("[\\r\\n][\\r\\n \\t]*\\z", "");
+        String line = decode(bytes).replaceFirst("[\\r\\n][\\r\\n \\t]*\\z", "");
         if (line.matches(ENCRYPTED)) {
             throw new NoSecretException(
                     "is encrypted by PowerShell (expected: the secret as plain text, from Set-Content)");
         } else if (bytes.length > BYTES_MAX || line.chars().anyMatch(SecretText::isNoText)) {
-            throw new NoSecretException("is not one line of text (expected: the secret, in at most " + BYTES_MAX
-                    + " bytes of UTF-8 or UTF-16)");
+            throw notOneLine();
         }
         return line;
     }
@@ -48,5 +47,18 @@ public final class SecretText {
     /** A tab may be part of a password. The replacement character stands for bytes that could not be decoded. */
     private static boolean isNoText(int character) {
         return (Character.isISOControl(character) && character != '\t') || character == '\ufffd';
+    }
+
+    private static String decode(byte[] bytes) throws IOException {
+        try {
+            return TextFiles.decode(bytes);
+        } catch (TextFiles.EncodingException e) {
+            throw notOneLine();
+        }
+    }
+
+    private static NoSecretException notOneLine() {
+        return new NoSecretException("is not one line of text (expected: the secret, in at most " + BYTES_MAX
+                + " bytes of UTF-8 or UTF-16)");
     }
 }

@@ -7,7 +7,7 @@ import io.drover.proto.v1.OperationRecord;
 
 /**
  * Converts a {@link DrainPolicy} to and from the fields that it has in a request and in an operation's record. Defaults
- * are left out, because older agents refuse fields that they do not know.
+ * are left out.
  */
 public final class DrainPolicyCodec {
     public static final EnumMapping<Immovable, io.drover.proto.v1.Immovable> IMMOVABLE =

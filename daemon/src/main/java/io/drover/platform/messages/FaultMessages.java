@@ -6,7 +6,6 @@ import io.drover.model.VmId;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultRemedy;
-import io.drover.model.problem.LegacyMessages;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.GetStatusResponseOrBuilder;
 import io.drover.proto.v1.Severity;
@@ -35,12 +34,12 @@ public final class FaultMessages {
         news.forEach(fault -> status.addNews(fault.text()).addNewsDetails(toProto(fault)));
     }
 
-    /** Returns the problems that a coordinator of any release has listed. */
+    /** Returns the problems of a status. */
     public static Stream<Fault> problems(GetStatusResponseOrBuilder status) {
         return read(status.getProblemsList(), status.getProblemDetailsList());
     }
 
-    /** Returns the news that a coordinator of any release has listed. */
+    /** Returns the news of a status. */
     public static Stream<Fault> news(GetStatusResponseOrBuilder status) {
         return read(status.getNewsList(), status.getNewsDetailsList());
     }
@@ -50,22 +49,8 @@ public final class FaultMessages {
         return Stream.concat(problems(status), news(status)).toList();
     }
 
-    /** Adds the values and the advice to the status of an older coordinator, so that no client needs its sentences. */
-    public static GetStatusResponse completed(GetStatusResponse status) {
-        if (status.getProblemDetailsCount() == status.getProblemsCount()
-                && status.getNewsDetailsCount() == status.getNewsCount()) {
-            return status;
-        }
-        GetStatusResponse.Builder completed = status.toBuilder();
-        setProblems(completed, problems(status).toList());
-        setNews(completed, news(status).toList());
-        return completed.build();
-    }
-
     private static Stream<Fault> read(List<String> texts, List<StatusProblem> details) {
-        return details.size() == texts.size()
-                ? IntStream.range(0, texts.size()).mapToObj(at -> fromProto(details.get(at), texts.get(at)))
-                : texts.stream().map(LegacyMessages::fault);
+        return IntStream.range(0, details.size()).mapToObj(at -> fromProto(details.get(at), texts.get(at)));
     }
 
     private static StatusProblem toProto(Fault fault) {

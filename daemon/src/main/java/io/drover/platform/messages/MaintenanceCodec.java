@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Converts the record of a maintenance run. It has no field for the kind of a setback: commands of every release send the
- * record back as they have read it, and older agents refuse fields that they do not know.
+ * Converts the record of a maintenance run. It has no field for the kind of a setback, which is
+ * stored as the beginning of its text.
  */
 public final class MaintenanceCodec {
     private static final EnumMapping<Maintenance.Stage, MaintenanceStage> STAGES =

@@ -105,7 +105,7 @@ public final class RemedyText {
             case START_CLUSTER -> "cluster start";
             case STOP_CLUSTER -> "cluster stop";
             case RESTORE -> "restore FILE";
-            case COMMIT_UPGRADE -> "upgrade commit";
+
             case START_UPDATE -> "rolling-update start";
             case RUN_UPDATE -> "rolling-update run --command COMMAND";
             case PAUSE_UPDATE -> "rolling-update pause";

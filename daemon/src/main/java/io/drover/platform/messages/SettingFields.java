@@ -46,7 +46,7 @@ public final class SettingFields {
     public <B extends Message.Builder> B write(Map<String, Object> values, B message) {
         fields.forEach((setting, field) -> {
             Object value = values.get(setting.name());
-            // Older agents refuse a request with a field that they do not know, and "nothing" needs none.
+            // "Nothing" needs no field.
             boolean isNothing = ReadySign.NONE.equals(value)
                     || MaintenanceWindow.NONE.equals(value)
                     || IgnoredSignals.NONE.equals(value)

@@ -2,7 +2,6 @@ package io.drover.platform.messages;
 
 import io.drover.model.Labelled;
 import io.drover.model.vm.Protection;
-import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.VmStatus;
 import java.util.List;
@@ -11,16 +10,8 @@ import java.util.List;
 public final class VmProtection {
     private VmProtection() {}
 
-    /** A coordinator up to release 0.6.0 gives only the protection level. */
     public static Protection of(VmStatus vm) {
-        return Labelled.find(Protection.class, vm.getProtection()).orElseGet(() -> {
-            if (vm.getWindowsRole()) {
-                return Protection.WINDOWS;
-            }
-            return vm.getCare() == Care.CARE_WATCHED || vm.getCare() == Care.CARE_MOVED
-                    ? Protection.NONE
-                    : Protection.HIGHLY_AVAILABLE;
-        });
+        return Labelled.find(Protection.class, vm.getProtection()).orElse(Protection.NONE);
     }
 
     /** Counts the VMs that should run and have this protection. */

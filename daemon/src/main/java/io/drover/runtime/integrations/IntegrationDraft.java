@@ -43,7 +43,7 @@ final class IntegrationDraft {
             }
         });
         values.computeIfPresent("url", (key, text) -> IntegrationReader.usualBmcAddress(text));
-        // Releases up to 0.6.0 read only a plain address, and ignore the key of the name.
+        // The address and the name are stored apart.
         Optional.ofNullable(values.get("from")).map(Mailbox::of).ifPresent(sender -> {
             values.put("from", sender.address());
             values.merge("fromName", sender.name(), (given, typed) -> typed.isEmpty() ? given : typed);
@@ -90,7 +90,7 @@ final class IntegrationDraft {
                                 .target()
                                 .route()
                         instanceof NotificationConfig.Email email) {
-            // Releases up to 0.6.0 need the port.
+            // The port is stored, too.
             values.put("server", email.server().toString());
         } else if (type == IntegrationType.WEBHOOK) {
             try {

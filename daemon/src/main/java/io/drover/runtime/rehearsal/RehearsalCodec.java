@@ -54,10 +54,10 @@ final class RehearsalCodec {
 
     static RehearsalOutcome toProto(Rehearsed outcome) {
         return switch (outcome) {
-            case NEVER -> RehearsalOutcome.REHEARSAL_OUTCOME_NEVER;
+            case UNTESTED -> RehearsalOutcome.REHEARSAL_OUTCOME_NEVER;
             case FAILED -> RehearsalOutcome.REHEARSAL_OUTCOME_FAILED;
-            case TAKEOVERS -> RehearsalOutcome.REHEARSAL_OUTCOME_TAKEOVERS;
-            case CHECKPOINTS -> RehearsalOutcome.REHEARSAL_OUTCOME_CHECKPOINTS;
+            case PASSED -> RehearsalOutcome.REHEARSAL_OUTCOME_TAKEOVERS;
+            case PASSED_WITH_CHECKPOINTS -> RehearsalOutcome.REHEARSAL_OUTCOME_CHECKPOINTS;
         };
     }
 
@@ -65,7 +65,7 @@ final class RehearsalCodec {
         return Stream.of(Rehearsed.values())
                 .filter(each -> toProto(each) == outcome)
                 .findFirst()
-                .orElse(Rehearsed.NEVER);
+                .orElse(Rehearsed.UNTESTED);
     }
 
     static RehearsalStep toProto(TrialStep step) {

@@ -63,7 +63,6 @@ const choices = Object.entries;
 
 /** @type {(node: string, text?: string) => unknown} */
 export function drain(node, text) {
-  // Defaults are left out, because older agents refuse fields that they do not know.
   /** @param {Form} form */
   const request = ({ target, deadline, immovable, force, leaveOthers }) => ({
     node,

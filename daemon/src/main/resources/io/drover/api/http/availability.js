@@ -114,13 +114,13 @@ const FILES = {
   ],
 };
 
-/** @type {(cluster: string, query: {timeZone: string, allOutages?: boolean}, what: string) => Promise<void>} */
+/** @type {(cluster: string, query: {timeZone: string}, what: string) => Promise<void>} */
 async function exportAll(cluster, query, what) {
   const [heads, rowsOf] = FILES[what];
   /** @type {api.VmAvailability[]} */
   const vms = [];
   for (let isMore = true; isMore;) {
-    const { answer, problem } = await call("GetAvailability", { ...query, skip: vms.length });
+    const { answer, problem } = await call("GetAvailability", { ...query, allOutages: what === "outages", skip: vms.length });
     exportNews = problem ? refusal(problem) : nothing;
     redraw();
     if (problem) return;
@@ -128,8 +128,6 @@ async function exportAll(cluster, query, what) {
     isMore = answer.vms.length > 0 && vms.length < answer.total;
   }
   if (what === "outages" && vms.some((vm) => vm.omittedOutages)) {
-    // Coordinators up to version 0.4.0 refuse the option, and never report omitted outages.
-    if (!query.allOutages) return exportAll(cluster, { ...query, allOutages: true }, what);
     exportNews = html`<p class="card" role="alert">The oldest outages are missing from the file. Export each month separately.</p>`;
     redraw();
   }

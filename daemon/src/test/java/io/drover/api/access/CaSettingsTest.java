@@ -1,6 +1,5 @@
 package io.drover.api.access;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -132,8 +131,8 @@ class CaSettingsTest {
                 ("\ufeff" + pem).getBytes(UTF_8),
                 "Windows PowerShell",
                 ("\ufeff" + pem.replace("\n", "\r\n")).getBytes(UTF_16LE),
-                "older label in UTF-16",
-                pem.replace("CERTIFICATE", "X509 CERTIFICATE").getBytes(UTF_16),
+                "older label",
+                pem.replace("CERTIFICATE", "X509 CERTIFICATE").getBytes(UTF_8),
                 "indented",
                 ("Our CA:\n" + pem.indent(4)).getBytes(UTF_8),
                 "DER",

@@ -83,25 +83,38 @@ class BackupFileTest {
                 .contains("1970-01-01T040000.backup", "1970-01-05T020000.backup");
     }
 
+    private static Backup with(String release, Map<String, String> settings) {
+        return Backup.newBuilder().setRelease(release).putAllSettings(settings).build();
+    }
+
     @Test
     void aSavedLeaseReplacesTheOneWithWhichAHypervClusterStartsButNoOther() {
-        Map<String, String> initial = LeaseTerms.SET_FOR_HYPERV;
-        Map<String, String> saved = Map.of("lease.duration", "32250ms");
+        Backup initial = with("0.8.0", LeaseTerms.SET_FOR_HYPERV);
+        Backup saved = with("0.8.0", Map.of("lease.duration", "32s", "lease.pauseBefore", "1s"));
 
-        assertThat(BackupFile.settingsToRestore(saved, initial, false))
-                .isEqualTo(Map.of("lease.duration", "32250ms", "lease.pauseBefore", ""));
-        assertThat(BackupFile.settingsToRestore(saved, Map.of("lease.duration", "20s"), false))
+        assertThat(BackupFile.settingsToRestore(saved, initial, false)).isEqualTo(saved.getSettingsMap());
+        assertThat(BackupFile.settingsToRestore(saved, with("0.8.0", Map.of("lease.duration", "20s")), false))
                 .isEmpty();
         assertThat(BackupFile.settingsToRestore(initial, initial, false)).isEmpty();
-        assertThat(BackupFile.settingsToRestore(Map.of(), initial, false)).isEmpty();
+    }
+
+    @Test
+    void aBackupOfAnEarlierReleaseDoesNotBringItsDefaultsBack() {
+        Backup initial = with("0.8.0", LeaseTerms.SET_FOR_HYPERV);
+        Map<String, String> old =
+                Map.of("lease.duration", "3500ms", "failover.closeHandles", "false", "placement.spareHosts", "1");
+
+        assertThat(BackupFile.settingsToRestore(with("", old), initial, true))
+                .isEqualTo(Map.of("placement.spareHosts", "1"));
+        assertThat(BackupFile.settingsToRestore(with("0.8.0", old), initial, true))
+                .containsEntry("failover.closeHandles", "false");
     }
 
     @Test
     void savedSettingsReplaceThoseWithWhichALostDatabaseHasBegunAgain() {
-        Map<String, String> saved = Map.of("lease.duration", "32250ms", "placement.spareHosts", "1");
+        Backup saved = with("0.8.0", Map.of("lease.duration", "32s", "placement.spareHosts", "1"));
+        Backup now = with("0.8.0", Map.of("lease.duration", "20s", "placement.spareHosts", "1"));
 
-        assertThat(BackupFile.settingsToRestore(
-                        saved, Map.of("lease.duration", "20s", "placement.spareHosts", "1"), true))
-                .isEqualTo(Map.of("lease.duration", "32250ms", "lease.pauseBefore", ""));
+        assertThat(BackupFile.settingsToRestore(saved, now, true)).isEqualTo(Map.of("lease.duration", "32s"));
     }
 }

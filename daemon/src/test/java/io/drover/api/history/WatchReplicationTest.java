@@ -246,15 +246,6 @@ class WatchReplicationTest {
     }
 
     @Test
-    void watchesOfAnOlderCoordinatorAreStillCopied() {
-        voter("hv1").isOldVersion = true;
-        term("hv1");
-        voter("hv1").stop();
-
-        assertThat(report("hv2", cluster.now()).getVms(0).getOutagesList()).hasSize(1);
-    }
-
-    @Test
     void damagedCopyIsFetchedAgain() throws IOException {
         term("hv1");
         term("hv2");

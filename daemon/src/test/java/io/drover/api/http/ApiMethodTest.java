@@ -33,13 +33,6 @@ class ApiMethodTest {
     }
 
     @Test
-    void aSettingThatOlderAgentsRefuseIsSentOnlyIfGiven() {
-        assertThat(request("{}").getSpec().hasPrepareReplica()).isFalse();
-        assertThat(request("{\"prepareReplica\": true}").getSpec().getPrepareReplica())
-                .isTrue();
-    }
-
-    @Test
     void aZeroOrAFalseThatIsGivenCounts() {
         VmSpec spec =
                 added("{\"name\": \"web\", \"memory\": 1073741824, \"maxRestarts\": 0, \"liveMigratable\": false}");

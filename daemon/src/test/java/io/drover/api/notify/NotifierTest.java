@@ -375,15 +375,6 @@ class NotifierTest {
         assertThat(received).containsExactly("hv1 +node_down/hv9 +disarmed/");
     }
 
-    @Test
-    void anOlderAgentThatRewritesTheBoardCausesNoFlood() {
-        olderAgent = text ->
-                text.replaceAll("(?m)^(.*\t.*\t.*)\t.*\t.*$", "$1").replace("\tfailover\t", "\tother\tfailover/");
-        last(100, List.of(unhealthy(Cause.HARDWARE_FAULT), failover(true)));
-
-        assertThat(received).hasSize(1);
-    }
-
     private static Fault unhealthy(Cause cause) {
         return LegacyMessages.fault("node hv9 is up: a check fails").because(cause);
     }

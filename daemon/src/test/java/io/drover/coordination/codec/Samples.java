@@ -326,7 +326,7 @@ final class Samples {
     }
 
     static ClusterSettings settings() {
-        return ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
+        ClusterSettings settings = ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                 .health(new HealthPolicy(
                         3,
                         Duration.ofMinutes(5),
@@ -462,6 +462,8 @@ final class Samples {
                         "2h"))
                 .withForcedQuorum(Optional.of(
                         new ForcedQuorum(NodeId.setOf(List.of("hv1", "hv2")), NodeId.setOf(List.of("hv3")), "fire")));
+        // A new window has cleared it.
+        return settings.withUpdateHistory(settings.updateHistory().withWindowsCheckedAt(Optional.of(AT)));
     }
 
     static Epoch epoch() {

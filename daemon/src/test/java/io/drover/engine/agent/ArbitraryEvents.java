@@ -10,7 +10,6 @@ import io.drover.model.report.HostAbilities;
 import io.drover.model.report.HostedVm;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.ReadySign;
 import io.drover.model.vm.Assignments;
 import io.drover.model.vm.DesiredState;
@@ -118,8 +117,9 @@ final class ArbitraryEvents {
                         new NodeEvent.Cleared(VMS),
                         new NodeEvent.ToBeReset(VMS),
                         new NodeEvent.ToBeResumed(VMS),
-                        new NodeEvent.ClosingAllowed(
-                                VMS.stream().map(ClosingOrder::ofLastHost).toList()));
+                        new NodeEvent.ClosingAllowed(VMS.stream()
+                                .map(each -> ClosingOrder.ofUnreachable(each, "HV2"))
+                                .toList()));
             case 11 ->
                 any(new NodeEvent.ToBeClustered(new TreeSet<>(VMS)), new NodeEvent.Hinted(WatchedRecord.SETTINGS));
             case 12, 13, 14, 15 -> {
@@ -207,10 +207,10 @@ final class ArbitraryEvents {
         for (VmRecord record : records.values()) {
             assignments = assignments.follow(record);
         }
-        int level = oneIn(5) ? FeatureLevel.FIRST : FeatureLevel.NEWEST;
+
         return switch (read.subject()) {
             case ASSIGNMENTS -> new NodeEvent.AssignmentsRead(read.id(), assignments);
-            case SETTINGS -> new NodeEvent.SettingsRead(read.id(), ClusterSettings.DEFAULTS.withFeatureLevel(level));
+            case SETTINGS -> new NodeEvent.SettingsRead(read.id(), ClusterSettings.DEFAULTS);
             case NODE -> new NodeEvent.NodeRead(read.id(), Optional.empty());
         };
     }

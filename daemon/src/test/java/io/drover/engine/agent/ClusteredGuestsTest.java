@@ -94,16 +94,16 @@ class ClusteredGuestsTest {
     @Test
     void aGuestThatIsPutIntoTheClusterIsOnTheListBeforeItHasARecord() {
         runsOneOfEach();
-        assertThat(world.core.isListed(OWN)).isFalse();
-        assertThat(world.core.isExpected(CLUSTERED))
+        assertThat(world.core.facts().isListed(OWN)).isFalse();
+        assertThat(world.core.facts().isExpected(CLUSTERED))
                 .as("its record may have been removed")
                 .isFalse();
 
         isAboutToBeClustered();
         world.pass(Duration.ofSeconds(20));
 
-        assertThat(world.core.isListed(OWN)).isTrue();
-        assertThat(world.core.isExpected(OWN))
+        assertThat(world.core.facts().isListed(OWN)).isTrue();
+        assertThat(world.core.facts().isExpected(OWN))
                 .as("there being no record yet says nothing")
                 .isTrue();
         assertThat(world.clustered.entries().keySet()).containsExactly(CLUSTERED, OWN);
@@ -119,7 +119,7 @@ class ClusteredGuestsTest {
         isAboutToBeClustered();
         world.pass(Duration.ofMinutes(2));
 
-        assertThat(world.core.isListed(OWN)).isFalse();
+        assertThat(world.core.facts().isListed(OWN)).isFalse();
         assertThat(world.clustered.entries().keySet()).containsExactly(CLUSTERED);
     }
 
@@ -131,7 +131,7 @@ class ClusteredGuestsTest {
 
         isAboutToBeClustered();
 
-        assertThat(world.core.isListed(OWN)).isFalse();
+        assertThat(world.core.facts().isListed(OWN)).isFalse();
         assertThat(world.guest(OWN)).contains(GuestState.RUNNING);
     }
 

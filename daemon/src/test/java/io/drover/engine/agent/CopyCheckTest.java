@@ -5,7 +5,6 @@ import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.VmId;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
@@ -34,7 +33,7 @@ class CopyCheckTest {
 
     private void startInConflict(GuestState state) {
         world.hasRegistrations = true;
-        world.settings = world.settings.withFeatureLevel(FeatureLevel.NEWEST);
+        world.settings = world.settings.upToDate();
         world.hypervisorId = "A";
         world.definition = "a.vmcx";
         world.guests.put(VM, state);
@@ -73,19 +72,19 @@ class CopyCheckTest {
         assertThat(world.guest(VM)).contains(state);
         assertThat(world.handOvers).isZero();
         assertThat(world.clustered.contains(VM)).isFalse();
-        assertThat(world.core.abilities().copyReports()).containsOnlyKeys(VM);
+        assertThat(world.core.facts().abilities().copyReports()).containsOnlyKeys(VM);
     }
 
     @Test
     void aPromotedReplicaBecomesTheVmOnlyWhenItIsKept() {
         world.hasRegistrations = true;
-        world.settings = world.settings.withFeatureLevel(FeatureLevel.NEWEST);
+        world.settings = world.settings.upToDate();
         world.namesakes.add(new GuestStatus(VM, GuestState.RUNNING, 1, false, "", "A", "b.vmcx", false)
                 .withReplicationRole(ReplicationRole.PROMOTED));
         world.change(original.assignedTo(OTHER).claimedBy(OTHER, 1));
         world.started();
         world.pass(A_WHILE);
-        assertThat(world.core.abilities().copyReports()).containsOnlyKeys(VM);
+        assertThat(world.core.facts().abilities().copyReports()).containsOnlyKeys(VM);
 
         world.change(world.record(VM)
                 .withSpec(original.spec()
@@ -97,8 +96,8 @@ class CopyCheckTest {
         world.pass(A_WHILE);
 
         assertThat(world.phase(VM)).isEqualTo(new Phase.Placed(SELF, 1));
-        assertThat(world.core.guests()).extracting(GuestStatus::vm).containsExactly(VM);
-        assertThat(world.core.abilities().copies()).isEmpty();
+        assertThat(world.core.facts().guests()).extracting(GuestStatus::vm).containsExactly(VM);
+        assertThat(world.core.facts().abilities().copies()).isEmpty();
     }
 
     @ParameterizedTest
@@ -120,7 +119,7 @@ class CopyCheckTest {
     @Test
     void aCopyThatAppearsRunningOnTheNewOwnerDoesNotBecomeTheVm() {
         world.hasRegistrations = true;
-        world.settings = world.settings.withFeatureLevel(FeatureLevel.NEWEST);
+        world.settings = world.settings.upToDate();
         world.change(original.stopped(OTHER));
         world.started();
         world.pass(A_WHILE);
@@ -131,6 +130,6 @@ class CopyCheckTest {
         world.pass(A_WHILE);
 
         assertThat(world.record(VM).spec().definition()).isEqualTo("a.vmcx");
-        assertThat(world.core.abilities().copyReports()).containsOnlyKeys(VM);
+        assertThat(world.core.facts().abilities().copyReports()).containsOnlyKeys(VM);
     }
 }

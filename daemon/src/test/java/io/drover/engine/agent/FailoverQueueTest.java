@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.VmId;
 import io.drover.model.settings.FailoverPolicy;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.DesiredState;
@@ -31,7 +30,6 @@ class FailoverQueueTest {
     @BeforeEach
     void assignNineVms() {
         world.hasRegistrations = true;
-        world.settings = world.settings.withFeatureLevel(FeatureLevel.OWN_DEFINITIONS);
         world.started();
         for (int number = 1; number <= 9; number++) {
             VmRecord record = onShare(number);

@@ -2,7 +2,6 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
@@ -16,7 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FoundElsewhereTest extends NodeCoreFixture {
     private void isAskedWhile(GuestState state, Vitals vitals) {
         world.hasRegistrations = true;
-        world.settings = world.settings.withFeatureLevel(FeatureLevel.CARE);
         isRunningHere();
         world.pass(Duration.ofMinutes(1));
         world.guests.put(VM, state);

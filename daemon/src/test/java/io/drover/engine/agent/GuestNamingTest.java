@@ -4,7 +4,6 @@ import static io.drover.engine.agent.NodeWorld.OTHER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.VmId;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
@@ -34,7 +33,7 @@ class GuestNamingTest {
     @BeforeEach
     void followOthers() {
         world.hasRegistrations = true;
-        world.settings = world.settings.withFeatureLevel(FeatureLevel.NEWEST);
+        world.settings = world.settings.upToDate();
     }
 
     private static GuestStatus guest(String name, String identifier) {
@@ -42,7 +41,7 @@ class GuestNamingTest {
     }
 
     private List<String> reported() {
-        return world.core.guests().stream()
+        return world.core.facts().guests().stream()
                 .map(guest -> guest.vm() + " " + guest.hypervisorId())
                 .toList();
     }
@@ -70,7 +69,7 @@ class GuestNamingTest {
         world.change(elsewhere);
         world.started().pass(A_WHILE);
         assertThat(reported()).containsExactly("vm1-b B");
-        assertThat(world.core.isListed(new VmId("vm1-b"))).isFalse();
+        assertThat(world.core.facts().isListed(new VmId("vm1-b"))).isFalse();
 
         world.removed(VM);
         world.pass(A_WHILE);
@@ -87,7 +86,7 @@ class GuestNamingTest {
         isNamed(VM, "A");
 
         assertThat(reported()).containsExactly("vm1 A");
-        assertThat(world.core.strays()).containsOnlyKeys(VM);
+        assertThat(world.core.facts().strays()).containsOnlyKeys(VM);
     }
 
     @Test
@@ -99,7 +98,7 @@ class GuestNamingTest {
         isNamed(VM, "A");
 
         assertThat(reported()).containsExactly("vm1 A");
-        assertThat(world.core.strays()).isEmpty();
+        assertThat(world.core.facts().strays()).isEmpty();
     }
 
     @ParameterizedTest
@@ -114,8 +113,8 @@ class GuestNamingTest {
         isNamed(VM, "A");
 
         assertThat(reported()).containsExactly("vm1-a A");
-        assertThat(world.core.strays()).isEmpty();
-        assertThat(world.core.abilities().copies()).containsExactly(VM);
+        assertThat(world.core.facts().strays()).isEmpty();
+        assertThat(world.core.facts().abilities().copies()).containsExactly(VM);
     }
 
     @Test

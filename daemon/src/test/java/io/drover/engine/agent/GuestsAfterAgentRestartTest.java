@@ -3,12 +3,12 @@ package io.drover.engine.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.node.LeaseState;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,6 @@ class GuestsAfterAgentRestartTest extends NodeCoreFixture {
     @BeforeEach
     void behaveLikeHyperv() {
         world.hasRegistrations = true;
-        world.settings = world.settings.withFeatureLevel(FeatureLevel.OWN_DEFINITIONS);
     }
 
     /** The host was cut off before it could report the move, so the record says only that the VM is missing. */
@@ -30,14 +29,14 @@ class GuestsAfterAgentRestartTest extends NodeCoreFixture {
                 placedElsewhere().stopped(NodeWorld.OTHER).withOutsideAct(OutsideAct.Kind.TAKEN_AWAY, NodeWorld.OTHER));
         world.guests.put(VM, GuestState.SAVED);
         restartAfterSelfFencing();
-        assertThat(world.core.strays())
+        assertThat(world.core.facts().strays())
                 .as("saved memory of unknown origin may be outdated")
                 .isEmpty();
 
         world.give(new NodeEvent.HeldForLease(VM));
         world.pass(SEVERAL_POLLS);
 
-        assertThat(world.core.strays()).containsOnlyKeys(VM);
+        assertThat(world.core.facts().strays()).containsOnlyKeys(VM);
     }
 
     /** While no agent runs, the backup starts the guest again and the guard saves it. No poll shows a change. */
@@ -51,6 +50,8 @@ class GuestsAfterAgentRestartTest extends NodeCoreFixture {
         assertThat(world.guest(VM)).contains(GuestState.SAVED);
 
         world.give(new NodeEvent.HeldForLease(VM));
+        world.pass(Duration.ofSeconds(1));
+        world.give(new NodeEvent.Cleared(List.of(VM)));
         world.pass(SEVERAL_POLLS);
 
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
@@ -75,7 +76,7 @@ class GuestsAfterAgentRestartTest extends NodeCoreFixture {
         world.pass(SEVERAL_POLLS);
 
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
-        assertThat(world.core.strays()).containsOnlyKeys(VM);
+        assertThat(world.core.facts().strays()).containsOnlyKeys(VM);
     }
 
     private VmRecord placedElsewhere() {

@@ -138,7 +138,7 @@ class HandleClosingTest {
         begin(FailoverPolicy.DEFAULTS);
         confirm();
         answer(ClosedHandles.refused("access is denied"));
-        assertThat(world.core.trouble(VM)).contains("access is denied").doesNotContain("minutes");
+        assertThat(world.core.facts().trouble(VM)).contains("access is denied").doesNotContain("minutes");
 
         confirmFor(9);
         assertThat(closings).hasSize(1);
@@ -154,7 +154,7 @@ class HandleClosingTest {
     void anExistingClusterUsesOnlyWinRmUntilItOptsIn() {
         world.locked.add(VM);
         begin(PolicyCodec.fromProto(io.drover.proto.v1.FailoverPolicy.getDefaultInstance()));
-        assertThat(world.core.trouble(VM)).contains("failover.closeHandles");
+        assertThat(world.core.facts().trouble(VM)).contains("failover.closeHandles");
 
         confirm();
         assertThat(closings)
@@ -182,21 +182,12 @@ class HandleClosingTest {
     }
 
     @Test
-    void anOlderCoordinatorMeansTheHostInTheTraits() {
-        begin(FailoverPolicy.DEFAULTS);
-        world.give(new NodeEvent.ClosingAllowed(List.of(ClosingOrder.ofLastHost(VM))));
-        world.settle();
-
-        assertThat(closings.get(0).call().closing().orElseThrow().computers()).containsExactly("HV2");
-    }
-
-    @Test
     void anEmptyListOfHandlesForLockedFilesIsAFailureAndIsRetried() {
         world.locked.add(VM);
         begin(FailoverPolicy.DEFAULTS);
         confirm();
         answer(ClosedHandles.NONE);
-        assertThat(world.core.trouble(VM)).contains("lists no handle", "each of its nodes");
+        assertThat(world.core.facts().trouble(VM)).contains("lists no handle", "each of its nodes");
 
         confirmFor(10);
         world.locked.clear();

@@ -137,7 +137,7 @@ class NodeCoreTest extends NodeCoreFixture {
         world.change(world.added(VM).assignedTo(SELF));
         world.settle();
         world.pass(Duration.ofSeconds(60));
-        assertThat(world.core.trouble(VM)).startsWith("waiting for another host to release its storage");
+        assertThat(world.core.facts().trouble(VM)).startsWith("waiting for another host to release its storage");
         assertThat(record().failures()).isEmpty();
         assertThat(world.told.stream().filter(each -> each.toString().contains("waits for its storage")))
                 .hasSize(1);
@@ -146,7 +146,7 @@ class NodeCoreTest extends NodeCoreFixture {
         world.pass(Duration.ofSeconds(10));
 
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
-        assertThat(world.core.trouble(VM)).isEmpty();
+        assertThat(world.core.facts().trouble(VM)).isEmpty();
     }
 
     @Test
@@ -255,10 +255,10 @@ class NodeCoreTest extends NodeCoreFixture {
         NodeEvent late = world.act(world.next(NodeDecision.Poll.class));
         world.guests.put(VM, GuestState.PAUSED);
         world.pass(Timeouts.RESPONSE);
-        assertThat(world.core.guests()).extracting(GuestStatus::state).containsExactly(GuestState.PAUSED);
+        assertThat(world.core.facts().guests()).extracting(GuestStatus::state).containsExactly(GuestState.PAUSED);
         world.give(late);
 
-        assertThat(world.core.guests()).extracting(GuestStatus::state).containsExactly(GuestState.PAUSED);
+        assertThat(world.core.facts().guests()).extracting(GuestStatus::state).containsExactly(GuestState.PAUSED);
     }
 
     @Test
@@ -325,7 +325,7 @@ class NodeCoreTest extends NodeCoreFixture {
         world.give(new NodeEvent.Hinted(WatchedRecord.SETTINGS));
         world.settle();
 
-        assertThat(world.core.settings()).isEqualTo(world.settings);
+        assertThat(world.core.facts().settings()).isEqualTo(world.settings);
     }
 
     @Test
@@ -334,7 +334,7 @@ class NodeCoreTest extends NodeCoreFixture {
         world.guests.remove(VM);
         world.change(record().assignedTo(OTHER).claimedBy(OTHER, 1));
         world.pass(Duration.ofSeconds(30));
-        assertThat(world.core.record(VM)).isEmpty();
+        assertThat(world.core.facts().record(VM)).isEmpty();
     }
 
     @Test

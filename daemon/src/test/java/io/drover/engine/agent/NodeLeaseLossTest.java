@@ -53,7 +53,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
         world.pass(Duration.ofSeconds(5));
 
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
-        assertThat(world.core.isListed(VM)).isFalse();
+        assertThat(world.core.facts().isListed(VM)).isFalse();
     }
 
     @Test
@@ -73,17 +73,17 @@ class NodeLeaseLossTest extends NodeCoreFixture {
     @Test
     void aSelfFencedGuestMayRestartUntilItsRemovalIsRead() {
         isRunningHere();
-        assertThat(world.core.mayStart()).isEmpty();
+        assertThat(world.core.facts().mayStart()).isEmpty();
 
         world.become(LeaseState.ENDING);
         world.become(LeaseState.NONE);
         world.pass(Duration.ofMinutes(1));
         assertThat(world.guest(VM)).contains(GuestState.OFF);
-        assertThat(world.core.mayStart()).containsExactly(VM);
+        assertThat(world.core.facts().mayStart()).containsExactly(VM);
 
         world.removed(VM);
         world.settle();
-        assertThat(world.core.mayStart()).isEmpty();
+        assertThat(world.core.facts().mayStart()).isEmpty();
     }
 
     @Test
@@ -93,10 +93,10 @@ class NodeLeaseLossTest extends NodeCoreFixture {
 
         world.removed(VM);
         world.settle();
-        assertThat(world.core.mayStart()).containsExactly(VM);
+        assertThat(world.core.facts().mayStart()).containsExactly(VM);
 
         world.give(started);
-        assertThat(world.core.mayStart()).isEmpty();
+        assertThat(world.core.facts().mayStart()).isEmpty();
     }
 
     @Test

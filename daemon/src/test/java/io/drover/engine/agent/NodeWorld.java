@@ -158,7 +158,7 @@ class NodeWorld {
         sessions.clear();
         lease = LeaseState.NONE;
         tell("joins as incarnation " + incarnation());
-        start(inherited, core.lateStarts());
+        start(inherited, core.facts().lateStarts());
     }
 
     void tell(String text) {
@@ -305,14 +305,14 @@ class NodeWorld {
         if (!clustered.contains(vm)) {
             throw new Broken("lets a guest execute that the guard does not know of: " + decision);
         }
-        Phase phase = core.record(vm).map(seen -> seen.record().phase()).orElseGet(() -> removedIn.get(vm));
+        Phase phase = core.facts().record(vm).map(seen -> seen.record().phase()).orElseGet(() -> removedIn.get(vm));
         if (!new Phase.Placed(SELF, incarnation()).equals(phase)) {
             throw new Broken("lets a guest execute by " + phase + ": " + decision);
         }
     }
 
     VmRecord record(VmId vm) {
-        return core.record(vm).orElseThrow().record();
+        return core.facts().record(vm).orElseThrow().record();
     }
 
     // ---- what is done
@@ -391,7 +391,9 @@ class NodeWorld {
 
     /** Somebody removes a VM from the cluster, and its guest stays as it is. */
     void removed(VmId vm) {
-        core.record(vm).ifPresent(last -> removedIn.put(vm, last.record().phase()));
+        core.facts()
+                .record(vm)
+                .ifPresent(last -> removedIn.put(vm, last.record().phase()));
         store.remove(vm);
         give(new NodeEvent.Hinted(WatchedRecord.ASSIGNMENTS));
     }

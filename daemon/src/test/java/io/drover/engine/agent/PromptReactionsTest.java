@@ -149,7 +149,7 @@ class PromptReactionsTest {
         world.started().joinElsewhere();
         world.give(new NodeEvent.Revoked());
         world.settle();
-        assertThat(world.core.notReceiving()).contains("it is about to rejoin");
+        assertThat(world.core.facts().notReceiving()).contains("it is about to rejoin");
     }
 
     @Test

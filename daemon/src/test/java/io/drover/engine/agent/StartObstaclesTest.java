@@ -15,6 +15,6 @@ class StartObstaclesTest {
         long start = world.await(GuestCall.Kind.START).id();
         world.give(new NodeEvent.Failed(vm, start, FailureKind.COPYING, "1 GiB of 4 GiB copied", ""));
 
-        assertThat(world.core.waitsFor(vm).text()).contains("1 GiB of 4 GiB copied");
+        assertThat(world.core.facts().waitsFor(vm).text()).contains("1 GiB of 4 GiB copied");
     }
 }

@@ -115,18 +115,18 @@ class TakingOverTest {
     void noMigrationIsAcceptedBeforeTheAssignmentsAreRead() {
         world.isStoreAway = true;
         world.start(Optional.empty());
-        assertThat(world.core.hasLooked()).isFalse();
+        assertThat(world.core.facts().hasLooked()).isFalse();
         world.settle();
-        assertThat(world.core.hasLooked()).isTrue();
-        assertThat(world.core.notReceiving()).contains("it has not yet read which VMs it owns");
+        assertThat(world.core.facts().hasLooked()).isTrue();
+        assertThat(world.core.facts().notReceiving()).contains("it has not yet read which VMs it owns");
 
         world.isStoreAway = false;
         world.become(LeaseState.HELD);
         world.pass(Duration.ofSeconds(3));
-        assertThat(world.core.notReceiving()).isEmpty();
+        assertThat(world.core.facts().notReceiving()).isEmpty();
 
         world.give(new NodeEvent.Revoked());
         world.settle();
-        assertThat(world.core.notReceiving()).contains("it is about to rejoin");
+        assertThat(world.core.facts().notReceiving()).contains("it is about to rejoin");
     }
 }

@@ -168,7 +168,7 @@ class UnansweredCallsTest {
 
         world.pass(Duration.ofMinutes(1));
 
-        assertThat(world.core.trouble(VM)).isEmpty();
+        assertThat(world.core.facts().trouble(VM)).isEmpty();
         assertThat(world.guest(VM)).as("no second call is made").contains(GuestState.RUNNING);
     }
 

@@ -135,7 +135,7 @@ class UnhealthyGuestsTest extends NodeCoreFixture {
         world.change(
                 vm.withSpec(vm.spec().withReadyWhen(new ReadySign(readyWhen))).assignedTo(NodeWorld.SELF));
         world.pass(Duration.ofMinutes(1));
-        assertThat(world.core.isWarmingUp(VM)).isTrue();
+        assertThat(world.core.facts().isWarmingUp(VM)).isTrue();
     }
 
     @Test
@@ -143,17 +143,17 @@ class UnhealthyGuestsTest extends NodeCoreFixture {
         startsWith("heartbeat");
         isFound(GuestState.RUNNING, Vitals.BEATING);
 
-        assertThat(world.core.isWarmingUp(VM)).isFalse();
+        assertThat(world.core.facts().isWarmingUp(VM)).isFalse();
     }
 
     @Test
     void aGuestIsReadyOnceItsPortIsOpen() {
         startsWith("db:1433");
         isFound(GuestState.RUNNING, Vitals.BEATING);
-        assertThat(world.core.awaitedPorts()).containsOnlyKeys(VM);
+        assertThat(world.core.facts().awaitedPorts()).containsOnlyKeys(VM);
 
         world.give(new NodeEvent.Ready(VM));
-        assertThat(world.core.isWarmingUp(VM)).isFalse();
+        assertThat(world.core.facts().isWarmingUp(VM)).isFalse();
     }
 
     @Test
@@ -161,7 +161,7 @@ class UnhealthyGuestsTest extends NodeCoreFixture {
         startsWith("heartbeat");
         world.pass(ReadySign.PATIENCE);
 
-        assertThat(world.core.isWarmingUp(VM)).isFalse();
+        assertThat(world.core.facts().isWarmingUp(VM)).isFalse();
     }
 
     @Test

@@ -81,7 +81,11 @@ final class FakeCoordinatorShell {
                                 record,
                                 cluster.hosts.get(id).inContact()
                                         ? Optional.of(new LiveNode(
-                                                id, record.incarnation(), id + ":7000", id + ":8000", "test"))
+                                                id,
+                                                record.incarnation(),
+                                                id + ":7000",
+                                                id + ":8000",
+                                                cluster.hosts.get(id).version))
                                         : Optional.empty(),
                                 Optional.ofNullable(heard.get(id)))));
         TreeMap<VmId, VmRecord> vms = new TreeMap<>(cluster.records.vms());

@@ -55,12 +55,11 @@ public final class FakeHost {
     private long highestEpoch;
     private boolean remembersOtherRecords;
     private long laterEra;
-    private boolean queuesStarts;
     private boolean keepsSavedGuests;
     private boolean runsQemu;
     private boolean updatesHost;
     private HostAbilities abilities = HostAbilities.UNKNOWN;
-    private int featureLevel = FeatureLevel.NEWEST;
+    String version = "test";
     private boolean leaving;
     private boolean isCut;
     private boolean isPowered = true;
@@ -379,12 +378,6 @@ public final class FakeHost {
         laterEra = number;
     }
 
-    /** It starts only so many VMs at a time, whatever it is given. */
-    public FakeHost queuesStarts() {
-        queuesStarts = true;
-        return this;
-    }
-
     /** Its slots for starting are all taken, for ever: it claims nothing. */
     public void keepsSavedGuests() {
         keepsSavedGuests = true;
@@ -402,8 +395,8 @@ public final class FakeHost {
         agent.slow();
     }
 
-    public void knowsLevel(int level) {
-        featureLevel = level;
+    public void runsVersion(String own) {
+        version = own;
     }
 
     public NodeReport report() {
@@ -450,8 +443,7 @@ public final class FakeHost {
                         probes, closedFor, leaving, Duration.ZERO, deviceFaults, undeliveredAlerts, PollReport.CURRENT),
                 new AbilityReport(
                         abilities,
-                        featureLevel,
-                        queuesStarts,
+                        FeatureLevel.NEWEST,
                         keepsSavedGuests,
                         "fake/tcp",
                         runsQemu,

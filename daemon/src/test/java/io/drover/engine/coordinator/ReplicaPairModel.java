@@ -9,7 +9,6 @@ import io.drover.model.report.CopyReport;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.report.ReplicaResult;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.MoveKind;
@@ -57,7 +56,7 @@ public final class ReplicaPairModel {
     /** Each VM needs 4 GiB, and hv2 has 16. */
     public ReplicaPairModel(int hosts) {
         cluster = ClusterModel.of(hosts).host("hv2", 16);
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.settings(cluster.settings().upToDate());
         for (String vm : List.of("app", "db")) {
             cluster.running(local(vm, 4), "hv1");
             primaries.put(key(vm), COPY.withRole(ReplicationRole.PRIMARY));

@@ -20,7 +20,7 @@ class AtomicMigrationTest {
     @Test
     void anAtomicSourceNeverTakesADepartedGuestBack() {
         Source source = new Source(true)
-                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false))
+                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)))
                 .on(new MigrationEvent.StreamBroken("gone"))
                 .on(new MigrationEvent.GuestDeparted(Duration.ZERO, 0));
         assertThat(source.last).containsExactly(new MigrationAction.ReadRecord());
@@ -30,7 +30,7 @@ class AtomicMigrationTest {
     @Test
     void anAtomicSourceThatFindsTheGuestRunningCommits() {
         Source source = new Source(true)
-                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false))
+                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)))
                 .on(new MigrationEvent.Unclear("no answer"))
                 .on(new MigrationEvent.GuestSeen(Optional.empty(), false));
         assertThat(source.machine.state()).isEqualTo(SourceMigration.State.HANDED_OVER);
@@ -154,7 +154,7 @@ class AtomicMigrationTest {
 
     private static Source handedOver() {
         return new Source(true)
-                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false))
+                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)))
                 .on(new MigrationEvent.GuestDeparted(Duration.ZERO, 0));
     }
 
@@ -172,7 +172,7 @@ class AtomicMigrationTest {
     @Test
     void aDepartureThatIsReportedWhileTheSourceLooksCounts() {
         Source source = new Source(true)
-                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false))
+                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)))
                 .on(new MigrationEvent.Unclear("no answer"))
                 .on(new MigrationEvent.GuestDeparted(Duration.ZERO, 0));
         assertThat(source.machine.state()).isEqualTo(SourceMigration.State.HANDED_OVER);
@@ -181,7 +181,7 @@ class AtomicMigrationTest {
     @Test
     void anAtomicSourceDoesNotTurnOffAGuestThatWasMovedBack() {
         Source source = new Source(true)
-                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false))
+                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)))
                 .on(new MigrationEvent.GuestDeparted(Duration.ZERO, 0))
                 .on(new MigrationEvent.CommittedAtTarget(2));
         assertThat(source.machine.state()).isEqualTo(SourceMigration.State.LEAVING);

@@ -53,7 +53,7 @@ final class Fixture {
         }
 
         static Source sending() {
-            return new Source(false).on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false));
+            return new Source(false).on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)));
         }
 
         static Source handedOver() {

@@ -40,7 +40,7 @@ class MoveWithDisksTest {
         MigrationStep<SourceMigration> step = SourceMigration.begin(
                         Attempt.of(MIGRATING, A, 1), Fixture.terms(false), MIGRATING)
                 .next()
-                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false), Duration.ZERO)
+                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)), Duration.ZERO)
                 .next()
                 .on(new MigrationEvent.Progressed(Fixture.PROGRESS), Duration.ZERO);
         assertThat(step.actions()).contains(new MigrationAction.ReadRecord());
@@ -57,7 +57,7 @@ class MoveWithDisksTest {
 
         assertThat(SourceMigration.begin(Attempt.of(MIGRATING, A, 1), Fixture.terms(false), MIGRATING)
                         .next()
-                        .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false), Duration.ZERO)
+                        .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)), Duration.ZERO)
                         .next()
                         .on(new MigrationEvent.Progressed(halfway), Duration.ZERO)
                         .next()

@@ -39,7 +39,7 @@ class RetriesInMigrationTest {
     @Test
     void recordIsReadEachSecondOnceTheGuestHasLeftByItself() {
         Source source = new Source(true)
-                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30), false))
+                .on(new MigrationEvent.Accepted("b:1", Duration.ofSeconds(30)))
                 .on(BROKEN)
                 .on(new MigrationEvent.GuestDeparted(Duration.ZERO, 0))
                 .on(new MigrationEvent.RecordSeen(MIGRATING));

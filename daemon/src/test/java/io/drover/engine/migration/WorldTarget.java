@@ -39,7 +39,7 @@ final class WorldTarget extends WorldSide {
     void takeAction(MigrationAction action) {
         WorldStream stream = world.stream;
         if (action instanceof MigrationAction.SendAccept accept) {
-            stream.toSource(side -> side.post(new MigrationEvent.Accepted(accept.endpoint(), accept.expiry(), true)));
+            stream.toSource(side -> side.post(new MigrationEvent.Accepted(accept.endpoint(), accept.expiry())));
         } else if (action instanceof MigrationAction.SendReject reject) {
             stream.toSource(side -> side.post(new MigrationEvent.Rejected(reject.refusal())));
         } else if (action instanceof MigrationAction.SendAlive) {

@@ -93,7 +93,7 @@ class FailoverFilesTest {
     @Test
     void theLatestEraStaysNotedAcrossAFailover() {
         assertThat(files.noteEra(vm, new QuorumEra(CREATED, 2))).isEqualTo(2);
-        copyDefinition(true, CopyMonitor.FORBID);
+        copyDefinition(CopyMonitor.FORBID);
 
         assertThat(files.noteEra(vm, new QuorumEra(CREATED, 1))).isEqualTo(2);
         assertThat(files.noteEra(vm, new QuorumEra(CREATED, 3))).isEqualTo(3);
@@ -125,7 +125,7 @@ class FailoverFilesTest {
 
     @Test
     void memoryFilesAreRenamedOnlyOnceTheNewFolderIsOnRecord() {
-        copyDefinition(true, CopyMonitor.FORBID);
+        copyDefinition(CopyMonitor.FORBID);
         assertComplete(ORIGINAL);
 
         files.prepareImport(vm, CopyMonitor.FORBID);
@@ -139,7 +139,7 @@ class FailoverFilesTest {
     void theNextOwnerFinishesTheRenamesAfterACrashAtAnyPoint() {
         boolean hasCrashed = true;
         for (int calls = 0; hasCrashed; calls++) {
-            copyDefinition(true, CopyMonitor.FORBID);
+            copyDefinition(CopyMonitor.FORBID);
             callsUntilCrash = calls;
             try {
                 files.prepareImport(vm, CopyMonitor.FORBID);
@@ -159,8 +159,8 @@ class FailoverFilesTest {
     void allEarlierDefinitionsAreRetiredAfterACrashAtAnyPoint() {
         for (int calls = 0; calls < 16; calls++) {
             DefinitionPath oldest = recorded();
-            copyDefinition(true, CopyMonitor.FORBID);
-            copyDefinition(true, CopyMonitor.FORBID);
+            copyDefinition(CopyMonitor.FORBID);
+            copyDefinition(CopyMonitor.FORBID);
             callsUntilCrash = calls;
             assertThatThrownBy(() -> files.prepareImport(vm, CopyMonitor.FORBID))
                     .isInstanceOf(Crash.class);
@@ -173,23 +173,13 @@ class FailoverFilesTest {
     }
 
     @Test
-    void anOlderFeatureLevelGetsACompleteCopyBeforeTheRecord() {
-        assertFailsWith(Kind.COPYING, () -> copyDefinition(false, CopyMonitor.FORBID));
-
-        copyDefinition(false, ALLOW);
-
-        assertComplete(recorded());
-        assertComplete(ORIGINAL);
-    }
-
-    @Test
     void aFileThatIsOpenedAfterTheRecordIsCopiedByTheNextTry() {
-        copyDefinition(true, CopyMonitor.FORBID);
+        copyDefinition(CopyMonitor.FORBID);
         openForReading.add(local(ORIGINAL.beside("vmrs")));
         assertFailsWith(Kind.COPYING, () -> files.prepareImport(vm, CopyMonitor.FORBID));
 
         DefinitionImport.Result again =
-                files.copyDefinition(new DefinitionImport(vm, generation, false), "HV2", Rehearsed.NEVER, ALLOW);
+                files.copyDefinition(new DefinitionImport(vm, generation, false), "HV2", Rehearsed.UNTESTED, ALLOW);
 
         assertThat(again.definition()).isEqualTo(vm.definition());
         assertComplete(recorded());
@@ -200,7 +190,7 @@ class FailoverFilesTest {
         openForReading.add(local(ORIGINAL.beside("vmrs")));
         freeSpace = MEMORY;
 
-        assertThat(copyDefinition(true, ALLOW).whyInPlace()).contains("free space");
+        assertThat(copyDefinition(ALLOW).whyInPlace()).contains("free space");
         assertThat(local(ORIGINAL.copies())).doesNotExist();
     }
 
@@ -210,7 +200,7 @@ class FailoverFilesTest {
         write(ORIGINAL.root() + "\\db_" + GUID + ".avhdx", "");
         writeDefinition(ORIGINAL.checkpoints() + "\\BBBB", "of " + GUID);
 
-        copyDefinition(true, ALLOW);
+        copyDefinition(ALLOW);
         files.prepareImport(vm, CopyMonitor.FORBID);
 
         assertComplete(recorded());
@@ -225,7 +215,7 @@ class FailoverFilesTest {
         writeDefinition(ORIGINAL.checkpoints() + "\\AAAA", DISK);
         writeDefinition(ORIGINAL.checkpoints() + "\\BBBB", "web.vhdx");
 
-        copyDefinition(true, ALLOW);
+        copyDefinition(ALLOW);
         files.prepareImport(vm, CopyMonitor.FORBID);
 
         assertComplete(recorded());
@@ -234,7 +224,7 @@ class FailoverFilesTest {
 
     @Test
     void aDeniedAgentCannotImportACopyThatLacksFiles() {
-        copyDefinition(true, CopyMonitor.FORBID);
+        copyDefinition(CopyMonitor.FORBID);
         failures.put("read", new ShareException(ShareException.Kind.DENIED, DISK, "injected"));
 
         files.prepareImport(vm, CopyMonitor.FORBID);
@@ -290,7 +280,7 @@ class FailoverFilesTest {
 
     @Test
     void aHostThatIsNeededMovesTheFilesAwayBeforeItRemovesItsRegistration() {
-        copyDefinition(true, CopyMonitor.FORBID);
+        copyDefinition(CopyMonitor.FORBID);
 
         examine(ORIGINAL, true).requireRemovable();
 
@@ -374,15 +364,15 @@ class FailoverFilesTest {
         examine(ORIGINAL, false).requireRemovable();
     }
 
-    private DefinitionImport.Result copyDefinition(boolean mayRename, CopyMonitor monitor) {
-        DefinitionImport.Result result = files.copyDefinition(
-                new DefinitionImport(vm, ++generation, false, mayRename), "HV2", Rehearsed.NEVER, monitor);
+    private DefinitionImport.Result copyDefinition(CopyMonitor monitor) {
+        DefinitionImport.Result result =
+                files.copyDefinition(new DefinitionImport(vm, ++generation, false), "HV2", Rehearsed.UNTESTED, monitor);
         vm = vm.withDefinition(result.definition());
         return result;
     }
 
     private void failOver() {
-        assertThat(copyDefinition(true, CopyMonitor.FORBID).whyInPlace()).isEmpty();
+        assertThat(copyDefinition(CopyMonitor.FORBID).whyInPlace()).isEmpty();
         files.prepareImport(vm, CopyMonitor.FORBID);
     }
 

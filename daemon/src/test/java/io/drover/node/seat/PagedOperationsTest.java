@@ -15,8 +15,6 @@ import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepPage;
-import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.MoveKind;
 import io.drover.proto.v1.Provenance;
 import java.time.Instant;
@@ -25,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How the coordinator writes and reads operations with many steps. */
@@ -41,21 +38,10 @@ class PagedOperationsTest {
 
     private final KnownRecords records = new KnownRecords();
 
-    @BeforeEach
-    void commitUpgrade() {
-        read(RecordKey.CONFIG, ClusterSettings.UNSTORED.withFeatureLevel(FeatureLevel.STEP_PAGES));
-    }
-
-    @Test
-    void noPageIsWrittenAtTheFirstLevel() {
-        read(RecordKey.CONFIG, ClusterSettings.UNSTORED);
-        assertThat(changes(new Proposal.Put.Op(DRAIN), true)).containsExactly("Create operations/1-1");
-    }
-
     @Test
     void aChangedStepRewritesOnlyItsPage() {
         readAll();
-        assertThat(changes(new Proposal.Put.Op(DRAIN.withStep(BEGUN)), true))
+        assertThat(changes(new Proposal.Put.Op(DRAIN.withStep(BEGUN))))
                 .containsExactly("Update operations/1-1", "Update steps/1-1.1");
     }
 
@@ -64,7 +50,7 @@ class PagedOperationsTest {
         read(RecordKey.of(ID), StepPages.head(DRAIN, PAGES));
         for (int page = 0; page < PAGES.size(); page++) {
             assertThat(known()).isEmpty();
-            assertThat(changes(new Proposal.Put.Op(DRAIN), true)).isEmpty();
+            assertThat(changes(new Proposal.Put.Op(DRAIN))).isEmpty();
             read(StepPages.key(ID, page), PAGES.get(page));
         }
         assertThat(known()).containsExactly(DRAIN);
@@ -74,18 +60,9 @@ class PagedOperationsTest {
     void anOperationThatAnOlderVersionStoredInOneRecordIsReadAndThenSplit() {
         read(RecordKey.of(ID), DRAIN);
         assertThat(known()).containsExactly(DRAIN);
-        assertThat(changes(new Proposal.Put.Op(DRAIN), true))
+        assertThat(changes(new Proposal.Put.Op(DRAIN)))
                 .containsExactly(
                         "Update operations/1-1", "Create steps/1-1.0", "Create steps/1-1.1", "Create steps/1-1.2");
-    }
-
-    @Test
-    void besideAnOlderAgentAllStepsGoIntoOneRecord() {
-        assertThat(changes(new Proposal.Put.Op(DRAIN), false)).containsExactly("Create operations/1-1");
-        readAll();
-        assertThat(changes(new Proposal.Put.Op(DRAIN), false))
-                .containsExactly(
-                        "Update operations/1-1", "Delete steps/1-1.0", "Delete steps/1-1.1", "Delete steps/1-1.2");
     }
 
     @Test
@@ -105,7 +82,7 @@ class PagedOperationsTest {
     @Test
     void pagesAreForgottenWithTheirOperation() {
         readAll();
-        assertThat(changes(new Proposal.Put.ForgetOp(ID), true))
+        assertThat(changes(new Proposal.Put.ForgetOp(ID)))
                 .containsExactly(
                         "Delete operations/1-1", "Delete steps/1-1.0", "Delete steps/1-1.1", "Delete steps/1-1.2");
     }
@@ -126,10 +103,8 @@ class PagedOperationsTest {
                 .values();
     }
 
-    private List<String> changes(Proposal.Put put, boolean mayUsePages) {
-        return records
-                .transaction(1, new Proposal(Optional.empty(), List.of(put), List.of()), () -> mayUsePages)
-                .stream()
+    private List<String> changes(Proposal.Put put) {
+        return records.transaction(1, new Proposal(Optional.empty(), List.of(put), List.of())).stream()
                 .flatMap(transaction -> transaction.changes().stream())
                 .map(change -> change.getClass().getSimpleName() + " " + change.key())
                 .toList();

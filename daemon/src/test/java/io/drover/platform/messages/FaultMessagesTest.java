@@ -30,19 +30,6 @@ class FaultMessagesTest {
     }
 
     @Test
-    void eachProblemHasAnEntry() {
-        GetStatusResponse status = GetStatusResponse.newBuilder()
-                .addProblems("node hv1 is up: probe memory critical; after the repair: drover node clear-faults hv1")
-                .addProblems("the cluster is disarmed: automatic fencing, starts and moves are off")
-                .build();
-
-        assertThat(FaultMessages.completed(status).getToDoList())
-                .containsExactly(
-                        "after the repair: drover node clear-faults hv1",
-                        "when the work is done, resume automatic failover: drover failover resume");
-    }
-
-    @Test
     void aFaultArrivesWhole() {
         Fault fault = FaultCatalog.storageLost(
                         "/vms", List.of(new NodeId("hv1")), List.of(new VmId("SQL Server")), true)
@@ -54,7 +41,7 @@ class FaultMessagesTest {
     }
 
     @Test
-    void kindsOfANewerCoordinatorStayApartAndArePassedOn() {
+    void kindsOfANewerCoordinatorStayApart() {
         GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
         List.of("too_hot", "too_loud")
                 .forEach(kind -> status.addProblems("node hv1 is down")
@@ -63,6 +50,5 @@ class FaultMessagesTest {
 
         assertThat(FaultMessages.problems(status).map(Fault::key))
                 .containsExactly("other/too_hot/hv1", "other/too_loud/hv1");
-        assertThat(FaultMessages.completed(status.build())).isEqualTo(status.build());
     }
 }

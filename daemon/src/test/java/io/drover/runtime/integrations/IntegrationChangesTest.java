@@ -27,7 +27,6 @@ import io.drover.model.node.NodeRecordBuilder;
 import io.drover.model.node.ProbeStatus;
 import io.drover.model.problem.RequestException;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.Integrations;
 import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.IntegrationRecord;
@@ -310,7 +309,7 @@ class IntegrationChangesTest {
         assertThat(late.used).containsOnlyKeys("webhook chat");
 
         restarted.settingsAre(
-                cluster.settings().withIntegrations(Integrations.NONE).withFeatureLevel(FeatureLevel.NEWEST));
+                cluster.settings().withIntegrations(Integrations.NONE).upToDate());
         assertThat(late.used).isEmpty();
     }
 

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The filters of a {@link ListEventsRequest}. Agents apply them. Clients need them for {@code WatchEvents}, and for the
- * answers of older agents, which ignore filters. Names match in any case, and a node's with any domain. Immutable.
+ * The filters of a {@link ListEventsRequest}. Agents apply them. Clients need them for {@code WatchEvents}.
+ * Names match in any case, and a node's with any domain. Immutable.
  */
 public final class EventFilter implements Predicate<Event> {
     private static final Comparator<Timestamp> EARLIER_FIRST =

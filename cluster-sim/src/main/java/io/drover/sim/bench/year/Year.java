@@ -7,7 +7,6 @@ import io.drover.model.VmId;
 import io.drover.model.problem.Fault;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailbackMode;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.checks.Violation;
@@ -100,14 +99,13 @@ public final class Year {
         return new ClusterPlan(
                 nodes,
                 guests,
-                ClusterSettings.initial(true, Map.of()).withFeatureLevel(FeatureLevel.NEWEST),
+                ClusterSettings.initial(true, Map.of()),
                 ClusterPlan.usualServers(nodes.size()),
                 0,
                 true,
                 Optional.of(Duration.ofMinutes(15)),
                 true,
-                false,
-                true);
+                false);
     }
 
     /** Plays so many days. */

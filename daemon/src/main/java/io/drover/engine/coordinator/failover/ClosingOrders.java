@@ -63,7 +63,7 @@ public final class ClosingOrders {
             return List.of();
         }
         ClosingOrders orders = new ClosingOrders(cluster.get());
-        return waiting.stream().flatMap(vm -> orders.order(vm, report).stream()).toList();
+        return waiting.stream().flatMap(vm -> orders.order(vm).stream()).toList();
     }
 
     static boolean isToStart(VmRecord vm) {
@@ -73,7 +73,7 @@ public final class ClosingOrders {
                 && !(vm.phase() instanceof Phase.Migrating);
     }
 
-    private Optional<ClosingOrder> order(VmRecord vm, NodeReport owner) {
+    private Optional<ClosingOrder> order(VmRecord vm) {
         Set<String> off = new HashSet<>();
         Set<String> unreachable = new HashSet<>();
         Set<String> running = new HashSet<>();
@@ -89,11 +89,6 @@ public final class ClosingOrders {
             });
         }
         ClosingOrder order = new ClosingOrder(vm.id(), off, unreachable, running);
-        if (owner.observer().isEmpty()) {
-            return order.stopped().contains(vm.spec().traits().host())
-                    ? Optional.of(ClosingOrder.ofLastHost(vm.id()))
-                    : Optional.empty();
-        }
         return order.computers().isEmpty() ? Optional.empty() : Optional.of(order);
     }
 

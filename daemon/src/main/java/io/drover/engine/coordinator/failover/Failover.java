@@ -9,7 +9,6 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.node.NodeRecord;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MigrationResult;
 import io.drover.model.vm.Phase;
@@ -135,7 +134,7 @@ public final class Failover {
             return;
         }
         boolean wasRunning = vm.desired() == DesiredState.RUNNING && !(vm.phase() instanceof Phase.Assigned);
-        if (wasRunning && round.view().settings().featureLevel() >= FeatureLevel.FAILOVER_HISTORY) {
+        if (wasRunning) {
             free = free.withFailure(VmFailure.failover(round.view().now(), lastOwner, free.generation()));
         }
         boolean isUnsaved = vm.stopRequest()

@@ -84,34 +84,46 @@ public final class FencingDuties {
                 : Optional.empty();
     }
 
-    /** Returns whether an operator's request to fence the node stands. Releases up to 0.5.0 record only its reason. */
+    /** Returns whether an operator's request to fence the node stands. */
     static boolean isRequested(NodeRecord node, ClusterView view) {
-        return (node.fencing() == FencingState.FENCING && !node.fencingProof().isEmpty())
+        return hasUndatedRequest(node)
                 || node.powerOffRequestedAt()
                         .filter(at -> view.now().isBefore(at.plus(REQUEST_LASTS)))
                         .isPresent();
     }
 
-    /**
-     * Queries power before a node is suspected, because a node that is already off needs no wait. Also queries a gone
-     * node for as long as it may run guests or hold their files, and any node during a power cycle.
-     */
+    /** Releases up to 0.5.0 have stored only a request's reason, where the proof stands once the node is fenced. */
+    private static boolean hasUndatedRequest(NodeRecord node) {
+        return node.fencing() == FencingState.FENCING && !node.fencingProof().isEmpty();
+    }
+
     private static boolean isPowerWatched(NodeView node, ClusterView view) {
+        return awaitsPowerOff(node, view)
+                || node.record().powerCycle().isPresent()
+                || (hasMissedRenewal(node, view) && mayRunGuests(node, view));
+    }
+
+    private static boolean awaitsPowerOff(NodeView node, ClusterView view) {
         NodeRecord record = node.record();
-        if (record.fencing() == FencingState.FENCING
+        return record.fencing() == FencingState.FENCING
                 || ObservationPlan.isObserved(node, view)
-                || (isRequested(record, view) && !record.proof().isOff())) {
-            return true;
-        }
-        boolean mayRunGuests = !NodeStates.isGone(record)
+                || (isRequested(record, view) && !record.proof().isOff());
+    }
+
+    /** That is before the node is suspected, because one that is off already needs no wait. */
+    private static boolean hasMissedRenewal(NodeView node, ClusterView view) {
+        return node.record().incarnation() > 0
+                && SignsOfLife.isSilentFor(node, view, view.settings().lease().missedAfter());
+    }
+
+    /** Fencing says nothing about the guests that no lease covers. */
+    private static boolean mayRunGuests(NodeView node, ClusterView view) {
+        NodeRecord record = node.record();
+        boolean hasUnleasedVm = view.vms().on(node.id()).stream()
+                .anyMatch(vm -> vm.spec().isUnleased() && !vm.spec().isRole());
+        return !NodeStates.isGone(record)
                 || !record.unmanaged().vms().isEmpty()
-                || view.vms().on(node.id()).stream()
-                        .anyMatch(vm -> vm.spec().isUnleased() && !vm.spec().isRole())
+                || hasUnleasedVm
                 || (!record.isConfirmedOff() && Replicas.canRecoverAny(view, node.id()));
-        return record.powerCycle().isPresent()
-                || (record.incarnation() > 0
-                        && mayRunGuests
-                        && SignsOfLife.isSilentFor(
-                                node, view, view.settings().lease().missedAfter()));
     }
 }

@@ -7,14 +7,9 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.node.QuorumEra;
-import io.drover.model.report.AbilityReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.ClusterSettingsBuilder;
 import io.drover.model.settings.FailoverPolicy;
-import io.drover.model.settings.FeatureLevel;
-import io.drover.model.settings.HealthPolicy;
-import io.drover.model.settings.LeaseTerms;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,12 +24,8 @@ import java.util.Optional;
 public final class SafeMode {
     private SafeMode() {}
 
-    /**
-     * Disarms the cluster if its records are too old, and returns whether it did.
-     *
-     * @param initial the settings of a new cluster
-     */
-    public static boolean advance(Round round, ClusterSettings initial) {
+    /** Disarms the cluster if its records are too old, and returns whether it did. */
+    public static boolean advance(Round round) {
         ClusterView view = round.view();
         ClusterSettings settings = view.settings();
         FailoverPolicy policy = settings.failover();
@@ -56,8 +47,7 @@ public final class SafeMode {
         String why = "safe mode: the records are older than what " + newer.get().node()
                 + " remembers, so the cluster database was lost or restored from an old backup, or a forced quorum"
                 + " lacks its last changes. VMs that are missing from it keep running. Restore a backup or add them again, then resume automatic failover";
-        ClusterSettings next = view.vms().isEmpty() && view.unreadable().isEmpty() ? afresh(view, initial) : settings;
-        enter(round, next, why);
+        enter(round, settings, why);
         return true;
     }
 
@@ -83,34 +73,6 @@ public final class SafeMode {
     /** Returns the eras that an operator accepts by arming the cluster now. Only safe mode has told anybody of them. */
     public static long acceptedEras(ClusterView view) {
         return view.settings().failover().mode() == FailoverPolicy.Mode.SAFE_MODE ? missedEras(view) : 0;
-    }
-
-    /**
-     * Begins lost settings as a new cluster does. A backup leaves the defaults out, and may need any functional level,
-     * and the guests that still run need a lease that suits their hypervisor.
-     */
-    private static ClusterSettings afresh(ClusterView view, ClusterSettings initial) {
-        ClusterSettings found = view.settings();
-        List<AbilityReport> nodes = view.nodes().values().stream()
-                .flatMap(node -> node.report().stream())
-                .map(NodeReport::abilities)
-                .toList();
-        int supported = nodes.stream().mapToInt(AbilityReport::featureLevel).reduce(FeatureLevel.NEWEST, Math::min);
-        ClusterSettings next = found.withFeatureLevel(Math.max(found.featureLevel(), supported));
-        if (found.lease().equals(LeaseTerms.UNSTORED) || found.lease().equals(LeaseTerms.DEFAULTS)) {
-            // A witness does not know the hosts' hypervisor from its own configuration.
-            boolean isHyperv = nodes.stream().anyMatch(AbilityReport::hasRegistrations);
-            next = next.withLease(
-                    isHyperv && initial.lease().equals(LeaseTerms.DEFAULTS) ? LeaseTerms.HYPERV : initial.lease());
-        }
-        if (found.failover().equals(FailoverPolicy.UNSTORED)) {
-            next = next.withFailover(FailoverPolicy.DEFAULTS);
-        }
-        return found.health().equals(HealthPolicy.UNSTORED)
-                ? ClusterSettingsBuilder.builder(next)
-                        .health(HealthPolicy.DEFAULTS)
-                        .build()
-                : next;
     }
 
     /**

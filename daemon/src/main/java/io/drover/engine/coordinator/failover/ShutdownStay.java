@@ -21,15 +21,23 @@ final class ShutdownStay {
     static boolean staysWith(ClusterView view, NodeRecord node, VmRecord vm) {
         boolean isFrozen = node.fencing() == FencingState.LEFT
                 && view.settings().failover().shutdownPolicy() == ShutdownPolicy.FREEZE;
-        return (isFrozen || (keepsMemory(view, node, vm) && !node.isConfirmedOff())) && !vm.failed();
+        if (vm.failed()) {
+            return false;
+        } else if (isFrozen) {
+            return true;
+        } else if (node.isConfirmedOff() || wasBeingBackedUp(view, node, vm)) {
+            return false;
+        }
+        // Its memory is on that host.
+        return vm.isKeptSaved();
     }
 
-    /** A guest that was saved shortly before its host died was probably being backed up, and is wanted again. */
-    private static boolean keepsMemory(ClusterView view, NodeRecord node, VmRecord vm) {
-        boolean isJustSaved = vm.outsideAct()
-                .flatMap(OutsideAct::at)
-                .filter(at -> view.now().isBefore(at.plus(OutsideAct.RECENT)))
-                .isPresent();
-        return vm.isKeptSaved() && !(isJustSaved && node.mode() == NodeMode.ACTIVE);
+    /** A backup saves a guest for a moment. If a host in service dies just then, the guest is wanted again. */
+    private static boolean wasBeingBackedUp(ClusterView view, NodeRecord node, VmRecord vm) {
+        return node.mode() == NodeMode.ACTIVE
+                && vm.outsideAct()
+                        .flatMap(OutsideAct::at)
+                        .filter(at -> view.now().isBefore(at.plus(OutsideAct.RECENT)))
+                        .isPresent();
     }
 }

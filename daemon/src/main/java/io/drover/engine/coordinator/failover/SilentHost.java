@@ -21,7 +21,6 @@ import io.drover.model.node.NodeMode;
 import io.drover.model.problem.Cause;
 import io.drover.model.report.DiskUse;
 import io.drover.model.report.GuestWait;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
@@ -150,15 +149,8 @@ public final class SilentHost {
     private boolean wasLastHere(VmRecord vm) {
         boolean hasJustLeft =
                 vm.isFailedOver() && vm.lastFailover().orElseThrow().node().equals(node.id());
-        // The oldest formats say nothing of where a VM has been, so it can be told only if no other host is fenced.
-        boolean isOnlyCandidate = view.settings().featureLevel() < FeatureLevel.FAILOVER_HISTORY
-                && view.nodes().values().stream()
-                        .filter(other ->
-                                !other.id().equals(node.id()) && !other.record().witness())
-                        .noneMatch(other -> other.record().fencing() == FencingState.FENCED);
         return ClosingOrders.computerOf(node, vm)
                 .filter(computer -> hasJustLeft
-                        || isOnlyCandidate
                         || computer.equalsIgnoreCase(vm.spec().traits().host()))
                 .isPresent();
     }

@@ -33,7 +33,7 @@ public final class ActionRequests {
     private static @Nullable Request ofCluster(Action action) {
         return switch (action.kind()) {
             case RESUME_FAILOVER -> new Request.Arm(CONTEXT);
-            case COMMIT_UPGRADE -> new Request.CommitUpgrade(CONTEXT);
+
             case RESUME_UPDATE -> new Request.ResumeMaintenance(CONTEXT, false);
             case STOP_CLUSTER -> new Request.StopCluster(CONTEXT, Optional.empty());
             case SET_SETTINGS ->

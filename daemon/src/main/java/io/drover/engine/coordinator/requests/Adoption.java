@@ -10,7 +10,6 @@ import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.ActionOption;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.report.HostedVm;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.ByteCount;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
@@ -63,7 +62,7 @@ public final class Adoption {
     }
 
     /** Decides by what the hosts have. Of several VMs, the request means one that is not clustered, and that is in memory. */
-    public static Outcome of(AskedVm asked, Discovery found, int featureLevel) {
+    public static Outcome of(AskedVm asked, Discovery found) {
         List<Copy> named = named(asked, found);
         List<Copy> fit = named.stream()
                 .filter(copy -> copy.canBeAdded() && !isReplaced(copy, named))
@@ -101,8 +100,8 @@ public final class Adoption {
                             .or(Remedy.of(Action.repeat(ActionOption.HYPERVISOR_ID))));
         }
         Copy copy = meant.get(0);
-        Outcome outcome = completed(asked, copy, featureLevel);
-        return copy.found().isRole() && outcome instanceof Add add ? ofRole(asked, copy, add, featureLevel) : outcome;
+        Outcome outcome = completed(asked, copy);
+        return copy.found().isRole() && outcome instanceof Add add ? ofRole(asked, copy, add) : outcome;
     }
 
     private static List<Copy> named(AskedVm asked, Discovery found) {
@@ -164,7 +163,7 @@ public final class Adoption {
                         Action.repeat(ActionOption.HYPERVISOR_ID).with(ActionOption.MEMORY)));
     }
 
-    private static Outcome completed(AskedVm asked, Copy copy, int featureLevel) {
+    private static Outcome completed(AskedVm asked, Copy copy) {
         VmSpec spec = copy.found().completing(asked.settings());
         if (spec.memory() == 0) {
             return memoryIsMissing(asked);
@@ -174,9 +173,7 @@ public final class Adoption {
             notes.add("its memory is " + ByteCount.text(spec.memory()) + ", as reported by its host");
         }
         if (copy.bestCare().equals(Optional.of(ProtectionLevel.MOVED)) && !asked.hasCare()) {
-            spec = featureLevel >= FeatureLevel.CARE
-                    ? spec.withCare(ProtectionLevel.MOVED).withCareProvisional(true)
-                    : spec;
+            spec = spec.withCare(ProtectionLevel.MOVED).withCareProvisional(true);
             notes.add("it cannot fail over: " + copy.obstacle());
         }
         String name = nameInCluster(asked, copy);
@@ -186,7 +183,7 @@ public final class Adoption {
         boolean isOff = copy.vm().state() == GuestState.OFF;
         // Its node may not have reported it yet, and no other must try to start it meanwhile.
         Optional<NodeId> node = isOff ? asked.node() : Optional.of(copy.node());
-        // Whoever describes the VM expects it to start, as earlier releases did.
+        // Whoever describes the VM expects it to start.
         DesiredState byDefault = isOff && !asked.hasMemory() ? DesiredState.OFF : DesiredState.RUNNING;
         return checked(asked, name, spec, node, byDefault, notes);
     }
@@ -211,7 +208,7 @@ public final class Adoption {
         }
     }
 
-    private static Outcome ofRole(AskedVm asked, Copy copy, Add add, int featureLevel) {
+    private static Outcome ofRole(AskedVm asked, Copy copy, Add add) {
         HostedVm vm = copy.vm();
         if (!asked.takesOver()) {
             return asked.settings().care() == ProtectionLevel.WATCHED
@@ -225,13 +222,7 @@ public final class Adoption {
                                     Action.repeat(ActionOption.PROTECTION, "monitor-only")),
                             Remedy.of("to adopt the role while the VM runs, add", Action.repeat(ActionOption.ADOPT)));
         }
-        if (featureLevel < FeatureLevel.CARE) {
-            return refused(
-                    vm.name(),
-                    ErrorKind.REFUSED,
-                    "the cluster functional level is too low for adopting roles",
-                    Remedy.of(ActionKind.COMMIT_UPGRADE));
-        }
+
         if (vm.role().isEmpty()) {
             return refused(
                     vm.name(),

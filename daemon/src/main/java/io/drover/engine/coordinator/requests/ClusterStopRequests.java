@@ -38,10 +38,6 @@ final class ClusterStopRequests {
      * returned meanwhile, because their power is failing again.
      */
     static Verdict stop(ClusterView view, Request.StopCluster request) {
-        Optional<Verdict> refusal = Verdicts.unlessPlannedStops(view, "the cluster is not stopped");
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
         Request.Context context = request.context();
         Plan plan = Plan.EMPTY.withNotes(notes(view));
         Round round = new Round(view);

@@ -31,7 +31,7 @@ final class FailedHosts {
         return run.isBeforeCommand() ? unlessDealtWith(view, what, run.pending()) : Optional.empty();
     }
 
-    /** Checks a change of the record. A terminal starts and resumes its runs that way, and may be of an earlier release. */
+    /** Checks a change of the record. A terminal starts and resumes its runs that way. */
     static Optional<Verdict> unlessStorable(ClusterView view, String what, Maintenance next) {
         Maintenance before = new MaintenanceState(view).run();
         if (next.pending().isEmpty() || next.runner().isEmpty()) {

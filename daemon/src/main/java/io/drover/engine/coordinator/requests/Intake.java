@@ -97,8 +97,8 @@ public final class Intake {
             return MembershipRequests.removeVoter(view, remove);
         } else if (request instanceof Request.ForceQuorum force) {
             return QuorumForcing.force(view, force);
-        } else if (request instanceof Request.CommitUpgrade commit) {
-            return Upgrades.commit(view, commit);
+        } else if (request instanceof Request.CommitUpgrade) {
+            return Upgrades.commit(view);
         }
         throw new AssertionError("unhandled request: " + request);
     }

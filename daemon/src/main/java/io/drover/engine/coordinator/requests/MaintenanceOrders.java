@@ -18,14 +18,12 @@ import io.drover.model.maintenance.MaintenanceLead;
 import io.drover.model.maintenance.MaintenanceOrder;
 import io.drover.model.node.NodeState;
 import io.drover.model.problem.ErrorKind;
-import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
 import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.ActionOption;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.MaintenancePolicy;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.DesiredState;
@@ -194,13 +192,7 @@ public final class MaintenanceOrders {
     }
 
     private static Optional<Verdict> unlessAble(ClusterView view, String what, List<NodeId> hosts) {
-        if (view.settings().featureLevel() < FeatureLevel.OWN_MAINTENANCE) {
-            return Optional.of(Verdicts.refused(
-                    RefusalCode.FEATURE_LEVEL,
-                    what,
-                    "the cluster functional level is too low for the cluster to orchestrate a rolling update",
-                    Remedy.later("once all nodes run this version", Action.of(ActionKind.COMMIT_UPGRADE))));
-        } else if (!view.settings().failover().isArmed(view.now())) {
+        if (!view.settings().failover().isArmed(view.now())) {
             return Optional.of(
                     Verdicts.refused(what, "automatic failover is suspended", Remedy.of(ActionKind.RESUME_FAILOVER)));
         }

@@ -4,11 +4,10 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.automatic.MovePreview;
 import io.drover.engine.coordinator.scheduling.operations.MoveSteps;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
-import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.MoveOrder;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Choice;
@@ -24,7 +23,6 @@ import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.ActionOption;
 import io.drover.model.remedy.Remedy;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.MoveKind;
@@ -157,7 +155,7 @@ final class MigrateRequests {
                                             && target.equals(Optional.of(placed.owner())))))
                     .ifPresent(movers::add);
         }
-        return MovePlanner.inOrder(movers);
+        return MoveOrder.of(movers);
     }
 
     private static Optional<Verdict> refusal(ClusterView view, Request.MigrateVm request, VmRecord vm) {
@@ -180,13 +178,6 @@ final class MigrateRequests {
                     what(vm),
                     "storage migration requires a running VM",
                     Remedy.of("use", Action.repeat(ActionOption.TYPE, "live"))));
-        }
-        boolean isOnQemu = Optional.ofNullable(view.nodes().get(placed.owner()))
-                .flatMap(NodeView::report)
-                .filter(said -> said.abilities().runsQemu())
-                .isPresent();
-        if (!request.storage().isEmpty() && isOnQemu && view.settings().featureLevel() < FeatureLevel.MACHINES) {
-            return Optional.of(Verdicts.levelTooLow(what(vm), "could start it from the wrong copy of a disk"));
         }
         return request.target().equals(Optional.of(placed.owner()))
                         && request.storage().isEmpty()

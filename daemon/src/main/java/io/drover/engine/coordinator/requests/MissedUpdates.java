@@ -29,7 +29,7 @@ public final class MissedUpdates {
     public static void advance(Round round) {
         ClusterView view = round.view();
         ClusterSettings settings = view.settings();
-        if (!settings.keepsUpdateHistory() || round.changesSettings()) {
+        if (round.changesSettings()) {
             return;
         }
         UpdateHistory history =

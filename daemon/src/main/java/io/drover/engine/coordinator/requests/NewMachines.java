@@ -4,7 +4,6 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.VmId;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.MachineSpec;
 import io.drover.model.vm.VmRecord;
@@ -35,9 +34,6 @@ final class NewMachines {
         }
         if (!needsMachine(vm)) {
             return Optional.empty();
-        }
-        if (view.settings().featureLevel() < FeatureLevel.MACHINES) {
-            return Optional.of(Verdicts.levelTooLow(what, "would start it with different virtual hardware"));
         }
         return mistake(view, vm).map(why -> new Verdict.Refused(RequestError.of(ErrorKind.USAGE, what, why)));
     }

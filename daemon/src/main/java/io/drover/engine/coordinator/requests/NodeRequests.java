@@ -3,10 +3,10 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.automatic.MovePreview;
-import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
+import io.drover.engine.coordinator.scheduling.targets.ReturningSteps;
 import io.drover.engine.coordinator.scheduling.targets.RolePlans;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -17,7 +17,6 @@ import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
-import io.drover.model.maintenance.Immovable;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.HostFault;
 import io.drover.model.node.NodeMode;
@@ -63,10 +62,7 @@ final class NodeRequests {
                 .or(() -> WindowsNotices.unlessSafe(view, request, found.get(), what))
                 .or(() -> request.asker() == Request.Drain.Asker.UPDATE
                         ? HostTurns.unlessDue(view, found.get(), what)
-                        : Optional.empty())
-                .or(() -> request.policy().immovable() == Immovable.FAIL
-                        ? Optional.empty()
-                        : Verdicts.unlessPlannedStops(view, what));
+                        : Optional.empty());
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -204,7 +200,7 @@ final class NodeRequests {
                     request.context().reason(),
                     request.context().actor()));
         }
-        List<OperationStep> steps = MovePlanner.returning(round, node.id(), request.failback());
+        List<OperationStep> steps = ReturningSteps.returning(round, node.id(), request.failback());
         List<RoleStep> roles = RolePlans.returning(round, node.id(), request.failback());
         List<String> notes = staying(round, node.id(), request.failback(), steps);
         RolePlans.notReturning(view, found.get(), request.failback()).ifPresent(notes::add);
@@ -254,7 +250,7 @@ final class NodeRequests {
                 .node(node.id())
                 .reason(why)
                 .failback(failback)
-                .steps(MovePlanner.returning(round, node.id(), failback))
+                .steps(ReturningSteps.returning(round, node.id(), failback))
                 .roles(RolePlans.returning(round, node.id(), failback))
                 .build();
         round.putTogether(

@@ -6,13 +6,10 @@ import io.drover.model.problem.Obstacles;
 import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Words;
 import io.drover.model.vm.MobilityLimit;
-import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
-import io.drover.model.vm.VmTraits;
 import java.util.Optional;
 
 /** Decides which protection level a VM may have, and which requests that level allows. */
@@ -23,10 +20,8 @@ final class ProtectionLevels {
      * Returns a VM as it is first recorded. One that its host has described begins without a lease, so that it needs
      * no word from its node. The node then puts it under its lease and says so in the record.
      */
-    static VmSpec added(ClusterView view, VmSpec vm) {
-        return view.settings().featureLevel() < FeatureLevel.CARE
-                ? vm.withTraits(VmTraits.UNKNOWN).withUnleased(false)
-                : vm.withUnleased(!vm.isProtected() || vm.traits().isKnown()).withLeaseSuspended(false);
+    static VmSpec added(VmSpec vm) {
+        return vm.withUnleased(!vm.isProtected() || vm.traits().isKnown()).withLeaseSuspended(false);
     }
 
     /**
@@ -35,13 +30,6 @@ final class ProtectionLevels {
      */
     static VmSpec changed(VmSpec vm) {
         return vm.withUnleased(vm.isUnleased() || !vm.isProtected()).withLeaseSuspended(vm.isFreedByPowerOff());
-    }
-
-    /** Returns why the cluster cannot store a VM's protection level. */
-    static Optional<Verdict> unlessStorable(ClusterView view, String what, VmSpec vm) {
-        return view.settings().featureLevel() >= FeatureLevel.CARE || vm.care() == ProtectionLevel.PROTECTED
-                ? Optional.empty()
-                : Optional.of(Verdicts.levelTooLow(what, "would treat it as highly available"));
     }
 
     /** Returns why a VM cannot change to the requested protection level. */
@@ -66,8 +54,7 @@ final class ProtectionLevels {
                 .map(busy -> Verdicts.refused(
                         what,
                         "operation " + busy.id() + " is working on it",
-                        Remedy.of(ActionKind.WATCH_OPERATION, busy.id())))
-                .or(() -> unlessStorable(view, what, next));
+                        Remedy.of(ActionKind.WATCH_OPERATION, busy.id())));
     }
 
     /** Refuses to touch a VM that is only watched. */

@@ -19,7 +19,6 @@ import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.VmRecord;
@@ -38,8 +37,7 @@ final class ReplicaRequests {
 
     static Verdict answer(ClusterView view, Request.FailOverReplicas request) {
         String what = request.isTest() ? "no replica is tested" : "nothing fails over";
-        return unlessStorable(view, what)
-                .or(() -> unknownName(view, request))
+        return unknownName(view, request)
                 .or(() -> Verdicts.unlessRunning(view, what))
                 .orElseGet(() -> decide(new Round(view), request, what));
     }
@@ -183,19 +181,6 @@ final class ReplicaRequests {
                             + " voters, and it has " + voters,
                     Remedy.of("add a witness on any third machine", ActionKind.INVITE_NODE)));
         }
-        return unlessStorable(view, what).or(() -> ProtectionLevels.unlessCaredFor(what, vm));
-    }
-
-    /** Returns why a VM cannot be given {@code plannedFailover}, if it asks for that. */
-    static Optional<Verdict> unlessLevelAllowsPlannedFailover(ClusterView view, String what, VmSpec vm) {
-        return vm.plannedFailover() && view.settings().featureLevel() < FeatureLevel.PLANNED_FAILOVER
-                ? Optional.of(Verdicts.levelTooLow(what, "cannot make planned failovers"))
-                : Optional.empty();
-    }
-
-    private static Optional<Verdict> unlessStorable(ClusterView view, String what) {
-        return view.settings().featureLevel() >= FeatureLevel.REPLICA_FAILOVER
-                ? Optional.empty()
-                : Optional.of(Verdicts.levelTooLow(what, "cannot fail over to replicas"));
+        return ProtectionLevels.unlessCaredFor(what, vm);
     }
 }

@@ -27,7 +27,7 @@ import java.util.Optional;
 
 /**
  * Handles requests to restart a VM. A restart is a start operation with a stop request. The VM's desired state remains
- * running, so it starts again even if the client or the coordinator is lost, and older versions can finish it.
+ * running, so it starts again even if the client or the coordinator is lost.
  */
 final class RestartRequests {
     private RestartRequests() {}

@@ -6,9 +6,7 @@ import io.drover.model.VmId;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.AffinityRule;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.Racks;
-import io.drover.model.settings.RuleScope;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Refuses new rules that no placement can satisfy, or that an older coordinator would misread. */
+/** Refuses new rules that no placement can satisfy. */
 final class RuleChecks {
 
     private RuleChecks() {}
@@ -27,10 +25,6 @@ final class RuleChecks {
         List<AffinityRule> known = view.settings().rules();
         List<AffinityRule> added =
                 rules.stream().filter(rule -> !known.contains(rule)).toList();
-        if (view.settings().featureLevel() < FeatureLevel.RULE_SCOPES
-                && added.stream().anyMatch(rule -> rule.scope() != RuleScope.HOST)) {
-            return Optional.of(Verdicts.levelTooLow(what, "would apply the rule to hosts"));
-        }
         // Earlier versions stored contradictions, and their backups must still restore. That happens while disarmed.
         if (added.isEmpty() || !view.settings().failover().isArmed(view.now())) {
             return Optional.empty();

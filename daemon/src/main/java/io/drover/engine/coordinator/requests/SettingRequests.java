@@ -17,7 +17,6 @@ import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.Rack;
 import io.drover.model.settings.Racks;
 import io.drover.model.text.NearMiss;
@@ -52,17 +51,11 @@ final class SettingRequests {
             return new Verdict.Refused(
                     RequestError.of(ErrorKind.USAGE, what, String.valueOf(e.getMessage()), request.remedy()));
         }
-        if (next.maintenance().window().hasSeveralDays() && next.featureLevel() < FeatureLevel.WINDOW_DAYS) {
-            return Verdicts.levelTooLow(what, "cannot read a window with several days", "or choose one day");
-        }
         List<VmId> named = next.rules().stream()
                 .filter(rule -> isNew(view, rule))
                 .flatMap(rule -> rule.vms().stream())
                 .toList();
-        Optional<Verdict> badRule = named.stream()
-                .flatMap(vm -> Verdicts.unlessStorable(view, what, vm).stream())
-                .findFirst()
-                .or(() -> RuleChecks.refusal(view, what, next.rules()));
+        Optional<Verdict> badRule = RuleChecks.refusal(view, what, next.rules());
         if (badRule.isPresent()) {
             return badRule.get();
         }

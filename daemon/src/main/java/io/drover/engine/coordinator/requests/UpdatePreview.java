@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.LeavingSteps;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.OtherVms;
@@ -64,7 +64,7 @@ final class UpdatePreview {
                         "restarts on " + move.target() + " if " + host + " reboots, and again when it returns"));
         Stream<Reason> kept = view.vms().placedOn(host).stream()
                 .filter(vm -> !moving.contains(vm.id()) && !vm.spec().isWatched() && !Reports.isKeptSaved(view, vm))
-                .map(vm -> MovePlanner.isPausedAndSavable(round, vm)
+                .map(vm -> LeavingSteps.isPausedAndSavable(round, vm)
                         ? stop(vm.id(), Immovable.PAUSED_IS_SAVED)
                         : staying(vm.id(), host, policy.immovable()));
         Stream<Reason> others = OtherVms.left(view, host).stream()

@@ -3,88 +3,64 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.NodeStates;
-import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.operation.Operation;
-import io.drover.model.remedy.ActionKind;
-import io.drover.model.remedy.Remedy;
-import io.drover.model.report.NodeReport;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
+import io.drover.model.settings.OldDefaults;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Raises the cluster's {@link FeatureLevel}. That rules out a downgrade, so a cluster in use needs a request. */
+/**
+ * Gives a new cluster its settings, and brings those of an earlier release up to date. That is a single write, so an
+ * interruption loses nothing, and the next coordinator repeats it. No other record has to change.
+ */
 public final class Upgrades {
-    private static final String REFUSED = "the upgrade is not committed";
-
     private Upgrades() {}
 
     /**
-     * Starts a new cluster at the newest level. One without VMs and settings has nothing to go back to.
+     * Stores the settings unless they are up to date, and returns whether it did.
      *
-     * @param initial its settings, unless it has formed already
+     * @param initial the settings of a new cluster
      */
-    public static void advance(Round round, ClusterSettings initial) {
+    public static boolean advance(Round round, ClusterSettings initial) {
         ClusterView view = round.view();
-        if (view.vms().isEmpty()
+        ClusterSettings stored = view.settings();
+        if (stored.isUpToDate() || view.hasUnreadableSettings()) {
+            return false;
+        }
+        boolean isNew = stored.equals(ClusterSettings.UNSTORED)
+                && view.vms().isEmpty()
                 && view.unreadable().isEmpty()
-                && view.settings().equals(ClusterSettings.UNSTORED)) {
-            raise(round, view.voters().members().size() <= 1 ? initial : view.settings(), Operation.SELF);
+                && view.voters().members().size() <= 1;
+        ClusterSettings next = isNew ? initial : OldDefaults.replaced(stored, initial);
+        List<Reason> reasons = new ArrayList<>();
+        if (stored.featureLevel() < FeatureLevel.NEWEST) {
+            reasons.add(reason(EventKind.OPERATION, "has functional level " + FeatureLevel.NEWEST));
         }
+        if (!isNew) {
+            Map<String, String> before = ClusterSettings.SETTINGS.differences(stored, next);
+            ClusterSettings.SETTINGS
+                    .differences(next, stored)
+                    .forEach((name, value) -> reasons.add(reason(
+                            EventKind.SETTINGS_CHANGED,
+                            "settings: " + name + "=" + value + ", because " + before.get(name)
+                                    + " followed from an earlier release's defaults")));
+        }
+        round.put(next.upToDate(), reasons.toArray(Reason[]::new));
+        return true;
     }
 
-    static Verdict commit(ClusterView view, Request.CommitUpgrade request) {
-        Round round = new Round(view);
-        if (view.settings().featureLevel() < FeatureLevel.NEWEST) {
-            if (!view.unreadable().isEmpty()) {
-                return Verdicts.unreadable("the cluster functional level");
-            }
-            Optional<Verdict> refusal = view.nodes().values().stream()
-                    .flatMap(node -> refusal(node, view).stream())
-                    .findFirst();
-            if (refusal.isPresent()) {
-                return refusal.get();
-            }
-            raise(round, view.settings(), request.context().actor());
-        }
-        return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
+    private static Reason reason(EventKind kind, String text) {
+        return Reason.of(Severity.INFO, kind, Reason.CLUSTER, text).by(Operation.SELF);
     }
 
-    /** A node that is down counts too, because it could return with any version. */
-    private static Optional<Verdict> refusal(NodeView node, ClusterView view) {
-        String name = "node " + node.id();
-        if (NodeStates.isGone(node.record()) || !NodeStates.isHeard(node, view.now())) {
-            return Optional.of(Verdicts.refused(
-                    REFUSED,
-                    name + " does not report, so its version is unknown",
-                    Remedy.of("start its agent"),
-                    Remedy.of("if it is permanently gone", ActionKind.EVICT_NODE, node.id())));
-        }
-        NodeReport report = node.report().orElseThrow();
-        if (report.abilities().featureLevel() < FeatureLevel.NEWEST) {
-            return Optional.of(Verdicts.refused(
-                    REFUSED,
-                    name + " supports only cluster functional level "
-                            + report.abilities().featureLevel(),
-                    "upgrade it first"));
-        }
-        // This is where a missing or outdated guard is reported.
-        return report.health().closedFor().stream()
-                .findFirst()
-                .map(why -> Verdicts.refused(REFUSED, name + " " + why, Remedy.of(ActionKind.SHOW_NODE, node.id())));
-    }
-
-    private static void raise(Round round, ClusterSettings settings, String actor) {
-        round.put(
-                settings.withFeatureLevel(FeatureLevel.NEWEST),
-                Reason.of(
-                                Severity.INFO,
-                                EventKind.OPERATION,
-                                Reason.CLUSTER,
-                                "has functional level " + FeatureLevel.NEWEST)
-                        .by(actor));
+    /** This version has only one level, which a coordinator stores by itself. */
+    static Verdict commit(ClusterView view) {
+        return new Verdict.Accepted(new Round(view).together(Optional.empty()), Optional.empty(), Plan.EMPTY);
     }
 }

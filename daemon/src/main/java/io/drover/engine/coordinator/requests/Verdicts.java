@@ -15,16 +15,13 @@ import io.drover.model.operation.Operation;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
-import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Builds the answers that several kinds of request share. */
 final class Verdicts {
@@ -78,16 +75,6 @@ final class Verdicts {
         return new Verdict.Refused(References.noSuchVm(view, vm.value()));
     }
 
-    /** Refuses to store a VM's name that an older agent in this cluster could not read. */
-    static Optional<Verdict> unlessStorable(ClusterView view, String what, VmId vm) {
-        return vm.isPlain() || view.settings().featureLevel() >= FeatureLevel.FREE_NAMES
-                ? Optional.empty()
-                : Optional.of(levelTooLow(
-                        what,
-                        "cannot read the name '" + vm + "'",
-                        "or use a name of letters, digits, '.', '_' and '-'"));
-    }
-
     /** Refuses a request while the cluster is stopped. */
     static Optional<Verdict> unlessRunning(ClusterView view, String what) {
         return view.clusterStop()
@@ -96,28 +83,6 @@ final class Verdicts {
                         what,
                         "the cluster is stopped",
                         Remedy.of(ActionKind.START_CLUSTER)));
-    }
-
-    /**
-     * Refuses something that needs a higher cluster functional level.
-     *
-     * @param harm what older versions would do, such as "would start the VMs again"
-     */
-    static Verdict levelTooLow(String what, String harm, String... otherRemedies) {
-
-        return refused(
-                RefusalCode.FEATURE_LEVEL,
-                what,
-                "older versions of Drover " + harm + ", and the cluster functional level still allows those versions",
-                Remedy.later("once all nodes run this version", Action.of(ActionKind.COMMIT_UPGRADE)),
-                Stream.of(otherRemedies).map(Remedy::of).toArray(Remedy[]::new));
-    }
-
-    /** Refuses to keep VMs off in a way that an older coordinator would undo. */
-    static Optional<Verdict> unlessPlannedStops(ClusterView view, String what) {
-        return view.settings().featureLevel() >= FeatureLevel.PLANNED_STOPS
-                ? Optional.empty()
-                : Optional.of(levelTooLow(what, "would start the VMs again"));
     }
 
     /** Refuses a start that would use room which is kept for host failures. */

@@ -116,10 +116,10 @@ final class VmAdditions {
         if (!id.isPlain()
                 && !isConfirmed
                 && !(Whereabouts.of(view, id.plain(), Optional.empty()) instanceof Whereabouts.Off)) {
-            // A node reports such a guest by its alias until it has read the feature level.
+            // QEMU knows a guest by this alias.
             return Verdicts.refused(
                     what,
-                    "a node that may run it has not learned of the upgrade yet",
+                    "a node may run it under the name " + id.plain(),
                     "try again once the status shows all nodes as up");
         }
         return addOff(view, request, what, isConfirmed);
@@ -142,11 +142,8 @@ final class VmAdditions {
                                 what,
                                 "it has the GUID of VM " + twin.id() + ", and no host can have both",
                                 "if it is a copy that you need, import it in Hyper-V with a new GUID")))
-                .or(() -> Verdicts.unlessStorable(view, what, id))
                 .or(() -> Verdicts.unlessOrderly(view, what, request.spec()))
-                .or(() -> ProtectionLevels.unlessStorable(view, what, request.spec()))
                 .or(() -> ReplicaRequests.unlessPreparable(view, what, request.spec()))
-                .or(() -> ReplicaRequests.unlessLevelAllowsPlannedFailover(view, what, request.spec()))
                 .or(() -> NewMachines.refusal(view, what, request.spec()))
                 .or(() ->
                         view.isUnreadable(id) ? Optional.of(Verdicts.unreadable("VM '" + id + "'")) : Optional.empty())
@@ -167,7 +164,7 @@ final class VmAdditions {
         if (misnamed.isPresent()) {
             return misnamed.get();
         }
-        VmSpec vm = ProtectionLevels.added(view, request.spec());
+        VmSpec vm = ProtectionLevels.added(request.spec());
         // A guest under the lease can be paused, so a request that will not add it must not put it there.
         boolean addsRunningGuest = request.desired() == DesiredState.RUNNING
                 && mistake(view, request).isEmpty();
@@ -295,7 +292,7 @@ final class VmAdditions {
     private static VmRecord first(ClusterView view, Request.AddVm request) {
         long sinceElection = Duration.between(view.since(), view.now()).toMillis();
         return VmRecordBuilder.builder(VmRecord.added(
-                        ProtectionLevels.added(view, NewMachines.completed(view, request.spec())), request.desired()))
+                        ProtectionLevels.added(NewMachines.completed(view, request.spec())), request.desired()))
                 .generation(view.epoch() * GENERATIONS_PER_EPOCH + sinceElection)
                 .build();
     }

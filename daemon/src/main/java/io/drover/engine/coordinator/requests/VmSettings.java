@@ -49,8 +49,6 @@ final class VmSettings {
                 .or(() -> vm.spec().prepareReplica()
                         ? Optional.empty()
                         : ReplicaRequests.unlessPreparable(view, "VM '" + vm.id() + "' is not changed", next))
-                .or(() -> ReplicaRequests.unlessLevelAllowsPlannedFailover(
-                        view, "VM '" + vm.id() + "' is not changed", next))
                 .or(() -> Verdicts.unlessOrderly(view, "VM '" + vm.id() + "' is not changed", next));
         if (refusal.isPresent()) {
             return refusal.get();

@@ -371,16 +371,6 @@ public final class Round {
         return occupancy.starting(view.settings().failover().startsPerNode());
     }
 
-    /** Returns the busy nodes that would start another VM immediately instead of queueing it. */
-    public Set<NodeId> overloaded() {
-        Set<NodeId> found = busy();
-        found.removeIf(node -> Optional.ofNullable(view.nodes().get(node))
-                .flatMap(NodeView::report)
-                .filter(said -> said.abilities().queuesStarts())
-                .isPresent());
-        return found;
-    }
-
     /** Returns the nodes that have not yet claimed all their assigned VMs. */
     public Set<NodeId> behind() {
         return occupancy.withUnclaimed();

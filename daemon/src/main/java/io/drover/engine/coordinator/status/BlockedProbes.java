@@ -70,7 +70,7 @@ public final class BlockedProbes {
 
     /**
      * Returns the addresses of a host in contact, if all other voters in contact have probed them in vain; otherwise
-     * none. A voter that has not tried, such as one of release 0.6.0, might get an answer.
+     * none. A voter that has not tried might get an answer.
      */
     public static List<String> addressesOf(NodeView node, ClusterView view) {
         List<NodeView> voters = view.voters().members().stream()

@@ -13,6 +13,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.NodeState;
+import io.drover.model.node.OlderAgents;
 import io.drover.model.problem.Doubt;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
@@ -53,10 +54,9 @@ final class ClusterProblems {
         view.unreadable().forEach((path, why) -> problems.add(FaultCatalog.unreadable(path, why)));
         view.nodes().values().forEach(node -> ofClock(node).ifPresent(problems::add));
         view.nodes().values().stream()
-                .flatMap(node -> node.report().stream())
-                .filter(report ->
-                        report.abilities().featureLevel() < view.settings().featureLevel())
-                .forEach(report -> problems.add(FaultCatalog.tooOld(report.node())));
+                .flatMap(node -> node.live().stream())
+                .filter(OlderAgents::isTooOld)
+                .forEach(agent -> problems.add(FaultCatalog.tooOld(agent.id())));
         recentReports(view).flatMap(report -> ofPaths(report, view)).forEach(problems::add);
         return problems;
     }

@@ -2,7 +2,6 @@ package io.drover.engine.coordinator.status;
 
 import io.drover.model.problem.FailoverAdviceKind;
 import io.drover.model.remedy.Action;
-import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.text.ByteCount;
 import io.drover.model.text.Summaries;
@@ -102,13 +101,6 @@ public record FailoverAdvice(String id, FailoverAdviceKind kind, String subject,
                         "A QEMU guest starts only after the storage has released the failed host's locks. Drover cannot read that timeout.",
                         "On NFS 4, it is the server's lease time. On Samba, to drop any client that is unreachable for 20 s, set in smb.conf: "
                                 + SOCKET_OPTIONS);
-            case FEATURE_LEVEL ->
-                advice(
-                        cause,
-                        "At this cluster functional level, a host's failover copies up to " + bytes
-                                + " of state files. The estimate assumes "
-                                + ByteCount.text(FailoverEstimator.COPY_BYTES_PER_SECOND) + "/s.",
-                        Remedy.later("Upgrade all nodes, then run", Action.of(ActionKind.COMMIT_UPGRADE)));
             case OLD_CONFIGURATION ->
                 advice(
                         cause,

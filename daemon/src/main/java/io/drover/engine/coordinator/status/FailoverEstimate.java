@@ -11,7 +11,6 @@ import java.util.Optional;
  * @param fencing from the failure until the host is fenced by the expiry of its lease
  * @param powerFencing replaces {@code fencing} if the host loses power; empty without a working fencing device
  * @param handles the time to close the host's file handles
- * @param copy the time to copy state files, including the wait for other VMs' copies
  * @param queue the wait for dependencies and for a start slot
  * @param start the time to register and start the VM
  * @param unknown the waits that come on top of these parts
@@ -21,7 +20,6 @@ public record FailoverEstimate(
         Duration fencing,
         Optional<Duration> powerFencing,
         Duration handles,
-        Duration copy,
         Duration queue,
         Duration start,
         List<UnknownWait> unknown,
@@ -34,7 +32,7 @@ public record FailoverEstimate(
 
     /** Returns the sum of the parts that can be estimated. */
     public Duration known() {
-        return fencing.plus(handles).plus(copy).plus(queue).plus(start);
+        return fencing.plus(handles).plus(queue).plus(start);
     }
 
     /** Returns the whole time, or empty if a part is unknown. */

@@ -8,7 +8,6 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.FailoverAdviceKind;
 import io.drover.model.problem.UnknownWait;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.ReadySign;
 import io.drover.model.vm.Need;
 import io.drover.model.vm.Shares;
@@ -31,8 +30,6 @@ import java.util.Set;
  * are assumed here.
  */
 final class FailoverEstimator {
-    static final long COPY_BYTES_PER_SECOND = 100L << 20;
-
     /** A longer wait for a start slot is worth advice. */
     static final Duration LONG_QUEUE = Duration.ofSeconds(30);
 
@@ -51,7 +48,6 @@ final class FailoverEstimator {
         final Set<UnknownWait> unknown = EnumSet.noneOf(UnknownWait.class);
         final Set<DelayCause> causes = new LinkedHashSet<>();
         Duration handles = Duration.ZERO;
-        Duration copy = Duration.ZERO;
 
         Draft(VmSpec vm, NodeView target) {
             this.vm = vm;
@@ -71,7 +67,7 @@ final class FailoverEstimator {
         }
 
         StartJob job() {
-            return new StartJob(vm, target.id(), handles.plus(copy), isOnHyperv() ? IMPORT_AND_START : START);
+            return new StartJob(vm, target.id(), handles, isOnHyperv() ? IMPORT_AND_START : START);
         }
     }
 
@@ -127,40 +123,10 @@ final class FailoverEstimator {
     }
 
     private void addStateFiles(List<Draft> drafts, NodeView owner) {
-        int level = view.settings().featureLevel();
-        if (level < FeatureLevel.OWN_DEFINITIONS) {
-            // The VMs are imported in place.
-            return;
-        }
         // Space also matters where files are renamed, because a file that is still open has to be copied.
         Map<String, DelayCause> full =
                 StorageDelays.ofSpace(drafts.stream().map(draft -> draft.vm).toList(), owner);
         drafts.forEach(draft -> Shares.of(draft.vm.definition()).map(full::get).ifPresent(draft.causes::add));
-        if (level < FeatureLevel.MOVED_STATE_FILES) {
-            addCopies(drafts, owner);
-        }
-    }
-
-    /** Each target copies its VMs' files by priority, and the targets share the file server's throughput. */
-    private static void addCopies(List<Draft> drafts, NodeView owner) {
-        long total =
-                drafts.stream().mapToLong(draft -> copiedBytes(draft, owner)).sum();
-        long targets =
-                drafts.stream().map(draft -> draft.target.id()).distinct().count();
-        Map<NodeId, Long> queued = new HashMap<>();
-        for (Draft draft : drafts) {
-            long bytes =
-                    Math.min(total, targets * queued.merge(draft.target.id(), copiedBytes(draft, owner), Long::sum));
-            draft.copy = Duration.ofSeconds(bytes / COPY_BYTES_PER_SECOND);
-            if (!draft.copy.isZero()) {
-                draft.causes.add(new DelayCause(FailoverAdviceKind.FEATURE_LEVEL, "", owner.id(), total));
-            }
-        }
-    }
-
-    /** With Hyper-V's default stop action, the runtime state file is as large as the VM's memory. */
-    private static long copiedBytes(Draft draft, NodeView owner) {
-        return StorageDelays.stateBytes(draft.vm, owner).orElse(draft.vm.memory());
     }
 
     private static void addDependency(Draft draft, Draft dependency) {
@@ -187,7 +153,6 @@ final class FailoverEstimator {
                 fencing.byLease(owner),
                 byDevice,
                 draft.handles,
-                draft.copy,
                 turn.begin().minus(turn.job().preparation()),
                 turn.job().start(),
                 List.copyOf(draft.unknown),

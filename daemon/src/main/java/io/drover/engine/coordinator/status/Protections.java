@@ -8,7 +8,6 @@ import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Protection;
 import io.drover.model.vm.ProtectionLevel;
@@ -45,7 +44,6 @@ public final class Protections {
     static boolean needsDecision(ClusterView view, VmRecord vm) {
         return vm.desired() == DesiredState.RUNNING
                 && vm.spec().degree() == ProtectionLevel.MOVED
-                && view.settings().featureLevel() >= FeatureLevel.REPLICA_FAILOVER
                 && vm.phase()
                         .node()
                         .flatMap(view::node)
@@ -59,8 +57,7 @@ public final class Protections {
     static boolean isRecoverableFromLiveHost(ClusterView view, VmRecord vm) {
         return ReplicaRules.liveHost(view, vm).isPresent()
                 && !ReplicaRules.needsNoRecovery(view, vm)
-                && ReplicaRules.ofVm(view, vm).isEmpty()
-                && view.settings().featureLevel() >= FeatureLevel.REPLICA_FAILOVER;
+                && ReplicaRules.ofVm(view, vm).isEmpty();
     }
 
     /** A host that reboots, or that Drover is about to power on, returns without anybody's help. */

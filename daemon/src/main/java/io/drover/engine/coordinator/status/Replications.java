@@ -19,7 +19,6 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OtherCopy;
@@ -95,7 +94,7 @@ public final class Replications {
 
     /** Previews the loss of each host for its replicated VMs that are not highly available. */
     public Map<VmId, ReplicaRecovery> recoveries() {
-        if (byGuid.isEmpty() || view.settings().featureLevel() < FeatureLevel.REPLICA_FAILOVER) {
+        if (byGuid.isEmpty()) {
             return Map.of();
         }
         Round round = new Round(view);

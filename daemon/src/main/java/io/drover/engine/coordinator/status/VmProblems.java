@@ -22,7 +22,6 @@ import io.drover.model.remedy.Remedy;
 import io.drover.model.report.CopyReport;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.HostAbilities;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OtherCopy;
@@ -258,17 +257,14 @@ final class VmProblems {
         SortedMap<VmId, String> reasons = new TreeMap<>(node.abilities().retired());
         // The agent gives a reason once the removal is overdue.
         reasons.values().removeIf(String::isEmpty);
-        StaleRegistrations.sharing(node, view).forEach(vm -> reasons.put(vm.id(), whenRemoved(vm, view)));
+        StaleRegistrations.sharing(node, view).forEach(vm -> reasons.put(vm.id(), whenRemoved(vm)));
         return reasons.entrySet().stream()
                 .filter(unused -> NodeStates.isHeard(node, view.now()))
                 .map(each -> FaultCatalog.staleRegistration(each.getKey(), node.id(), each.getValue()))
                 .toList();
     }
 
-    private static String whenRemoved(VmRecord vm, ClusterView view) {
-        if (view.settings().featureLevel() < FeatureLevel.OWN_DEFINITIONS) {
-            return "Drover removes it once the upgrade is committed";
-        }
+    private static String whenRemoved(VmRecord vm) {
         return vm.spec().isWatched()
                 ? "Drover changes nothing of a monitor-only VM, so it stays until you raise the VM's protection level"
                 : "it is removed once the VM's host has moved the configuration; if that fails, the VM's events say why";

@@ -153,6 +153,10 @@ public record ClusterView(
         return Optional.ofNullable(vms.get(vm));
     }
 
+    public boolean hasUnreadableSettings() {
+        return unreadable.containsKey("config");
+    }
+
     /** Whether the VM has a record that cannot be read. */
     public boolean isUnreadable(VmId vm) {
         return unreadable.containsKey("vms/" + vm);

@@ -5,7 +5,6 @@ import io.drover.model.node.FencingState;
 import io.drover.model.report.CopyReport;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.GuestWait;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.OtherCopy;
@@ -40,9 +39,6 @@ public final class CopyStates {
 
     /** Returns the copies that the VM's record should list now, by node name. */
     public static List<OtherCopy> of(ClusterView view, VmRecord vm) {
-        if (view.settings().featureLevel() < FeatureLevel.OTHER_COPIES) {
-            return vm.otherCopies();
-        }
         List<OtherCopy> copies = new ArrayList<>();
         for (OtherCopy copy : vm.otherCopies()) {
             if (!isGone(view, vm, copy)) {
@@ -313,8 +309,7 @@ public final class CopyStates {
 
     /** Returns another host that is about to report whether it runs a copy of the VM. */
     public static Optional<NodeId> awaitedHost(ClusterView view, VmRecord vm) {
-        if (view.settings().featureLevel() < FeatureLevel.OTHER_COPIES
-                || vm.spec().definition().isEmpty()) {
+        if (vm.spec().definition().isEmpty()) {
             return Optional.empty();
         }
         return view.nodes().values().stream()

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * The disks of a VM that its owner has lost, and the evidence on which it may be turned off there. That comes from looks at
- * its own disks, which older agents do not make: they report a share as reached after an error, too. Pure.
+ * the VM's own disks. Pure.
  *
  * @param paths at least one
  */

@@ -5,7 +5,6 @@ import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ReplicaObstacles;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.report.ReplicaResult;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.ProtectionLevel;
@@ -107,11 +106,10 @@ public final class Replicas {
 
     /** Returns whether any VM of a node has a replica that Drover could fail over to, and no other way to fail over. */
     public static boolean canRecoverAny(ClusterView view, NodeId node) {
-        return view.settings().featureLevel() >= FeatureLevel.REPLICA_FAILOVER
-                && view.vms().unsettled().stream()
-                        .anyMatch(vm -> isOn(vm, node)
-                                && vm.spec().degree() == ProtectionLevel.MOVED
-                                && !of(view, vm).isEmpty());
+        return view.vms().unsettled().stream()
+                .anyMatch(vm -> isOn(vm, node)
+                        && vm.spec().degree() == ProtectionLevel.MOVED
+                        && !of(view, vm).isEmpty());
     }
 
     /** Returns how a node's last attempt at an order ended. */

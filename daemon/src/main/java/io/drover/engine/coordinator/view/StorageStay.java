@@ -2,9 +2,6 @@ package io.drover.engine.coordinator.view;
 
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
-import io.drover.model.report.HostAbilities;
-import io.drover.model.report.NodeReport;
-import io.drover.model.report.ShareReach;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Shares;
@@ -43,18 +40,9 @@ public final class StorageStay {
     }
 
     private static boolean reaches(NodeView host, NodeRecord owner, VmSpec vm) {
-        HostAbilities abilities = host.abilities();
-        if (host.report().flatMap(NodeReport::observer).isPresent()) {
-            return host.observationOf(owner)
-                    .filter(found -> Collections.disjoint(found.interruptedShares(), abilities.sharesOf(vm)))
-                    .isPresent();
-        }
-        // Older agents report only their routine checks. A Linux folder that is merely missing may be local to the
-        // owner.
-        return abilities
-                .lostShare(vm)
-                .filter(share ->
-                        Shares.isShared(share) || abilities.reach(share).equals(ShareReach.HUNG))
-                .isEmpty();
+        return host.observationOf(owner)
+                .filter(found -> Collections.disjoint(
+                        found.interruptedShares(), host.abilities().sharesOf(vm)))
+                .isPresent();
     }
 }

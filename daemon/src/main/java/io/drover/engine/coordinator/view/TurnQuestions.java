@@ -27,7 +27,7 @@ public record TurnQuestions(ClusterView view, NodeView host, TurnReport report) 
                 || (state.isLed() && state.plannedStart().isEmpty());
         return run.pending().stream()
                 .findFirst()
-                .filter(node -> isUnderWay && view.settings().keepsUpdateHistory())
+                .filter(node -> isUnderWay)
                 .flatMap(view::node)
                 .map(host -> new TurnQuestions(view, host, reportOf(view, host.id())));
     }

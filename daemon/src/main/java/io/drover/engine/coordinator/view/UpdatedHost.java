@@ -36,7 +36,7 @@ public record UpdatedHost(ClusterView view, NodeView host) {
 
     /** Returns the stored turn, if it is this host's. */
     public Optional<HostTurn> turn() {
-        // An older coordinator leaves the turn on record when it ends.
+        // Earlier releases have left the turn on record when it ended.
         return view.settings()
                 .maintenanceLead()
                 .turn()

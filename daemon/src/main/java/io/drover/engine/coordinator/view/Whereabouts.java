@@ -6,7 +6,6 @@ import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.report.GuestReport;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OutsideAct;
@@ -102,11 +101,10 @@ public sealed interface Whereabouts {
 
     /**
      * Returns whether a VM that has left its owner is found on this host and on another. A move leaves nothing behind, so
-     * one of the two is a copy, even if it is the one that runs. At lower levels it may be a stale registration.
+     * one of the two is a copy, even if it is the one that runs.
      */
     static boolean isFoundTwice(ClusterView view, VmRecord vm, NodeId host) {
         return vm.has(OutsideAct.Kind.TAKEN_AWAY)
-                && view.settings().featureLevel() >= FeatureLevel.OTHER_COPIES
                 && view.nodes().values().stream()
                         .filter(other -> !other.id().equals(host) && NodeStates.isInContact(other, view))
                         .anyMatch(other -> other.guest(vm.id()).isPresent());

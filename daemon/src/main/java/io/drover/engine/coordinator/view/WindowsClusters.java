@@ -145,7 +145,7 @@ public final class WindowsClusters {
         return Optional.ofNullable(roles.get(vm));
     }
 
-    /** Returns what has become of a role that a host has had. Agents up to release 0.6.0 know it only by its VM. */
+    /** Returns what has become of a role that a host has had. A note of an earlier release names only its VM. */
     public Optional<Role> role(NotedRole noted, NodeView host) {
         return of(host).stream()
                 .flatMap(cluster -> cluster.roles().stream())

@@ -3,18 +3,14 @@ package io.drover.engine.coordinator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
-import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.model.NodeId;
-import io.drover.model.UsualReport;
 import io.drover.model.VmId;
 import io.drover.model.node.HostIdentity;
 import io.drover.model.node.NodeRecordBuilder;
-import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.NodeReportBuilder;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmFailure;
@@ -34,7 +30,6 @@ class ClosingOrdersTest {
     @BeforeEach
     void nameTheComputers() {
         cluster.hosts().forEach((id, host) -> host.offers(HostAbilities.UNKNOWN.withComputer("PC-" + id)));
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE));
     }
 
     private void failOverFromFirstHost(String describedBy) {
@@ -100,25 +95,6 @@ class ClosingOrdersTest {
 
         assertThat(cluster.view().vm(DB).orElseThrow().lastFailover()).isPresent();
         assertThat(closable()).isEmpty();
-    }
-
-    @Test
-    void anOlderAgentIsToldToCloseOnlyIfTheTraitsNameTheFencedHost() {
-        cluster.running(Specs.of("db", 4).withTraits(VmTraits.UNKNOWN.withHost("pc-hv1")), "hv1")
-                .ticks(2);
-        cluster.host("hv1").powerOff();
-        cluster.ticks(4).ask(Requests.confirmDead("hv1", true));
-        cluster.ticks(10);
-        NodeReport old = UsualReport.of(new NodeId(cluster.nodeOf("db")), 1).build();
-        assertThat(ClosingOrders.of(
-                        cluster::view, cluster.nodes().values(), cluster.view().vms(), old))
-                .containsExactly(ClosingOrder.ofLastHost(DB));
-
-        VmRecord db = cluster.vm("db");
-        cluster.store(db.withSpec(db.spec().withTraits(VmTraits.UNKNOWN.withHost("pc-hv3"))));
-        assertThat(ClosingOrders.of(
-                        cluster::view, cluster.nodes().values(), cluster.view().vms(), old))
-                .isEmpty();
     }
 
     @Test

@@ -18,7 +18,6 @@ import io.drover.model.UsualTerms;
 import io.drover.model.node.FencingState;
 import io.drover.model.problem.Cause;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.settings.FailoverPolicyBuilder;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.settings.ShutdownPolicy;
@@ -29,7 +28,6 @@ import io.drover.model.vm.Priority;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmState;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -224,40 +222,12 @@ class FailoverTest extends FailoverFixture {
     }
 
     @Test
-    void soManyStartOnANodeAtATimeTheHighestPriorityFirst() {
-        ClusterModel cluster = ClusterModel.of(2);
-        for (int i = 1; i <= 9; i++) {
-            Priority priority = i > 6 ? Priority.HIGH : Priority.MEDIUM;
-            cluster.running(Specs.priority(Specs.of("vm" + i, 1), priority), "hv2");
-        }
-        cluster.host("hv3", 1);
-        cluster.ticks(1);
-        cluster.host("hv2").powerOff();
-        prove(cluster, "hv2");
-        cluster.round();
-        List<String> first = cluster.vms().values().stream()
-                .filter(vm -> vm.phase().equals(new Phase.Assigned(HV1)))
-                .map(vm -> vm.id().value())
-                .toList();
-        assertThat(first).hasSize(FailoverPolicy.DEFAULTS.startsPerNode()).contains("vm7", "vm8", "vm9");
-        VmRecord waiting = cluster.vms().values().stream()
-                .filter(vm -> vm.phase() instanceof Phase.Stopped)
-                .findFirst()
-                .orElseThrow();
-        assertThat(VmStates.of(waiting, cluster.view()).message())
-                .startsWith("waiting for a slot: 4 of 4 start slots are in use on hv1");
-        cluster.until(
-                () -> cluster.vms().values().stream().allMatch(vm -> vm.phase() instanceof Phase.Placed),
-                Duration.ofSeconds(10));
-    }
-
-    @Test
     void hostsThatStartOneAfterTheOtherAreGivenAllAtOnce() {
         ClusterModel cluster = ClusterModel.of(2);
         for (int i = 1; i <= 9; i++) {
             cluster.running(Specs.of("vm" + i, 1), "hv2");
         }
-        cluster.host("hv1").queuesStarts().slow();
+        cluster.host("hv1").slow();
         cluster.ticks(1);
         cluster.host("hv2").powerOff();
         prove(cluster, "hv2");

@@ -59,7 +59,7 @@ class SafeModeTest {
     }
 
     @Test
-    void lostSettingsBeginFromTheDefaultsThatABackupLeavesOut() {
+    void lostSettingsBeginAsThoseOfANewCluster() {
         ClusterModel cluster = ClusterModel.of(2).ticks(1).settings(ClusterSettings.UNSTORED);
 
         cluster.host("hv2").remembersOtherRecords();
@@ -73,7 +73,7 @@ class SafeModeTest {
     void aLostDatabaseBeginsAtTheNewestLevel() {
         ClusterModel cluster = ClusterModel.of(2).ticks(1).settings(ClusterSettings.UNSTORED);
         cluster.host("hv2").remembersOtherRecords();
-        cluster.ticks(1);
+        cluster.ticks(2);
 
         assertThat(policy(cluster).mode()).isEqualTo(FailoverPolicy.Mode.SAFE_MODE);
         assertThat(cluster.settings().featureLevel()).isEqualTo(FeatureLevel.NEWEST);

@@ -8,7 +8,6 @@ import io.drover.engine.coordinator.status.Validation;
 import io.drover.model.problem.Fault;
 import io.drover.model.report.ShareReach;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
 import java.time.Duration;
@@ -26,7 +25,7 @@ abstract class HealthFixture {
 
     @BeforeEach
     void fill() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.settings(cluster.settings().upToDate());
         cluster.hosts().values().forEach(host -> host.reaches(SHARE, QUICK));
         cluster.running(onShare("a"), "hv1")
                 .running(onShare("b"), "hv2")

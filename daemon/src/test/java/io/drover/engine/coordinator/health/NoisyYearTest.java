@@ -10,7 +10,6 @@ import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.node.HealthLevel;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.HealthPolicy;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +62,7 @@ class NoisyYearTest {
 
     @Test
     void vmsMoveOnlyForACauseOnceAndWithinTheBudget() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.settings(cluster.settings().upToDate());
         cluster.hosts().forEach((id, host) -> {
             hosts.add(new Host(host));
             cluster.running("on-" + id, id.value(), 4);

@@ -10,7 +10,6 @@ import io.drover.engine.coordinator.view.RemainingVms;
 import io.drover.model.NodeId;
 import io.drover.model.event.Reason;
 import io.drover.model.node.NodeState;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.ProtectionLevel;
@@ -28,10 +27,6 @@ class EvictionTest {
             Specs.of("app", 4).withCare(ProtectionLevel.MOVED).withUnleased(true);
 
     private final ClusterModel cluster = ClusterModel.of(3);
-
-    EvictionTest() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE));
-    }
 
     private void loseHost() {
         cluster.ticks(2).host("hv3").powerOff();

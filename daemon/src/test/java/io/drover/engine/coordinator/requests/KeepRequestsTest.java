@@ -17,7 +17,6 @@ import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.report.CopyReport;
 import io.drover.model.report.HostAbilities;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.OtherCopy;
@@ -45,9 +44,7 @@ class KeepRequestsTest {
 
     @BeforeEach
     void run() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST))
-                .running("db", "hv1", 1)
-                .ticks(25);
+        cluster.settings(cluster.settings().upToDate()).running("db", "hv1", 1).ticks(25);
     }
 
     private void reports(NodeId host, GuestState state, ReplicationRole role) {

@@ -13,7 +13,6 @@ import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestHardware;
@@ -21,18 +20,15 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.MachineSpec;
 import io.drover.model.vm.MigrationResult;
-import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StorageMove;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmSpecBuilder;
-import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** How the machine of a QEMU guest gets on record, and stays true. */
@@ -106,32 +102,15 @@ class MachinesTest {
                 .startsWith("no node runs QEMU");
     }
 
-    @Test
-    void machinesAndMovesOfDisksWaitForTheUpgrade() {
-        cluster.settings(CURRENT.withFeatureLevel(FeatureLevel.RULE_SCOPES)).running("old", "hv1", 1);
-        runQemu();
-        Request move = new Request.MigrateVm(
-                Requests.ADMIN,
-                new VmId("old"),
-                Optional.empty(),
-                MoveKind.LIVE,
-                new StoragePlan("/new", new TreeMap<>()));
-
-        for (Request request : List.of(add(vm("a").networks(List.of("br0"))), move)) {
-            assertThat(RemedyText.of(cluster.refused(request).remedies()))
-                    .containsExactly("once all nodes run this version: drover upgrade commit");
-        }
+    private static Optional<VmSpec> followed(VmSpec recorded, GuestHardware devices) {
+        return followed(VmRecord.added(recorded, DesiredState.RUNNING), devices);
     }
 
-    private static Optional<VmSpec> followed(VmSpec recorded, GuestHardware devices, ClusterSettings settings) {
-        return followed(VmRecord.added(recorded, DesiredState.RUNNING), devices, settings);
-    }
-
-    private static Optional<VmSpec> followed(VmRecord record, GuestHardware devices, ClusterSettings settings) {
+    private static Optional<VmSpec> followed(VmRecord record, GuestHardware devices) {
         GuestStatus guest = new GuestStatus(
                         record.id(), GuestState.RUNNING, record.spec().memory(), false, "")
                 .withDevices(Optional.of(devices));
-        return Descriptions.duty(record, guest, Optional.empty(), settings, HostAbilities.UNKNOWN)
+        return Descriptions.duty(record, guest, Optional.empty(), HostAbilities.UNKNOWN)
                 .map(duty -> ((Duty.Store) duty).next().spec());
     }
 
@@ -142,9 +121,9 @@ class MachinesTest {
                 .build();
         GuestHardware devices = new GuestHardware(running.machine(), running.networks(), running.disks(), Map.of());
 
-        assertThat(followed(vm("a").machine(MachineSpec.DEFAULT).build(), devices, CURRENT))
+        assertThat(followed(vm("a").machine(MachineSpec.DEFAULT).build(), devices))
                 .contains(running);
-        assertThat(followed(running, devices, CURRENT)).isEmpty();
+        assertThat(followed(running, devices)).isEmpty();
     }
 
     @Test
@@ -155,13 +134,10 @@ class MachinesTest {
                 new GuestHardware(Optional.empty(), List.of(), List.of(moved), Map.of(DISK.path(), moved.path()));
         GuestHardware stale = new GuestHardware(Optional.empty(), List.of(), List.of(DISK), Map.of());
 
-        assertThat(followed(vm("a").build(), switched, CURRENT)).contains(after);
+        assertThat(followed(vm("a").build(), switched)).contains(after);
         MigrationResult result = new StorageMove(new OperationId("1-1"), 1, StoragePlan.NONE)
                 .result(new NodeId("hv1"), MigrationResult.Outcome.SUCCEEDED, "", "", Duration.ZERO);
-        assertThat(followed(VmRecord.added(after, DesiredState.RUNNING).withLastMigration(result), stale, CURRENT))
-                .isEmpty();
-        assertThat(followed(vm("a").build(), switched, CURRENT.withFeatureLevel(FeatureLevel.MACHINES - 1)))
-                .as("before the upgrade")
+        assertThat(followed(VmRecord.added(after, DesiredState.RUNNING).withLastMigration(result), stale))
                 .isEmpty();
     }
 
@@ -172,7 +148,7 @@ class MachinesTest {
                 List.of(DISK.at("/new/db.img")), List.of(samePathElsewhere), List.of(DISK, DISK.at("/log.img")))) {
             GuestHardware devices = new GuestHardware(Optional.empty(), List.of(), open, Map.of());
 
-            assertThat(followed(vm("a").build(), devices, CURRENT))
+            assertThat(followed(vm("a").build(), devices))
                     .contains(vm("a").disks(open).build());
         }
     }

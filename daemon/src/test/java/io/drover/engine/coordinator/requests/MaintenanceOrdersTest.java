@@ -13,7 +13,6 @@ import io.drover.model.NodeId;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.problem.Fault;
 import io.drover.model.settings.FailbackMode;
-import io.drover.model.settings.FeatureLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +30,7 @@ class MaintenanceOrdersTest {
 
     @BeforeEach
     void hostsCanUpdateThemselves() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.settings(cluster.settings().upToDate());
         cluster.hosts().values().forEach(FakeHost::updatesItself);
         cluster.ticks(2);
     }
@@ -211,16 +210,5 @@ class MaintenanceOrdersTest {
         assertThat(cluster.refused(new Request.SetMaintenance(Requests.ADMIN, forced))
                         .why())
                 .contains("still be running the update command");
-    }
-
-    @Test
-    void aWindowWithSeveralDaysNeedsItsFeatureLevel() {
-        Request daily = new Request.Configure(
-                Requests.DRY_RUN, settings -> settings.with(Map.of("maintenance.window", "daily 2-6am utc")), "window");
-        ClusterModel old = ClusterModel.of(3);
-        old.settings(old.settings().withFeatureLevel(FeatureLevel.WINDOW_DAYS - 1));
-
-        assertThat(old.refused(daily).why()).contains("cannot read a window with several days");
-        assertThat(cluster.ask(daily)).isNotInstanceOf(Verdict.Refused.class);
     }
 }

@@ -14,7 +14,6 @@ import io.drover.model.VmId;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.problem.Fault;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +35,7 @@ class MissedUpdatesTest {
 
     @BeforeEach
     void hostsCanUpdateThemselves() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.settings(cluster.settings().upToDate());
         cluster.hosts().values().forEach(FakeHost::updatesItself);
         cluster.ticks(2);
     }
@@ -208,17 +207,6 @@ class MissedUpdatesTest {
         cluster.ticks(2);
 
         assertThat(cluster.settings().updateHistory().hosts()).isEmpty();
-    }
-
-    @Test
-    void nothingIsRecordedWhileAnOlderCoordinatorCouldLeadARun() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.OWN_MAINTENANCE));
-        setWindow(TONIGHT);
-        startIn(Duration.ZERO);
-        finishRun();
-        passHours(3);
-
-        assertThat(cluster.settings().updateHistory()).isEqualTo(UpdateHistory.NONE);
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.PlannedFailover.Stage;
 import io.drover.model.vm.ReplicationHealth;
@@ -100,15 +99,6 @@ class PlannedFailoverRequestsTest {
         assertThat(cluster.refused(Requests.migrateTo("db", "hv2", MoveKind.RESTART))
                         .why())
                 .contains("as Critical");
-    }
-
-    @Test
-    void theSettingNeedsItsFunctionalLevel() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.PLANNED_FAILOVER - 1));
-
-        assertThat(cluster.refused(Requests.set("db", "plannedFailover", "true"))
-                        .why())
-                .contains("planned failovers");
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.drover.model.VmId;
 import io.drover.model.node.NodeHome;
 import io.drover.model.operation.OperationState;
 import io.drover.model.settings.AffinityRule;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.Integration;
 import io.drover.model.settings.IntegrationType;
 import io.drover.model.vm.MoveKind;
@@ -36,8 +35,7 @@ class PreviewsTest {
 
     @Test
     void aListNamesWhatItDropsAndTakesNamesWithCommas() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST))
-                .running("ERP, Test", "hv2", 1);
+        cluster.settings(cluster.settings().upToDate()).running("ERP, Test", "hv2", 1);
         cluster.ask(Requests.set("web", "startAfter", "db"));
 
         assertThat(effects(new Request.SetVm(
@@ -47,7 +45,7 @@ class PreviewsTest {
 
     @Test
     void aStopIsRefusedInItsPreviewTooWhileTheClusterIsStartingAgain() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.settings(cluster.settings().upToDate());
         OperationId stop = cluster.begin(new Request.StopCluster(Requests.ADMIN, Optional.empty()));
         cluster.ask(new Request.CancelOperation(Requests.ADMIN, stop));
 
@@ -94,8 +92,7 @@ class PreviewsTest {
 
     @Test
     void aRemovedVmLeavesItsRulesAndLosesItsSettings() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST))
-                .running("app", "hv2", 1);
+        cluster.settings(cluster.settings().upToDate()).running("app", "hv2", 1);
         keepApart("web", "db", "app");
         cluster.ask(Requests.set("db", "priority", "high"));
         cluster.ask(Requests.set("web", "startAfter", "db"));

@@ -11,7 +11,6 @@ import io.drover.model.maintenance.Immovable;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.problem.RequestError;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.Phase;
@@ -26,10 +25,6 @@ import org.junit.jupiter.api.Test;
 /** What an operator may ask under each degree of care. */
 class ProtectionLevelsTest {
     private final ClusterModel cluster = ClusterModel.of(3);
-
-    ProtectionLevelsTest() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE));
-    }
 
     private static VmSpec only(ProtectionLevel care, String name) {
         return Specs.of(name, 4).withCare(care).withUnleased(true);
@@ -65,16 +60,6 @@ class ProtectionLevelsTest {
 
         assertThat(cluster.refused(Requests.set("gpu", "care", "protected")).why())
                 .isEqualTo("its protection level can only be 'moved', because it has a device of its host (DDA)");
-    }
-
-    @Test
-    void aClusterThatAdmitsOlderVersionsKeepsEveryVmProtected() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE - 1))
-                .running("db", "hv1", 4);
-
-        assertThat(RemedyText.of(
-                        cluster.refused(Requests.set("db", "care", "watched")).remedies()))
-                .containsExactly("once all nodes run this version: drover upgrade commit");
     }
 
     @Test

@@ -6,12 +6,10 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.model.NodeId;
-import io.drover.model.UsualSettings;
 import io.drover.model.VmId;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.settings.AffinityRule;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmSpec;
@@ -25,15 +23,11 @@ import org.junit.jupiter.api.Test;
 class ReferencesTest {
     private static final String SQL = "SQL Server 01";
 
-    private final ClusterModel cluster =
-            atLevel(FeatureLevel.FREE_NAMES).running(SQL, "hv1", 4).ticks(2);
-
-    private static ClusterModel atLevel(int level) {
-        return ClusterModel.of(3)
-                .settings(UsualSettings.NEWEST.withFeatureLevel(level))
-                .running("vm1", "hv2", 4)
-                .ticks(2);
-    }
+    private final ClusterModel cluster = ClusterModel.of(3)
+            .running("vm1", "hv2", 4)
+            .ticks(2)
+            .running(SQL, "hv1", 4)
+            .ticks(2);
 
     private static Request add(String vm) {
         return Requests.add(Specs.of(vm, 4), DesiredState.RUNNING);
@@ -159,20 +153,11 @@ class ReferencesTest {
     }
 
     @Test
-    void namesThatOlderAgentsCannotReadWaitForTheUpgrade() {
-        ClusterModel older = atLevel(FeatureLevel.STEP_PAGES);
-
-        for (Request request : List.of(add(SQL), rule("vm1", SQL))) {
-            assertThat(RemedyText.of(older.refused(request).remedies()).get(0)).endsWith("drover upgrade commit");
-        }
-    }
-
-    @Test
-    void guestThatIsStillReportedByItsAliasIsNotStartedElsewhere() {
+    void guestThatIsReportedByItsAliasIsNotStartedElsewhere() {
         cluster.host("hv3").guest(new VmId("Büro-PC").plain().value(), GuestState.RUNNING, 4);
         cluster.hear();
 
-        assertThat(cluster.refused(add("Büro-PC")).why()).contains("has not learned of the upgrade");
+        assertThat(cluster.refused(add("Büro-PC")).why()).contains("may run it under the name");
     }
 
     @Test

@@ -30,12 +30,10 @@ import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
-import io.drover.model.problem.RefusalCode;
 import io.drover.model.report.CopyReport;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.report.ReplicaResult;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.MoveKind;
@@ -85,9 +83,7 @@ class ReplicaRequestsTest {
 
     @BeforeEach
     void run() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST))
-                .running(DB, "hv1")
-                .running(APP, "hv1");
+        cluster.settings(cluster.settings().upToDate()).running(DB, "hv1").running(APP, "hv1");
         Replication primary = STANDBY.withRole(ReplicationRole.PRIMARY);
         cluster.host("hv1")
                 .offers(HostAbilities.UNKNOWN
@@ -256,7 +252,7 @@ class ReplicaRequestsTest {
     }
 
     @Test
-    void anUnusualReplicaFailsOverWithAWarningOnceAllAgentsCan() {
+    void anUnusualReplicaFailsOverWithAWarning() {
         loseHostAndConfirm();
 
         Map.of(
@@ -264,11 +260,7 @@ class ReplicaRequestsTest {
                         "resynchronized", STANDBY.withState(ReplicationState.RESYNCHRONIZING),
                         "extended", STANDBY.withIsExtended(true))
                 .forEach((word, replica) -> {
-                    cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.UNUSUAL_REPLICAS - 1));
                     reportReplicas(replica);
-                    assertThat(adviceForDb()).contains("Start-VMFailover", "drover vm keep db --on hv2");
-
-                    cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.UNUSUAL_REPLICAS));
                     assertThat(obstacles()).isEmpty();
                     assertThat(preview().get(0).warnings()).anyMatch(warning -> warning.contains(word));
                 });
@@ -503,14 +495,5 @@ class ReplicaRequestsTest {
 
         assertThat(pair.refused(Requests.set("db", "prepareReplica", "true")).why())
                 .contains("needs 3 voters");
-    }
-
-    @Test
-    void nothingIsAcceptedWhileOlderVersionsMayRun() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.REPLICA_FAILOVER - 1));
-
-        assertThat(Stream.of(failover(Requests.ADMIN), Requests.set("db", "prepareReplica", "true"))
-                        .map(request -> cluster.refused(request).code()))
-                .containsOnly(RefusalCode.FEATURE_LEVEL);
     }
 }

@@ -7,7 +7,6 @@ import io.drover.engine.agent.Duty;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
-import io.drover.model.UsualSettings;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
@@ -73,14 +72,12 @@ class ResizingTest {
                         pending,
                         new GuestStatus(vm.id(), GuestState.RUNNING, memory / 2, false, ""),
                         Optional.empty(),
-                        UsualSettings.NEWEST,
                         HostAbilities.UNKNOWN))
                 .isEmpty();
         assertThat(Descriptions.duty(
                         pending,
                         new GuestStatus(vm.id(), GuestState.RUNNING, memory, false, ""),
                         Optional.empty(),
-                        UsualSettings.NEWEST,
                         HostAbilities.UNKNOWN))
                 .contains(new Duty.Store(pending.withSpec(vm.spec()), "has its configuration recorded"));
     }

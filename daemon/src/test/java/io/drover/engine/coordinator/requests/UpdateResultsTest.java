@@ -20,7 +20,6 @@ import io.drover.model.problem.Fault;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.NodeReportBuilder;
 import io.drover.model.report.UpdateFacts;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.platform.messages.MaintenanceCodec;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +36,7 @@ class UpdateResultsTest {
 
     @BeforeEach
     void theCommandRunsOnTheFirstHost() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.settings(cluster.settings().upToDate());
         cluster.hosts().values().forEach(FakeHost::updatesItself);
         cluster.ticks(2);
         cluster.ask(new Request.StartMaintenance(

@@ -3,66 +3,77 @@ package io.drover.engine.coordinator.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
-import io.drover.model.node.FencingState;
+import io.drover.engine.coordinator.Requests;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
-import java.time.Duration;
+import io.drover.model.settings.LeaseTerms;
+import io.drover.model.settings.OldDefaults;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class UpgradesTest {
-    private static final Request COMMIT = new Request.CommitUpgrade(new Request.Context("ann", "", false, ""));
+    private static final ClusterSettings HYPERV = ClusterSettings.initial(true, Map.of());
 
     private final ClusterModel cluster = ClusterModel.of(4).settings(ClusterSettings.UNSTORED);
-
-    private int level() {
-        return cluster.view().settings().featureLevel();
-    }
-
-    private void isInUse() {
-        cluster.running("vm1", "hv1", 4).ticks(5);
-    }
 
     @Test
     void newClusterStartsAtTheNewestLevel() {
         cluster.ticks(1);
 
-        assertThat(level()).isEqualTo(FeatureLevel.NEWEST);
+        assertThat(cluster.settings().featureLevel()).isEqualTo(FeatureLevel.NEWEST);
     }
 
     @Test
-    void clusterInUseKeepsItsLevelUntilTheUpgradeIsCommitted() {
-        isInUse();
-        cluster.ask(new Request.CommitUpgrade(new Request.Context("ann", "", true, "")));
-        assertThat(level()).isEqualTo(FeatureLevel.FIRST);
+    void theFirstRoundReplacesTheOldDefaultsAndListsThem() {
+        cluster.settings(ClusterSettings.UNSTORED.with(Map.of("migrationsPerNode", "5")))
+                .running("vm1", "hv1", 4);
 
-        cluster.ask(COMMIT);
+        cluster.round();
 
-        assertThat(level()).isEqualTo(FeatureLevel.NEWEST);
-        assertThat(cluster.ask(COMMIT)).as("a repeated commit").isInstanceOf(Verdict.Accepted.class);
+        assertThat(cluster.settings().isUpToDate()).isTrue();
+        assertThat(ClusterSettings.SETTINGS.differences(cluster.settings(), ClusterSettings.DEFAULTS))
+                .isEqualTo(Map.of("migrationsPerNode", "5"));
+        assertThat(cluster.told())
+                .filteredOn(line -> line.contains("earlier release"))
+                .map(line -> line.replaceAll(".*settings: (\\S+),.*", "$1"))
+                .containsExactlyInAnyOrder(
+                        "lease.duration=12s250ms", "failover.closeHandles=true", "health.emptyOnFault=true");
     }
 
     @Test
-    void olderAgentBlocksTheCommit() {
-        cluster.host("hv2").knowsLevel(FeatureLevel.FIRST);
-        isInUse();
+    void anOldDefaultThatIsChosenAfterwardsStays() {
+        cluster.running("vm1", "hv1", 4).ticks(2);
 
-        assertThat(cluster.refused(COMMIT).why()).isEqualTo("node hv2 supports only cluster functional level 1");
+        cluster.ask(new Request.Configure(
+                Requests.ADMIN, settings -> settings.with(Map.of("failover.closeHandles", "false")), "handles"));
+        cluster.newCoordinator();
+        cluster.ticks(2);
+
+        assertThat(cluster.settings().failover().closeHandles()).isFalse();
     }
 
     @Test
-    void olderGuardBlocksTheCommit() {
-        cluster.host("hv2").closedFor("has a watchdog process whose version differs from the agent's");
-        isInUse();
+    void aHypervClusterGetsTheTimeToPauseAndKeepsItsToleratedInterruption() {
+        ClusterSettings stored = ClusterSettings.UNSTORED.with(Map.of("lease.toleratedInterruption", "30s"));
 
-        assertThat(cluster.refused(COMMIT).why()).startsWith("node hv2 has a watchdog process");
+        LeaseTerms lease = OldDefaults.replaced(stored, HYPERV).lease();
+
+        assertThat(lease.pauseBefore()).hasSeconds(6);
+        assertThat(lease.blip()).hasSeconds(30);
     }
 
     @Test
-    void deadNodeBlocksTheCommit() {
-        isInUse();
-        cluster.host("hv4").powerOff();
-        cluster.until(() -> cluster.node("hv4").fencing() == FencingState.FENCED, Duration.ofSeconds(30));
+    void aChosenTimeToPauseStays() {
+        ClusterSettings stored = ClusterSettings.DEFAULTS.with(Map.of("lease.pauseBefore", "3s"));
 
-        assertThat(cluster.refused(COMMIT).why()).startsWith("node hv4 does not report");
+        assertThat(OldDefaults.replaced(stored, HYPERV).lease()).isEqualTo(stored.lease());
+    }
+
+    @Test
+    void aCommitHasNothingLeftToDo() {
+        ClusterSettings before = cluster.running("vm1", "hv1", 4).ticks(2).settings();
+
+        assertThat(cluster.ask(new Request.CommitUpgrade(Requests.ADMIN))).isInstanceOf(Verdict.Accepted.class);
+        assertThat(cluster.settings()).isEqualTo(before);
     }
 }

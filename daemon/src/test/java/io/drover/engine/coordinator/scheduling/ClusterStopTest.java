@@ -10,7 +10,6 @@ import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.node.NodeMode;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.Priority;
 import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
@@ -34,8 +33,7 @@ class ClusterStopTest {
 
     @BeforeEach
     void raiseTheLevel() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST))
-                .ticks(2);
+        cluster.settings(cluster.settings().upToDate()).ticks(2);
     }
 
     private List<String> running() {
@@ -89,13 +87,5 @@ class ClusterStopTest {
         assertThat(Stream.of("dc", "db", "app", "batch").map(cluster::nodeOf))
                 .containsExactly("hv1", "hv2", "hv3", "hv1");
         assertThat(cluster.nodes().values()).allMatch(node -> node.mode() == NodeMode.ACTIVE);
-    }
-
-    @Test
-    void aClusterThatAdmitsOlderVersionsIsNotStopped() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.RULE_SCOPES));
-
-        assertThat(RemedyText.of(cluster.refused(STOP).remedies()))
-                .containsExactly("once all nodes run this version: drover upgrade commit");
     }
 }

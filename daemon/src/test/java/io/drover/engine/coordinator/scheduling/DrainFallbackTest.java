@@ -14,7 +14,6 @@ import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeMode;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,8 +26,7 @@ class DrainFallbackTest {
     private static final DrainPolicy FORCE = DrainPolicy.DEFAULT.withForce(true);
 
     private static ClusterModel cluster(MoveScript.End end) {
-        ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv1", 4).moves((vm, source, target, attempt) -> end);
-        return cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE));
+        return ClusterModel.of(3).running("vm1", "hv1", 4).moves((vm, source, target, attempt) -> end);
     }
 
     /** A deadline of 0 seconds means none. */

@@ -12,11 +12,9 @@ import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FailbackMode;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.PlacementPolicy;
 import io.drover.model.settings.Racks;
 import io.drover.model.settings.RuleScope;
-import io.drover.platform.messages.RemedyText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,7 +31,6 @@ class RackRulesTest extends AffinityRulesFixture {
                 rack("r1", "north", "hv1", "hv2"),
                 rack("r2", "north", "hv3", "hv4"),
                 rack("r3", "south", "hv5", "hv6")));
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.RULE_SCOPES));
         return with(cluster, PlacementPolicy.DEFAULTS.withRacks(racks));
     }
 
@@ -116,17 +113,6 @@ class RackRulesTest extends AffinityRulesFixture {
 
         cluster.ask(new Request.Disarm(Requests.ADMIN, Optional.empty()));
         assertThat(cluster.ask(add(together("c", "d")))).isInstanceOf(Verdict.Accepted.class);
-    }
-
-    @Test
-    void scopesWaitForTheUpgradeToBeCommitted() {
-        ClusterModel cluster = racked();
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.FREE_NAMES));
-
-        assertThat(RemedyText.of(cluster.refused(add(by(RuleScope.RACK, apart("a", "b"))))
-                                .remedies())
-                        .get(0))
-                .endsWith("drover upgrade commit");
     }
 
     @Test

@@ -179,24 +179,6 @@ class RelocationTest {
     }
 
     @Test
-    void noMoreStartOnOneNodeAtATimeThanMay() {
-        ClusterModel cluster = ClusterModel.of(1);
-        for (int i = 1; i <= 9; i++) {
-            cluster.put(VmRecord.added(Specs.of("vm" + i, 1), DesiredState.RUNNING));
-        }
-        cluster.round();
-
-        long assigned = cluster.vms().values().stream()
-                .filter(vm -> vm.phase() instanceof Phase.Assigned)
-                .count();
-        assertThat(assigned).isEqualTo(4);
-        assertThat(VmStates.of(cluster.vm("vm9"), cluster.view()).message())
-                .isEqualTo("waiting for a slot: 4 of 4 start slots are in use on hv1");
-        cluster.ticks(10);
-        assertThat(cluster.vms().values()).allMatch(vm -> runs(cluster, vm.id().value()));
-    }
-
-    @Test
     void aVmThatCannotBeStoppedIsFailedAndKeepsItsOwner() {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4).unstoppable("vm1", true);
         Operation stop = cluster.end(cluster.begin(Requests.turnOff("vm1")));

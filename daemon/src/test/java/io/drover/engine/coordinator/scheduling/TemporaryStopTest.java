@@ -15,7 +15,6 @@ import io.drover.model.maintenance.Immovable;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.report.HostAbilities;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.Priority;
@@ -107,7 +106,7 @@ class TemporaryStopTest {
 
     @Test
     void thePreviewOfADrainObjectsToSavingAVmWithAnAssignedDevice() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.settings(cluster.settings().upToDate());
         cluster.running(
                         Specs.of("cad", 1)
                                 .withTraits(VmTraits.UNKNOWN

@@ -59,8 +59,8 @@ class UnclaimedVmsTest {
 
     @Test
     void aStartThatHasWaitedForAMinuteGoesToAnIdleHost() {
-        cluster.host("hv1").queuesStarts().slow();
-        cluster.host("hv2").queuesStarts().slow();
+        cluster.host("hv1").slow();
+        cluster.host("hv2").slow();
         cluster.put(added().assignedTo(new NodeId("hv1")));
         cluster.put(VmRecord.added(Specs.of("vm2", 4), DesiredState.RUNNING).assignedTo(new NodeId("hv2")));
         Instant given = cluster.now();

@@ -14,7 +14,6 @@ import io.drover.model.node.HealthLevel;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.settings.FailbackMode;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
@@ -171,7 +170,7 @@ class WindowsDrainsTest {
 
     @Test
     void anUpdateWaitsOutARefusalUntilItsDeadlineAndStopsNoVmMeanwhile() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.settings(cluster.settings().upToDate());
         cluster.ask(Requests.set("vm1", "possibleOwners", "hv1"));
         windowsSays(WindowsNodeState.UP);
         OperationId drain = cluster.begin(new Request.Drain(

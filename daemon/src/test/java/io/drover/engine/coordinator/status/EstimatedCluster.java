@@ -11,7 +11,6 @@ import io.drover.model.report.ShareReach;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.report.StorageFacts.ShareFacts;
 import io.drover.model.settings.ClusterSettings;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
@@ -25,8 +24,7 @@ public final class EstimatedCluster {
     static final String SHARE = "\\\\fs\\vms";
     static final long GIB = 1L << 30;
 
-    final ClusterModel model =
-            ClusterModel.of(3).settings(ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.NEWEST));
+    final ClusterModel model = ClusterModel.of(3).settings(ClusterSettings.DEFAULTS.upToDate());
 
     public EstimatedCluster() {
         report(HandleAccess.Status.ALLOWED, OptionalLong.empty());

@@ -11,12 +11,10 @@ import io.drover.engine.coordinator.scheduling.AffinityRulesFixture;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
-import io.drover.model.UsualSettings;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.NodeReportBuilder;
 import io.drover.model.settings.FailbackMode;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StopRequest;
@@ -41,13 +39,8 @@ class ExplanationTest extends AffinityRulesFixture {
     }
 
     private static ClusterModel failedOver() {
-        return failedOver(FeatureLevel.FAILOVER_HISTORY);
-    }
+        ClusterModel cluster = ClusterModel.of(3).running(Specs.limits(Specs.of("vm1", 4), 0, 0), "hv1");
 
-    private static ClusterModel failedOver(int level) {
-        ClusterModel cluster = ClusterModel.of(3)
-                .settings(UsualSettings.NEWEST.withFeatureLevel(level))
-                .running(Specs.limits(Specs.of("vm1", 4), 0, 0), "hv1");
         cluster.end(cluster.begin(Requests.migrateTo("vm1", "hv2")));
         cluster.host("hv2").powerOff();
         return cluster.until(() -> cluster.nodeOf("vm1").equals("hv1"), Duration.ofMinutes(1))
@@ -110,11 +103,6 @@ class ExplanationTest extends AffinityRulesFixture {
         cluster.quiet();
 
         assertThat(why(cluster, "vm1")).startsWith("it was relocated to hv2, because it failed too often on hv1");
-    }
-
-    @Test
-    void failoverIsNotRecordedWhileAnOlderVersionCouldTakeItForAFailure() {
-        assertThat(failedOver(FeatureLevel.STEP_PAGES).vm("vm1").failures()).isEmpty();
     }
 
     @Test

@@ -6,13 +6,11 @@ import static io.drover.engine.coordinator.status.EstimatedCluster.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.Specs;
-import io.drover.model.problem.FailoverAdviceKind;
 import io.drover.model.problem.UnknownWait;
 import io.drover.model.report.FailoverFacts;
 import io.drover.model.report.HandleAccess;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.StorageFacts;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
@@ -147,24 +145,6 @@ class FailoverEstimatorTest {
         assertThat(estimate("a").unknown()).containsExactly(UnknownWait.FILE_LOCKS);
         assertThat(estimate("diskless").total()).contains(Duration.ofMillis(14_350));
         assertThat(advice()).extracting(FailoverAdvice::id).containsExactly("lock_timeout");
-    }
-
-    @Test
-    void onlyFeatureLevelSixCopiesStateFiles() {
-        cluster.run(vm("unmeasured"));
-        assertThat(estimate("b").copy()).isZero();
-
-        cluster.model.settings(cluster.model.settings().withFeatureLevel(FeatureLevel.OWN_DEFINITIONS));
-        assertThat(estimate("a").copy()).hasSeconds(10);
-        assertThat(estimate("b").copy()).hasSeconds(20);
-        assertThat(estimate("unmeasured").copy()).hasSeconds(40);
-        assertThat(advice()).singleElement().satisfies(advice -> {
-            assertThat(advice.kind()).isEqualTo(FailoverAdviceKind.FEATURE_LEVEL);
-            assertThat(advice.text()).contains("4 GiB");
-        });
-
-        cluster.model.settings(cluster.model.settings().withFeatureLevel(FeatureLevel.CARE));
-        assertThat(estimate("b").copy()).isZero();
     }
 
     @Test

@@ -22,7 +22,6 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.LegacyMessages;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.PlacementPolicy;
 import io.drover.model.settings.Rack;
 import io.drover.model.settings.Racks;
@@ -141,7 +140,7 @@ class FaultKindsTest extends AffinityRulesFixture {
 
     @Test
     void aStoppedClusterIsOneProblemThatWakesNobody() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.settings(cluster.settings().upToDate());
         cluster.begin(new Request.StopCluster(Requests.ADMIN, Optional.empty()));
         cluster.ticks(5);
         assertThat(faults()).containsExactly("cluster_stopped/");
@@ -154,7 +153,7 @@ class FaultKindsTest extends AffinityRulesFixture {
     @ParameterizedTest
     @EnumSource(names = {"SAVE", "SHUT_DOWN"})
     void aVmThatWaitsForItsDrainedHostWakesNobody(Immovable choice) {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST))
+        cluster.settings(cluster.settings().upToDate())
                 .running(Specs.fixed(Specs.of("old", 4)), "hv3")
                 .ticks(2);
         Operation drain = cluster.end(cluster.begin(Requests.drain("hv3", choice)));
@@ -253,8 +252,8 @@ class FaultKindsTest extends AffinityRulesFixture {
 
     @Test
     void nodeThatIsTooOld() {
-        cluster.host("hv2").knowsLevel(1);
-        cluster.ticks(1).settings(cluster.settings().withFeatureLevel(2));
+        cluster.host("hv2").runsVersion("0.1.0");
+        cluster.ticks(1);
 
         assertThat(faults()).containsExactly("node_too_old/hv2");
     }
@@ -360,7 +359,7 @@ class FaultKindsTest extends AffinityRulesFixture {
 
     @Test
     void eachFailoverOfAHostIsNewsOfItsOwnAndOutdatesACrash() {
-        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.settings(cluster.settings().upToDate());
         cluster.put(cluster.vm("vm1").withFailure(new VmFailure(cluster.now(), new NodeId("hv3"), "crashed")));
         cluster.ticks(2).host("hv3").powerOff();
         cluster.ticks(40);

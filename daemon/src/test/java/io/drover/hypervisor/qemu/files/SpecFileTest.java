@@ -11,8 +11,6 @@ import io.drover.model.vm.Priority;
 import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,15 +60,5 @@ class SpecFileTest {
     void aFileWithoutASoundSpecificationIsRefused(String text) {
         assertThatThrownBy(() -> SpecFile.read(text.getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(IOException.class);
-    }
-
-    @Test
-    void fileOfTheFirstReleaseIsRead() throws IOException {
-        VmSpec spec = SpecFile.read(
-                Files.readAllBytes(Path.of("src/test/resources/first-release/node2/guests/vm2/spec.json")));
-
-        assertThat(spec.id()).isEqualTo(new VmId("vm2"));
-        assertThat(spec.memory()).isEqualTo(64L << 20);
-        assertThat(spec.disks()).singleElement().extracting(DiskSpec::format).isEqualTo("raw");
     }
 }

@@ -93,7 +93,7 @@ public final class BalancePlanner {
         return balancer;
     }
 
-    /** Stores the operation that carries out a plan. A new kind of operation would be unreadable for older agents. */
+    /** Stores the operation that carries out a plan. */
     public static Operation begin(
             Round round, Plan plan, Purpose purpose, String actor, String reason, String requestId) {
         Operation operation = Operation.begun(

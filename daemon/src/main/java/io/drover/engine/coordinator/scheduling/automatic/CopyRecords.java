@@ -10,7 +10,6 @@ import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.ReplicationRole;
@@ -26,9 +25,6 @@ public final class CopyRecords {
     private CopyRecords() {}
 
     public static void advance(Round round) {
-        if (round.view().settings().featureLevel() < FeatureLevel.OTHER_COPIES) {
-            return;
-        }
         Set<VmId> names = new TreeSet<>();
         for (NodeView node : round.view().nodes().values()) {
             names.addAll(node.abilities().copyReports().keySet());

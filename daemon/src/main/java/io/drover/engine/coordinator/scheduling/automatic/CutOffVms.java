@@ -3,7 +3,7 @@ package io.drover.engine.coordinator.scheduling.automatic;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.operations.RestartSteps;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
-import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.MoveOrder;
 import io.drover.engine.coordinator.scheduling.targets.TemporaryStop;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HealthFindings.LostShare;
@@ -71,7 +71,7 @@ public final class CutOffVms {
                         .ifPresent(due::add);
             }
         });
-        for (VmRecord vm : MovePlanner.inOrder(round, due)) {
+        for (VmRecord vm : MoveOrder.of(round, due)) {
             ofIdleGuest(view, vm).ifPresent(lost -> restart(round, vm, lost));
         }
     }

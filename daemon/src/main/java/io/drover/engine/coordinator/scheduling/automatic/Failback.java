@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.MoveOrder;
 import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission;
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.scheduling.targets.StartPolicy;
@@ -82,7 +82,7 @@ public final class Failback {
                 // If one member is refused again, the group is split and has to be put together once more.
                 .filter(target -> members.size() == 1 || !barred.contains(target))
                 .sorted(Comparator.comparing(barred::contains))
-                .map(target -> MovePlanner.inOrder(members).stream()
+                .map(target -> MoveOrder.of(members).stream()
                         .map(member -> new PlanChecker.Move(member.spec(), owner, target))
                         .toList())
                 .filter(moves -> SpareCapacity.allows(round, moves))

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.scheduling.automatic;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
+import io.drover.engine.coordinator.scheduling.targets.LeavingSteps;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
@@ -122,7 +123,7 @@ public final class JointPlan {
                         operation.node().filter(round::isLastResort).isEmpty())
                 .filter(operation -> !ShutdownRules.freezes(round, operation))
                 .filter(operation -> ShutdownRules.overriding(round, operation).isEmpty())
-                .map(operation -> MovePlanner.withLeavingVms(round, operation))
+                .map(operation -> LeavingSteps.withLeavingVms(round, operation))
                 .toList();
     }
 

@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.LeavingSteps;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Losses;
@@ -44,7 +44,7 @@ public final class MovePreview {
 
     /** Returns the moves, the VMs that stay and what is lost. */
     public static Plan of(Round round, Operation asked) {
-        Operation operation = asked.emptiesNode() ? MovePlanner.withLeavingVms(round, asked) : asked;
+        Operation operation = asked.emptiesNode() ? LeavingSteps.withLeavingVms(round, asked) : asked;
         Trial trial = Trial.of(round.result(), operation);
         Plan plan = new Plan(trial.moves(), trial.blocked(), Losses.between(round.view(), trial.after()));
         return operation.emptiesNode()
@@ -57,7 +57,7 @@ public final class MovePreview {
     public static Operation following(Round round, Operation operation, Plan plan) {
         Map<VmId, NodeId> targets = new HashMap<>();
         plan.moves().forEach(move -> targets.putIfAbsent(move.vm(), move.target()));
-        return MovePlanner.withLeavingVms(round, operation)
+        return LeavingSteps.withLeavingVms(round, operation)
                 .mapSteps(step -> step.previewedFor(Optional.ofNullable(targets.get(step.vm()))));
     }
 
@@ -77,10 +77,10 @@ public final class MovePreview {
         List<String> notes = new ArrayList<>(plan.notes());
         for (Obstacle obstacle : plan.blocked()) {
             Optional<Obstacle> objection =
-                    obstacle.vm().flatMap(round::vm).flatMap(vm -> MovePlanner.objectionToStop(round, operation, vm));
+                    obstacle.vm().flatMap(round::vm).flatMap(vm -> LeavingSteps.objectionToStop(round, operation, vm));
             VmId vm = obstacle.vm().orElseThrow();
             if (operation.isRequestedDrain()
-                    && MovePlanner.isPausedAndSavable(round, round.vm(vm).orElseThrow())) {
+                    && LeavingSteps.isPausedAndSavable(round, round.vm(vm).orElseThrow())) {
                 stops.put(vm, Immovable.PAUSED_IS_SAVED);
             } else if (operation.policy().immovable() == Immovable.FAIL || objection.isPresent()) {
                 all.add(objection.orElse(obstacle));

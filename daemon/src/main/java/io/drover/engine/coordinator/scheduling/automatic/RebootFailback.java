@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.ReturningSteps;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
@@ -54,7 +54,7 @@ public final class RebootFailback {
             return;
         }
         NodeRecord plain = node.withMode(NodeMode.ACTIVE, DrainStatus.NOT_INITIATED, Optional.empty(), "", "");
-        List<OperationStep> steps = MovePlanner.returning(round, node.id(), FailbackMode.IMMEDIATE).stream()
+        List<OperationStep> steps = ReturningSteps.returning(round, node.id(), FailbackMode.IMMEDIATE).stream()
                 .filter(step -> round.vm(step.vm())
                         .filter(vm -> FailbackPolicy.effective(round.view(), vm) != FailbackMode.NONE)
                         .isPresent())

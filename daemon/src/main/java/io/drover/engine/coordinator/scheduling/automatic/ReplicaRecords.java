@@ -7,7 +7,6 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.Replication;
@@ -22,9 +21,6 @@ public final class ReplicaRecords {
 
     public static void advance(Round round) {
         ClusterView view = round.view();
-        if (view.settings().featureLevel() < FeatureLevel.REPLICA_FAILOVER) {
-            return;
-        }
         for (VmRecord vm : round.vms().unsettled()) {
             vm.phase()
                     .node()

@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.LeavingSteps;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
@@ -80,7 +80,7 @@ final class KeptSteps {
         }
         return drain.mapSteps(step -> StayingVms.of(round, drain, step)
                 .filter(vm -> step.state() == StepState.FAILED && !ShutdownRules.isOverridden(round, drain, vm.id()))
-                .map(vm -> MovePlanner.objectionToStop(round, drain, vm)
+                .map(vm -> LeavingSteps.objectionToStop(round, drain, vm)
                         .map(obstacle -> step.saying(obstacle.why(), obstacle.remedy()))
                         .or(() -> DrainStops.refusal(round, drain, vm.id())
                                 .filter(why -> drain.policy().immovable().stopsVm())

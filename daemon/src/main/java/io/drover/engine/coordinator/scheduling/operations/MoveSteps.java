@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.scheduling.operations;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverRules;
+import io.drover.engine.coordinator.scheduling.targets.ReturningSteps;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -333,7 +334,7 @@ public final class MoveSteps {
         String text = "moves live from " + owner + " to " + chosen.node() + files + " (" + chosen.why()
                 + (begun.attempts() > 1 ? ", try " + begun.attempts() : "") + ")";
         round.put(
-                vm.migrating(phase).withDrainedFrom(MovePlanner.home(round, operation, vm, owner)),
+                vm.migrating(phase).withDrainedFrom(ReturningSteps.home(round, operation, vm, owner)),
                 Reason.of(Severity.INFO, EventKind.MIGRATION, vm.id(), text).in(operation.id()));
         return begun;
     }

@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.LeavingSteps;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -90,7 +91,7 @@ public final class Operations {
     private static void advance(Round round, Operation operation) {
         Operation current = operation;
         if (current.emptiesNode() && !current.cancelRequested()) {
-            current = MovePlanner.withLeavingVms(round, current);
+            current = LeavingSteps.withLeavingVms(round, current);
         }
         if (operation.purpose() == Purpose.ROLLING_UPDATE
                 && ShutdownRules.overriding(round, operation).isEmpty()) {

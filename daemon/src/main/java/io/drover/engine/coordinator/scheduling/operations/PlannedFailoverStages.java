@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.CopyChoices;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverRules;
+import io.drover.engine.coordinator.scheduling.targets.ReturningSteps;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -242,7 +243,7 @@ public final class PlannedFailoverStages {
     private void commit(Replicas.Standby replica) {
         VmRecord next = CopyChoices.failedOverTo(view, vm, replica)
                 .withFailed(false)
-                .withDrainedFrom(MovePlanner.home(round, operation().orElseThrow(), vm, planned.source()));
+                .withDrainedFrom(ReturningSteps.home(round, operation().orElseThrow(), vm, planned.source()));
         round.put(
                 // A prepared copy cannot start, whatever its automatic start action.
                 with(

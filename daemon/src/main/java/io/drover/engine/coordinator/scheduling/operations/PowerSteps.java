@@ -56,7 +56,7 @@ final class PowerSteps {
         return step.waitingFor("starting", Remedy.NONE);
     }
 
-    /** Like a start, but fails if the guest stays paused: the hypervisor refuses, or the agent is of release 0.5.0. */
+    /** Like a start, but fails if the guest stays paused, because the hypervisor refuses. */
     static OperationStep settleResume(Round round, Operation operation, OperationStep step) {
         OperationStep next = settleStart(round, step);
         Instant now = round.view().now();

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.ReturningSteps;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -70,7 +71,7 @@ public final class RestartSteps {
                 vm.savedState().isLost() ? vm.withSavedState(vm.savedState().unkept()) : vm;
         round.put(
                 afresh.withStopRequest(new StopRequest(operation.id(), way(operation, isSaved, lost.isPresent())))
-                        .withDrainedFrom(MovePlanner.home(round, operation, vm, owner)),
+                        .withDrainedFrom(ReturningSteps.home(round, operation, vm, owner)),
                 Reason.of(
                                 Severity.WARNING,
                                 !isSaved && operation.isAutomatic() && !operation.isForShutdown()

@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.LeavingSteps;
 import io.drover.model.maintenance.Immovable;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
@@ -18,7 +18,7 @@ final class StayingVms {
         return drain.policy().immovable() != Immovable.FAIL
                 && of(round, drain, step)
                         .filter(vm ->
-                                MovePlanner.objectionToStop(round, drain, vm).isEmpty())
+                                LeavingSteps.objectionToStop(round, drain, vm).isEmpty())
                         .isPresent();
     }
 

@@ -21,7 +21,6 @@ import io.drover.model.problem.PlannedFailoverObstacles;
 import io.drover.model.problem.ReplicaObstacles;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
@@ -75,9 +74,7 @@ public final class PlannedFailoverRules {
                 .flatMap(host -> Reports.guest(view, vm.id(), host))
                 .filter(guest -> guest.state() == GuestState.SAVED || guest.state() == GuestState.PAUSED)
                 .isPresent();
-        if (view.settings().featureLevel() < FeatureLevel.PLANNED_FAILOVER) {
-            return Optional.of(PlannedFailoverObstacles.levelTooLow());
-        } else if (vm.spec().isRole()) {
+        if (vm.spec().isRole()) {
             return Optional.of(ReplicaObstacles.clusterRole());
         } else if (vm.spec().isWatched()) {
             return Optional.of(Obstacles.watched(vm.id()));

@@ -17,7 +17,6 @@ import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.problem.ReplicaObstacles;
 import io.drover.model.report.GuestWait;
-import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.OutsideAct;
@@ -55,24 +54,15 @@ public final class ReplicaRules {
                     replicas.get(0).host().id(),
                     replicas.get(1).host().id()));
         }
-        return ofState(view, vm.spec(), replicas.get(0));
+        return ofState(vm.spec(), replicas.get(0));
     }
 
-    private static Optional<Obstacle> ofState(ClusterView view, VmSpec vm, Replicas.Standby replica) {
+    private static Optional<Obstacle> ofState(VmSpec vm, Replicas.Standby replica) {
         Replication copy = replica.replication();
         NodeId host = replica.host().id();
-        if (copy.isExtendedReplica()) {
-            return Optional.of(ReplicaObstacles.onlyExtendedReplica(vm, host));
-        }
-        Optional<Obstacle> refusal = Replicas.refusal(vm, host, copy);
-        if (refusal.isPresent() || view.settings().featureLevel() >= FeatureLevel.UNUSUAL_REPLICAS) {
-            return refusal;
-        }
-        // An earlier agent would refuse these cases only after the record has changed.
-        if (copy.state().isInterrupted()) {
-            return Optional.of(ReplicaObstacles.notReady(vm, copy.state(), host));
-        }
-        return copy.isExtended() ? Optional.of(ReplicaObstacles.extended(vm, host)) : Optional.empty();
+        return copy.isExtendedReplica()
+                ? Optional.of(ReplicaObstacles.onlyExtendedReplica(vm, host))
+                : Replicas.refusal(vm, host, copy);
     }
 
     /** Returns what rules out a test failover. */
@@ -119,8 +109,7 @@ public final class ReplicaRules {
         } else if (vm.replica().underWay().isPresent()) {
             return Optional.of(Obstacles.moving(vm.id()));
         } else if (works(host, vm) || (vm.desired() == DesiredState.RUNNING && !cannotRun(view, host, vm))) {
-            return Optional.of(ReplicaObstacles.hostIsUp(
-                    vm.id(), host.id(), target, view.settings().featureLevel() >= FeatureLevel.PLANNED_FAILOVER));
+            return Optional.of(ReplicaObstacles.hostIsUp(vm.id(), host.id(), target));
         } else if (!isNamed && !cannotRun(view, host, vm)) {
             return Optional.of(ReplicaObstacles.stoppedOnLiveHost(vm.id(), host.id()));
         }

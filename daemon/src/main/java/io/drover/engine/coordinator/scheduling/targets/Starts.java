@@ -64,7 +64,7 @@ public final class Starts {
                 .filter(vm ->
                         vm.phase() instanceof Phase.Stopped && vm.desired() == DesiredState.RUNNING && !vm.failed())
                 .toList();
-        for (VmRecord vm : MovePlanner.inOrder(round, waiting)) {
+        for (VmRecord vm : MoveOrder.of(round, waiting)) {
             if (FailureHistory.areTooMany(vm, round.view())) {
                 giveUp(round, vm);
                 continue;
@@ -247,15 +247,12 @@ public final class Starts {
     }
 
     private static Answer place(Round round, VmRecord vm, Optional<NodeId> intended) {
-        Set<NodeId> overloaded = round.overloaded();
-        Choice choice = place(round, vm, overloaded, intended);
+        Choice choice = choose(round, vm, intended);
         if (choice instanceof Choice.Chosen chosen) {
             boolean isPlanned = round.reserved(vm.id()).equals(Optional.of(chosen.target()));
             return new Answer.Place(isPlanned ? new Choice.Chosen(chosen.target(), Destinations.RESERVED) : chosen);
         }
-        if (!overloaded.isEmpty() && place(round, vm, Set.of(), intended) instanceof Choice.Chosen chosen) {
-            return new Answer.Waits(Cause.NO_SLOT, forSlot(round.view(), chosen.target()));
-        }
+
         Optional<Choice.Chosen> ailing =
                 MovePlanner.isRoomComing(round, vm.id()) || NodeStates.isGathering(round.view())
                         ? Optional.empty()
@@ -276,16 +273,15 @@ public final class Starts {
         return "waiting for a slot: " + most + " of " + most + " start slots are in use on " + node;
     }
 
-    private static Choice place(Round round, VmRecord vm, Set<NodeId> barred, Optional<NodeId> intended) {
-        Choice choice = Destinations.toStart(round, vm, barred, intended);
+    private static Choice choose(Round round, VmRecord vm, Optional<NodeId> intended) {
+        Choice choice = Destinations.toStart(round, vm, Set.of(), intended);
         if (intended.isEmpty() || choice instanceof Choice.Chosen) {
             return choice;
         }
         // Starting elsewhere is better than not starting, even if an operator chose that node.
-        Set<NodeId> avoided = new HashSet<>(barred);
-        if (MovePlanner.isRoomComing(round, vm.id())) {
-            avoided.addAll(StaleRegistrations.nodes(round.view(), vm));
-        }
+        Set<NodeId> avoided = MovePlanner.isRoomComing(round, vm.id())
+                ? Set.copyOf(StaleRegistrations.nodes(round.view(), vm))
+                : Set.of();
         return Destinations.toStart(round, vm, avoided, Optional.empty());
     }
 
@@ -368,7 +364,7 @@ public final class Starts {
     }
 
     private static void reassign(Round round, VmRecord vm, NodeId owner, Set<NodeId> barred, String why) {
-        // Older coordinators assign an already running VM to its host, which may run it unclaimed.
+        // Earlier releases have assigned a running VM to its host, which may run it unclaimed.
         if (!(Whereabouts.of(round.view(), vm.id(), Optional.empty()) instanceof Whereabouts.Off)) {
             return;
         }
