@@ -1,0 +1,21 @@
+package io.drover.api.history;
+
+import io.drover.proto.v1.Watch;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Lets tests of other packages read a folder of watches. */
+public final class StoredWatches {
+    private StoredWatches() {}
+
+    public static List<Watch> in(Path folder, Instant now) {
+        try (WatchFolder watches = new WatchFolder(folder, InstantSource.fixed(now))) {
+            watches.refresh();
+            return watches.offered().orElseThrow().segments().keySet().stream()
+                    .map(name -> watches.read(name).orElseThrow())
+                    .toList();
+        }
+    }
+}
