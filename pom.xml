@@ -326,7 +326,7 @@
                   <excludes>
                     <exclude>org.apache.zookeeper:zookeeper:(,3.10.0),(3.10.0,)</exclude>
                   </excludes>
-                  <message>io.drover.coordination.ensemble relies on the log format and the election of exactly this ZooKeeper. Before you allow another version here, read its changes to both, and run "deploy/test damage extended".</message>
+                  <message>io.drover.zookeeper.ensemble relies on the log format and the election of exactly this ZooKeeper. Before you allow another version here, read its changes to both, and run "deploy/test damage extended".</message>
                 </bannedDependencies>
                 <dependencyConvergence/>
               </rules>

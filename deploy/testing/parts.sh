@@ -44,9 +44,9 @@ parts_for_paths() {
     while read -r path; do
         case $path in
             "$main"/hyperv/* | cluster-sim/src/main/*/samba/*) echo samba ;;
-            "$main"/*Codec.java | "$main"/coordination/codec/* | proto/src/*) echo "$upgrade" ;;
-            "$main"/coordination/ensemble/*) echo damage ;;
-            "$main"/hypervisor/qemu/* | "$main"/fencing/*) echo extended ;;
+            "$main"/*Codec.java | "$main"/codec/* | proto/src/*) echo "$upgrade" ;;
+            "$main"/zookeeper/ensemble/*) echo damage ;;
+            "$main"/qemu/* | "$main"/fencing/*) echo extended ;;
             "$main"/*/Replica[A-Z]*.java | */replica*.js) echo replicas ;;
             daemon/src/main/resources/*.js | deploy/page/*) echo page ;;
             deploy/windows/* | deploy/bin/*) echo scripts ;;

@@ -79,30 +79,29 @@ class ArchitectureTest {
                 imports("engine..", "model.."),
                 imports("config..", "platform.files", "tls", "model.."),
                 imports("coordination", "model.."),
-                imports("coordination.codec..", "coordination", "platform.messages", "model..", "proto.."),
-                imports(
-                        "coordination.zookeeper..",
-                        "tls",
+                imports("codec..", "coordination", "platform.messages", "model..", "proto.."),
+                imports("zookeeper", "tls",
                         "coordination",
-                        "coordination.codec..",
+                        "codec..",
                         "platform.messages",
                         "model..",
                         "config",
                         "proto.."),
                 imports(
-                        "coordination.ensemble..",
+                        "zookeeper.ensemble..",
                         "platform.files",
                         "platform.supervision",
                         "engine.ensemble",
-                        "coordination.codec..",
+                        "codec..",
                         "platform.messages",
                         "proto..",
-                        "coordination.zookeeper",
+                        "zookeeper",
                         "tls",
                         "coordination",
                         "model..",
                         "config"),
-                imports("platform..", "model..", "proto..", "proto.."),
+                imports("platform..", "engine.maintenance", "model..", "proto.."),
+imports("platform.messages", "platform..", "model..", "proto.."),
                 imports("platform.files", "platform..", "model.."),
                 imports("platform.remote", "platform..", "model.."),
                 imports("platform.supervision", "platform..", "model.."),
@@ -111,16 +110,20 @@ class ArchitectureTest {
                 imports("fencing.redfish..", "tls", "fencing", "model..", "config", "platform.remote"),
                 imports("fencing.fenceagent..", "platform.supervision", "fencing", "model..", "config"),
                 imports("hypervisor", "model.."),
-                imports("hypervisor.absent..", "hypervisor", "model.."),
+                imports("witness..", "hypervisor", "model.."),
                 imports(
-                        "hypervisor.qemu..",
+                        "qemu..",
                         "platform.supervision",
                         "tls",
                         "platform.files",
                         "hypervisor",
                         "model..",
                         "config"),
-                imports("hypervisor.simulated..", "hypervisor", "model..", "config"),
+                imports("trial", "client", "shell", "platform..", "tls", "config", "model..", "proto.."),
+imports("trial.guest", "model.."),
+imports("trial.simulated..", "hypervisor", "model..", "config"),
+imports("shell", "platform..", "config", "model..", "proto.."),
+imports("client", "shell", "platform..", "tls", "config", "model..", "proto.."),
                 imports("hyperv..", "platform.files", "platform.remote", "hypervisor", "model..", "config", "tls"),
                 imports("hyperv.wsman", "platform.remote"),
                 imports("hyperv.setup", "config", "model.text"),
@@ -130,7 +133,7 @@ class ArchitectureTest {
                         "platform.files",
                         "config",
                         "node..",
-                        "coordination.codec..",
+                        "codec..",
                         "platform.messages",
                         "engine.guard..",
                         "engine.lease..",
@@ -141,7 +144,7 @@ class ArchitectureTest {
                         "tls",
                         "node..",
                         "coordination",
-                        "coordination.codec..",
+                        "codec..",
                         "platform.messages",
                         "hypervisor",
                         "engine.migration..",
@@ -160,13 +163,11 @@ class ArchitectureTest {
                         "model..",
                         "proto.."),
                 imports(
-                        "api..",
-                        "tls",
-                        "platform.files",
+                        "api..", "tls", "platform.backup", "platform.json", "platform.maintenance", "platform.files",
                         "platform.remote",
                         "node.port..",
                         "coordination",
-                        "coordination.codec..",
+                        "codec..",
                         "platform.messages",
                         "engine.coordinator..",
                         "engine.maintenance",
@@ -174,15 +175,11 @@ class ArchitectureTest {
                         "model..",
                         "config",
                         "proto.."),
-                imports("api.json..", "proto.."),
-                imports("api.backup..", "platform.files", "model.settings", "proto.."),
-                imports("api.maintenance..", "engine.maintenance", "platform.messages", "model..", "proto.."),
+                imports("platform.json..", "proto.."),
+                imports("platform.backup..", "platform.files", "model.settings", "proto.."),
+                imports("platform.maintenance..", "engine.maintenance", "platform.messages", "model..", "proto.."),
                 imports(
-                        "cli..",
-                        "api.backup",
-                        "api.json",
-                        "api.maintenance",
-                        "engine.maintenance",
+                        "cli..", "client", "shell", "trial", "engine.maintenance",
                         "tls",
                         "config",
                         "platform..",
@@ -254,7 +251,7 @@ class ArchitectureTest {
 
     /** Unlike the test above, this one also refuses a subpackage that imports the adapter's main class. */
     @ParameterizedTest
-    @ValueSource(strings = {"hyperv", "hypervisor.qemu"})
+    @ValueSource(strings = {"hyperv", "qemu"})
     void thePackagesOfAnAdapterHaveNoCycles(String adapter) {
         slices().matching("io.drover.(**)")
                 .should()
@@ -380,7 +377,7 @@ class ArchitectureTest {
     void unixSocketsAreKnownToTheQemuAdapterOnly() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("io.drover.hypervisor.qemu..")
+                .resideOutsideOfPackage("io.drover.qemu..")
                 .should()
                 .dependOnClassesThat()
                 .haveFullyQualifiedName("java.net.UnixDomainSocketAddress")
@@ -395,7 +392,7 @@ class ArchitectureTest {
                         "io.drover.cli..",
                         "io.drover.runtime..",
                         // The main part of a process of its own: a ZooKeeper server with a failing disk must not go on.
-                        "io.drover.coordination.ensemble..")
+                        "io.drover.zookeeper.ensemble..")
                 .should()
                 .accessTargetWhere(describe(
                         "an end of the process",
@@ -409,7 +406,7 @@ class ArchitectureTest {
     void onlyTheCommandPrints() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("io.drover.cli..", "io.drover.runtime..")
+                .resideOutsideOfPackages("io.drover.cli..", "io.drover.shell", "io.drover.runtime..")
                 .should()
                 .accessTargetWhere(describe(
                         "standard output or error",

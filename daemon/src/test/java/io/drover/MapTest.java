@@ -158,7 +158,7 @@ class MapTest {
         }
         String parent = name.substring(0, name.lastIndexOf('.'));
         assertThat(parent).as("%s is not on the map", name).isNotEqualTo("io.drover");
-        return layers.containsKey(parent + ".*") ? layers.get(parent + ".*") : layerOf(parent, layers);
+        return layerOf(parent, layers);
     }
 
     private Set<Arrow> picture(int number) {

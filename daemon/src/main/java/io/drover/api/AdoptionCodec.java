@@ -1,7 +1,7 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.Enums;
-import io.drover.coordination.codec.FoundVmCodec;
+import io.drover.codec.Enums;
+import io.drover.codec.FoundVmCodec;
 import io.drover.engine.coordinator.requests.AskedVm;
 import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.engine.coordinator.requests.Request;

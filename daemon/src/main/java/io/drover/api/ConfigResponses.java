@@ -1,8 +1,8 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.IntegrationCodec;
-import io.drover.coordination.codec.PlacementCodec;
-import io.drover.coordination.codec.PolicyCodec;
+import io.drover.codec.IntegrationCodec;
+import io.drover.codec.PlacementCodec;
+import io.drover.codec.PolicyCodec;
 import io.drover.engine.coordinator.status.RuleStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;

@@ -1,6 +1,6 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.Enums;
+import io.drover.codec.Enums;
 import io.drover.model.Labelled;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;

@@ -1,8 +1,8 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.Enums;
-import io.drover.coordination.codec.NodeCodec;
-import io.drover.coordination.codec.VmCodec;
+import io.drover.codec.Enums;
+import io.drover.codec.NodeCodec;
+import io.drover.codec.VmCodec;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.report.ClosingOrder;

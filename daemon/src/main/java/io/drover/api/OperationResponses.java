@@ -1,6 +1,6 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.OperationCodec;
+import io.drover.codec.OperationCodec;
 import io.drover.engine.coordinator.requests.Offers;
 import io.drover.engine.coordinator.status.StepObstacles;
 import io.drover.engine.coordinator.view.ClusterView;

@@ -1,6 +1,6 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.Enums;
+import io.drover.codec.Enums;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;

@@ -1,6 +1,6 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.ReplicationCodec;
+import io.drover.codec.ReplicationCodec;
 import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
 import io.drover.engine.coordinator.view.ReplicationAssessment;
 import io.drover.model.NodeId;

@@ -1,11 +1,11 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.Enums;
-import io.drover.coordination.codec.NodeCodec;
-import io.drover.coordination.codec.PolicyCodec;
-import io.drover.coordination.codec.ReplicationCodec;
-import io.drover.coordination.codec.TraitsCodec;
-import io.drover.coordination.codec.VmCodec;
+import io.drover.codec.Enums;
+import io.drover.codec.NodeCodec;
+import io.drover.codec.PolicyCodec;
+import io.drover.codec.ReplicationCodec;
+import io.drover.codec.TraitsCodec;
+import io.drover.codec.VmCodec;
 import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.model.NodeId;

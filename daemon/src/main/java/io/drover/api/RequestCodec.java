@@ -2,11 +2,11 @@ package io.drover.api;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
-import io.drover.coordination.codec.Enums;
-import io.drover.coordination.codec.PlacementCodec;
-import io.drover.coordination.codec.PolicyCodec;
-import io.drover.coordination.codec.StorageCodec;
-import io.drover.coordination.codec.VmCodec;
+import io.drover.codec.Enums;
+import io.drover.codec.PlacementCodec;
+import io.drover.codec.PolicyCodec;
+import io.drover.codec.StorageCodec;
+import io.drover.codec.VmCodec;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.Limits;

@@ -1,6 +1,6 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.PolicyCodec;
+import io.drover.codec.PolicyCodec;
 import io.drover.engine.coordinator.requests.Adoption;
 import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.engine.coordinator.requests.RoleAdoption;

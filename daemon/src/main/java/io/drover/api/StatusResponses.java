@@ -1,10 +1,10 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.Enums;
-import io.drover.coordination.codec.NodeCodec;
-import io.drover.coordination.codec.SettingsCodec;
-import io.drover.coordination.codec.TraitsCodec;
-import io.drover.coordination.codec.VmCodec;
+import io.drover.codec.Enums;
+import io.drover.codec.NodeCodec;
+import io.drover.codec.SettingsCodec;
+import io.drover.codec.TraitsCodec;
+import io.drover.codec.VmCodec;
 import io.drover.engine.coordinator.requests.Offers;
 import io.drover.engine.coordinator.status.Advice;
 import io.drover.engine.coordinator.status.Arrivals;

@@ -1,6 +1,6 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.Enums;
+import io.drover.codec.Enums;
 import io.drover.engine.coordinator.status.LastKnown;
 import io.drover.engine.coordinator.status.Replications;
 import io.drover.engine.coordinator.status.Validation;

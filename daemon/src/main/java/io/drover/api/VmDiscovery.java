@@ -1,6 +1,6 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.FoundVmCodec;
+import io.drover.codec.FoundVmCodec;
 import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.model.NodeId;
 import io.drover.proto.v1.DiscoveredVm;

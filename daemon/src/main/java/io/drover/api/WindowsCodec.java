@@ -1,6 +1,6 @@
 package io.drover.api;
 
-import io.drover.coordination.codec.Enums;
+import io.drover.codec.Enums;
 import io.drover.model.OperationId;
 import io.drover.model.windows.RoleAnswer;
 import io.drover.model.windows.RoleOrder;

@@ -1,13 +1,13 @@
 package io.drover.cli;
 
-import io.drover.cli.client.AgentList;
 import io.drover.cli.command.Quiet;
-import io.drover.cli.shell.Surroundings;
+import io.drover.client.AgentList;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.Surroundings;
 import io.drover.tls.AccessRole;
 import io.drover.tls.AuthorityNames;
 import io.drover.tls.CertificateAuthority;

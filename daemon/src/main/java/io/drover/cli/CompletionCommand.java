@@ -2,7 +2,7 @@ package io.drover.cli;
 
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.RootCommand;
-import io.drover.cli.shell.ExitCode;
+import io.drover.shell.ExitCode;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.TreeMap;

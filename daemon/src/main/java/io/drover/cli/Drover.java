@@ -1,13 +1,13 @@
 package io.drover.cli;
 
 import io.drover.cli.command.RootCommand;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
-import io.drover.cli.shell.ProcessText;
-import io.drover.cli.shell.Sizes;
-import io.drover.cli.shell.Surroundings;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
+import io.drover.shell.ProcessText;
+import io.drover.shell.Sizes;
+import io.drover.shell.Surroundings;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.drover.disk;
 
-import io.drover.coordination.codec.PolicyCodec;
+import io.drover.codec.PolicyCodec;
 import io.drover.model.NodeId;
 import io.drover.model.node.VoterPath;
 import io.drover.node.port.Disk;

@@ -1,6 +1,6 @@
 package io.drover.disk;
 
-import io.drover.coordination.codec.PolicyCodec;
+import io.drover.codec.PolicyCodec;
 import io.drover.engine.lease.LongPromise;
 import io.drover.engine.lease.VoterMemory;
 import io.drover.model.NodeId;

@@ -1,15 +1,15 @@
 package io.drover.runtime;
 
 import io.drover.cli.command.Services;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
 import io.drover.config.ConfigFile;
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.qemu.demo.GuestImage;
-import io.drover.hypervisor.qemu.guests.GuestConsole;
 import io.drover.model.VmId;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.qemu.guests.GuestConsole;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
+import io.drover.trial.guest.GuestImage;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.drover.runtime;
 
-import io.drover.coordination.codec.NodeCodec;
-import io.drover.coordination.codec.PolicyCodec;
-import io.drover.coordination.codec.SettingsCodec;
-import io.drover.coordination.codec.VmCodec;
+import io.drover.codec.NodeCodec;
+import io.drover.codec.PolicyCodec;
+import io.drover.codec.SettingsCodec;
+import io.drover.codec.VmCodec;
 import io.drover.disk.CheckedFile;
 import io.drover.engine.coordinator.status.LastKnown;
 import io.drover.engine.coordinator.view.ClusterView;

@@ -1,7 +1,7 @@
 package io.drover.runtime;
 
 import io.drover.api.StatusResponses;
-import io.drover.coordination.codec.OperationCodec;
+import io.drover.codec.OperationCodec;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.OperationId;
 import io.drover.model.operation.Operation;

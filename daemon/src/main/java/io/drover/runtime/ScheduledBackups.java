@@ -1,12 +1,12 @@
 package io.drover.runtime;
 
 import io.drover.api.ClusterServiceServer;
-import io.drover.api.backup.BackupFile;
-import io.drover.api.backup.BackupFolder;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.problem.RequestException;
+import io.drover.platform.backup.BackupFile;
+import io.drover.platform.backup.BackupFolder;
 import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetConfigRequest;

@@ -1,7 +1,7 @@
 package io.drover.transport;
 
-import io.drover.coordination.codec.FoundVmCodec;
-import io.drover.coordination.codec.TraitsCodec;
+import io.drover.codec.FoundVmCodec;
+import io.drover.codec.TraitsCodec;
 import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;

@@ -1,6 +1,6 @@
 package io.drover.transport;
 
-import io.drover.coordination.codec.VmCodec;
+import io.drover.codec.VmCodec;
 import io.drover.engine.migration.Attempt;
 import io.drover.engine.migration.MigrationAction;
 import io.drover.engine.migration.MigrationEvent;

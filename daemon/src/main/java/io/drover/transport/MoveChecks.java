@@ -1,8 +1,8 @@
 package io.drover.transport;
 
+import io.drover.codec.StorageCodec;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.Versioned;
-import io.drover.coordination.codec.StorageCodec;
 import io.drover.engine.migration.MigrationOffer;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.FileMoveChecks.Part;

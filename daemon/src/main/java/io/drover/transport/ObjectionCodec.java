@@ -1,6 +1,6 @@
 package io.drover.transport;
 
-import io.drover.coordination.codec.Enums;
+import io.drover.codec.Enums;
 import io.drover.engine.migration.Refusal;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;

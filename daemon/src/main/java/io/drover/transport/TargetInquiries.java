@@ -1,7 +1,7 @@
 package io.drover.transport;
 
 import com.google.protobuf.ByteString;
-import io.drover.coordination.codec.StorageCodec;
+import io.drover.codec.StorageCodec;
 import io.drover.engine.migration.MigrationOffer;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HypervisorException;

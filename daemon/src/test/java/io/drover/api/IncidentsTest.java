@@ -3,7 +3,7 @@ package io.drover.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.drover.coordination.codec.Enums;
+import io.drover.codec.Enums;
 import io.drover.model.event.Severity;
 import io.drover.model.event.Topic;
 import io.drover.platform.messages.Times;

@@ -2,7 +2,7 @@ package io.drover.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.coordination.codec.TraitsCodec;
+import io.drover.codec.TraitsCodec;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.model.NodeId;
 import io.drover.model.UsualReport;

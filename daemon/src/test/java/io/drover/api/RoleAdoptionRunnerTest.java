@@ -3,9 +3,9 @@ package io.drover.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.drover.coordination.codec.Enums;
-import io.drover.coordination.codec.TraitsCodec;
-import io.drover.coordination.codec.VmCodec;
+import io.drover.codec.Enums;
+import io.drover.codec.TraitsCodec;
+import io.drover.codec.VmCodec;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.requests.Discoveries;
 import io.drover.engine.coordinator.requests.Request;

@@ -3,10 +3,10 @@ package io.drover.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.drover.api.json.JsonMessages;
-import io.drover.api.json.ProtoJson;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestException;
+import io.drover.platform.json.JsonMessages;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.ParseTimeRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

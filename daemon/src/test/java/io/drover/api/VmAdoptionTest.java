@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.coordination.codec.FoundVmCodec;
-import io.drover.coordination.codec.TraitsCodec;
+import io.drover.codec.FoundVmCodec;
+import io.drover.codec.TraitsCodec;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;

@@ -1,6 +1,6 @@
 package io.drover.cli;
 
-import io.drover.cli.shell.ExitCode;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

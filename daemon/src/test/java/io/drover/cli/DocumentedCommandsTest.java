@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.Documentation;
 import io.drover.cli.command.RootCommand;
-import io.drover.cli.shell.Surroundings;
+import io.drover.shell.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.drover.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.cli.command.RootCommand;
-import io.drover.cli.shell.Surroundings;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmSpec;
+import io.drover.shell.Surroundings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

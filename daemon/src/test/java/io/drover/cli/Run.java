@@ -1,6 +1,6 @@
 package io.drover.cli;
 
-import io.drover.cli.shell.Surroundings;
+import io.drover.shell.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

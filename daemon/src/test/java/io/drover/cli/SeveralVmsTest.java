@@ -3,7 +3,6 @@ package io.drover.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DiscoverVmsResponse;
@@ -11,6 +10,7 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.StartVmRequest;
+import io.drover.shell.ExitCode;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

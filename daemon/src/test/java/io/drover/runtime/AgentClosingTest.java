@@ -3,8 +3,8 @@ package io.drover.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.config.ConfigFile;
-import io.drover.coordination.ensemble.TestEnsemble;
-import io.drover.coordination.zookeeper.SharedEnsemble;
+import io.drover.zookeeper.SharedEnsemble;
+import io.drover.zookeeper.ensemble.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

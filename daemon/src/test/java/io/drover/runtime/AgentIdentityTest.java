@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.config.ConfigFile;
 import io.drover.coordination.RecordKey;
-import io.drover.coordination.ensemble.TestEnsemble;
-import io.drover.coordination.zookeeper.SharedEnsemble;
-import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.model.NodeId;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.problem.RequestException;
+import io.drover.zookeeper.SharedEnsemble;
+import io.drover.zookeeper.ZooKeeperCoordination;
+import io.drover.zookeeper.ensemble.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.RecordKey;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.hypervisor.qemu.moves.Leftover;
 import io.drover.model.Certainty;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -18,6 +17,7 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmSpecBuilder;
 import io.drover.node.MemoryRecords;
+import io.drover.qemu.moves.Leftover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

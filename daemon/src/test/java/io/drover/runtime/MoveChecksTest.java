@@ -3,7 +3,7 @@ package io.drover.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.drover.coordination.codec.StorageCodec;
+import io.drover.codec.StorageCodec;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.Objection;

@@ -1,7 +1,7 @@
 package io.drover.sim.bench;
 
-import io.drover.cli.shell.Durations;
 import io.drover.platform.messages.Times;
+import io.drover.shell.Durations;
 import io.drover.sim.client.DatabaseClient;
 import io.drover.sim.lab.DatabaseLab;
 import io.drover.sim.lab.LabSetup;

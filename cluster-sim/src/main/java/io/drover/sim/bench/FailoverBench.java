@@ -1,11 +1,11 @@
 package io.drover.sim.bench;
 
-import io.drover.cli.shell.Durations;
-import io.drover.cli.shell.Sizes;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;
+import io.drover.shell.Durations;
+import io.drover.shell.Sizes;
 import io.drover.sim.bench.QemuFailover.Crash;
 import io.drover.sim.bench.QemuFailover.Fencing;
 import io.drover.sim.bench.QemuFailover.Victim;

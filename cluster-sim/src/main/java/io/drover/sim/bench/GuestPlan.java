@@ -1,6 +1,6 @@
 package io.drover.sim.bench;
 
-import io.drover.hypervisor.qemu.demo.GuestImage;
+import io.drover.trial.guest.GuestImage;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

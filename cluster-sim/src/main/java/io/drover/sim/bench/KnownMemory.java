@@ -1,9 +1,9 @@
 package io.drover.sim.bench;
 
 import io.drover.api.ReportCodec;
+import io.drover.codec.RecordCodec;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
-import io.drover.coordination.codec.RecordCodec;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.vm.VmRecord;

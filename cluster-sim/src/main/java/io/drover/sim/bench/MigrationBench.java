@@ -1,7 +1,7 @@
 package io.drover.sim.bench;
 
-import io.drover.cli.shell.Sizes;
 import io.drover.proto.v1.OperationStep;
+import io.drover.shell.Sizes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.drover.sim.lab;
 
-import io.drover.coordination.codec.VmCodec;
+import io.drover.codec.VmCodec;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;

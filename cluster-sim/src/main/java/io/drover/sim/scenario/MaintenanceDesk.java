@@ -1,9 +1,9 @@
 package io.drover.sim.scenario;
 
-import io.drover.api.maintenance.Interruption;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.model.maintenance.Maintenance;
+import io.drover.platform.maintenance.Interruption;
 import io.drover.platform.messages.MaintenanceCodec;
 import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;

@@ -1,7 +1,6 @@
 package io.drover.sim.scenario;
 
 import io.drover.api.StatusResponses;
-import io.drover.api.maintenance.ClusterSnapshots;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -21,6 +20,7 @@ import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.MaintenanceLead;
 import io.drover.node.maintenance.StepRequest;
 import io.drover.node.seat.AcceptedRequest;
+import io.drover.platform.maintenance.ClusterSnapshots;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.shell.OperatorConsole;
 import io.drover.sim.shell.SimCluster;

@@ -2,11 +2,11 @@ package io.drover.sim.scenario;
 
 import com.google.protobuf.Message;
 import io.drover.api.RequestCodec;
-import io.drover.coordination.codec.Enums;
-import io.drover.coordination.codec.PlacementCodec;
-import io.drover.coordination.codec.PolicyCodec;
-import io.drover.coordination.codec.StorageCodec;
-import io.drover.coordination.codec.VmCodec;
+import io.drover.codec.Enums;
+import io.drover.codec.PlacementCodec;
+import io.drover.codec.PolicyCodec;
+import io.drover.codec.StorageCodec;
+import io.drover.codec.VmCodec;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;

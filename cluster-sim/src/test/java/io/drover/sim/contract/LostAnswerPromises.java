@@ -1,6 +1,6 @@
 package io.drover.sim.contract;
 
-import static io.drover.coordination.zookeeper.Records.vm;
+import static io.drover.zookeeper.Records.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -12,10 +12,10 @@ import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
-import io.drover.coordination.zookeeper.Records;
 import io.drover.model.vm.VmRecord;
 import io.drover.sim.contract.CoordinationStage.Cut;
 import io.drover.sim.contract.CoordinationStage.Link;
+import io.drover.zookeeper.Records;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;

@@ -1,14 +1,14 @@
 package io.drover.sim.contract;
 
-import static io.drover.coordination.zookeeper.Records.vm;
+import static io.drover.zookeeper.Records.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.Change;
 import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.Epoch;
 import io.drover.coordination.RecordStore;
-import io.drover.coordination.zookeeper.Records;
 import io.drover.sim.contract.CoordinationStage.Link;
+import io.drover.zookeeper.Records;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

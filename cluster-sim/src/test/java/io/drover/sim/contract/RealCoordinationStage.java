@@ -1,9 +1,9 @@
 package io.drover.sim.contract;
 
 import io.drover.coordination.Coordination;
-import io.drover.coordination.ensemble.TestEnsemble;
-import io.drover.coordination.zookeeper.ClusterFixture;
-import io.drover.coordination.zookeeper.FaultProxy;
+import io.drover.zookeeper.ClusterFixture;
+import io.drover.zookeeper.FaultProxy;
+import io.drover.zookeeper.ensemble.TestEnsemble;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

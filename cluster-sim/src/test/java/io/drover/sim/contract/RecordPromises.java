@@ -1,8 +1,8 @@
 package io.drover.sim.contract;
 
-import static io.drover.coordination.zookeeper.Records.HV2;
-import static io.drover.coordination.zookeeper.Records.ofCoordinator;
-import static io.drover.coordination.zookeeper.Records.vm;
+import static io.drover.zookeeper.Records.HV2;
+import static io.drover.zookeeper.Records.ofCoordinator;
+import static io.drover.zookeeper.Records.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,12 +14,12 @@ import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
-import io.drover.coordination.zookeeper.Records;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.Assignments;
 import io.drover.model.vm.VmRecord;
+import io.drover.zookeeper.Records;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

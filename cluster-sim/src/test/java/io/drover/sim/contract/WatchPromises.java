@@ -1,6 +1,6 @@
 package io.drover.sim.contract;
 
-import static io.drover.coordination.zookeeper.Records.HV2;
+import static io.drover.zookeeper.Records.HV2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.Change;
@@ -10,12 +10,12 @@ import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
-import io.drover.coordination.zookeeper.Records;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.VmRecord;
 import io.drover.sim.contract.CoordinationStage.Cut;
 import io.drover.sim.contract.CoordinationStage.Link;
+import io.drover.zookeeper.Records;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.drover.sim.contract;
 
-import io.drover.coordination.ensemble.TestEnsemble;
-import io.drover.coordination.zookeeper.SharedEnsemble;
+import io.drover.zookeeper.SharedEnsemble;
+import io.drover.zookeeper.ensemble.TestEnsemble;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;

@@ -3,7 +3,7 @@ package io.drover.sim.hypervadapter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.cli.Drover;
-import io.drover.cli.shell.Surroundings;
+import io.drover.shell.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.hyperv.host.ServiceIdentity;
-import io.drover.hypervisor.absent.AbsentHypervisor;
 import io.drover.model.node.HostEndpoint;
 import io.drover.runtime.host.NetworkHostProbes;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
+import io.drover.witness.AbsentHypervisor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.config.ConfigFile;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
-import io.drover.coordination.ensemble.TestPorts;
-import io.drover.coordination.zookeeper.ServerList;
 import io.drover.tls.AccessRole;
 import io.drover.tls.TlsFolder;
 import io.drover.tls.TlsKeys;
+import io.drover.zookeeper.ServerList;
+import io.drover.zookeeper.ensemble.TestPorts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.config.ConfigFile;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
-import io.drover.coordination.ensemble.TestPorts;
-import io.drover.coordination.zookeeper.ServerList;
 import io.drover.model.VmId;
 import io.drover.proto.v1.VmSpec;
 import io.drover.tls.AccessRole;
@@ -14,6 +12,8 @@ import io.drover.tls.CertificateLedger;
 import io.drover.tls.CertifiedKey;
 import io.drover.tls.TlsFolder;
 import io.drover.tls.TlsKeys;
+import io.drover.zookeeper.ServerList;
+import io.drover.zookeeper.ensemble.TestPorts;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.drover.coordination.ensemble.TestPorts;
 import io.drover.sim.os.Shell;
 import io.drover.sim.samba.SambaAssumptions;
+import io.drover.zookeeper.ensemble.TestPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.drover.sim.lab;
 
 import io.drover.cli.Drover;
-import io.drover.cli.shell.Surroundings;
+import io.drover.shell.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,7 +2,7 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.coordination.ensemble.TestEnsemble;
+import io.drover.zookeeper.ensemble.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

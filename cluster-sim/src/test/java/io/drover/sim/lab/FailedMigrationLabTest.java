@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.HypervisorConfig;
-import io.drover.hypervisor.qemu.QemuHypervisor;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.vm.VmSpec;
@@ -15,6 +14,7 @@ import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.OperationStep;
 import io.drover.proto.v1.StepState;
 import io.drover.proto.v1.VmState;
+import io.drover.qemu.QemuHypervisor;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashSet;

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.drover.config.HypervisorConfig;
-import io.drover.hypervisor.qemu.guests.GuestConsole;
 import io.drover.model.VmId;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetIncidentRequest;
 import io.drover.proto.v1.Incident;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.VmState;
+import io.drover.qemu.guests.GuestConsole;
 import io.drover.sim.client.DatabaseClient;
 import io.drover.sim.os.Shell;
 import java.io.ByteArrayInputStream;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.HypervisorConfig;
-import io.drover.hypervisor.qemu.guests.GuestConsole;
 import io.drover.model.VmId;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.text.DurationText;
@@ -13,6 +12,7 @@ import io.drover.proto.v1.MachineSpec;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.SetConfigRequest;
 import io.drover.proto.v1.VmStatus;
+import io.drover.qemu.guests.GuestConsole;
 import io.drover.sim.client.DatabaseClient;
 import io.drover.sim.client.GuestChecks;
 import java.io.ByteArrayInputStream;

@@ -3,10 +3,10 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.hypervisor.qemu.guests.QemuProcess;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.ResumeNodeRequest;
+import io.drover.qemu.guests.QemuProcess;
 import io.drover.sim.client.DatabaseClient;
 import io.drover.sim.client.GuestChecks;
 import io.drover.sim.samba.SambaAssumptions;

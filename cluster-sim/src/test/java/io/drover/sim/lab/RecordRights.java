@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.codec.RecordCodec;
 import io.drover.config.AgentConfig;
 import io.drover.config.ConfigFile;
 import io.drover.coordination.RecordKey;
-import io.drover.coordination.codec.RecordCodec;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.vm.VmRecord;

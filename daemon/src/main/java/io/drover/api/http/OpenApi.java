@@ -2,8 +2,8 @@ package io.drover.api.http;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.drover.api.json.JsonSchemas;
-import io.drover.api.json.ProtoJson;
+import io.drover.platform.json.JsonSchemas;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.Problem;
 import io.drover.tls.AccessRole;
 import java.util.List;

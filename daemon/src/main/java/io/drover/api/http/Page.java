@@ -2,7 +2,7 @@ package io.drover.api.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;
-import io.drover.api.json.ProtoJson;
+import io.drover.platform.json.ProtoJson;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,18 +1,18 @@
 package io.drover.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.drover.api.backup.BackupFile;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.RequiredPath;
 import io.drover.cli.output.Quantities;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.model.problem.Cause;
+import io.drover.platform.backup.BackupFile;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,15 +1,13 @@
 package io.drover.cli.cluster;
 
-import io.drover.cli.client.AgentList;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.Lookup;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.setup.HostDiscovery;
 import io.drover.cli.setup.NewHost;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.AgentList;
+import io.drover.client.ClusterClient;
 import io.drover.config.ConfigFile;
 import io.drover.model.problem.FaultRemedies;
 import io.drover.model.text.NameMatch;
@@ -19,6 +17,8 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.JoinRequest;
 import io.drover.proto.v1.JoinResponse;
 import io.drover.proto.v1.RequestContext;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import io.drover.tls.CertificateAuthority;
 import io.drover.tls.JoinToken;
 import io.drover.tls.TlsFolder;

@@ -1,12 +1,9 @@
 package io.drover.cli.cluster;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.local.ClusterPoller;
 import io.drover.cli.output.Quantities;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.Durations;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.client.ClusterPoller;
 import io.drover.model.text.Summaries;
 import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.Care;
@@ -20,6 +17,9 @@ import io.drover.proto.v1.StopClusterRequest;
 import io.drover.proto.v1.StopClusterResponse;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.CommandException;
+import io.drover.shell.Durations;
+import io.drover.shell.ExitCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,6 @@
 package io.drover.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.RequiredPath;
@@ -10,13 +8,15 @@ import io.drover.cli.command.SettingArguments;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.ConfigView;
 import io.drover.cli.output.Printer;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.SetConfigRequest;
 import io.drover.proto.v1.SetConfigResponse;
 import io.drover.proto.v1.Setting;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.drover.cli.cluster;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Quantities;
-import io.drover.cli.shell.Durations;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.proto.v1.ArmRequest;
 import io.drover.proto.v1.ArmResponse;
 import io.drover.proto.v1.DisarmRequest;
 import io.drover.proto.v1.DisarmResponse;
+import io.drover.shell.Durations;
+import io.drover.shell.ExitCode;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

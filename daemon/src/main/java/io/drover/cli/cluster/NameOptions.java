@@ -1,8 +1,8 @@
 package io.drover.cli.cluster;
 
 import io.drover.cli.setup.HostDiscovery;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import io.drover.tls.AuthorityNames;
 import java.util.List;
 import java.util.stream.Stream;

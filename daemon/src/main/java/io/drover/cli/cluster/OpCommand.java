@@ -1,18 +1,18 @@
 package io.drover.cli.cluster;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.OperationWatch;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.OperationView;
 import io.drover.cli.output.Printer;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.GetOperationRequest;
 import io.drover.proto.v1.ListOperationsRequest;
 import io.drover.proto.v1.OperationRecord;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,14 +1,12 @@
 package io.drover.cli.cluster;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.Lookup;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.Table;
-import io.drover.cli.shell.Durations;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.CreateLoginLinkRequest;
 import io.drover.proto.v1.CreateLoginLinkResponse;
 import io.drover.proto.v1.EndLoginsRequest;
@@ -17,6 +15,8 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListLoginsRequest;
 import io.drover.proto.v1.LoginStatus;
 import io.drover.proto.v1.RequestContext;
+import io.drover.shell.Durations;
+import io.drover.shell.ExitCode;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

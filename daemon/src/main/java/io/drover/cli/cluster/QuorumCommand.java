@@ -1,12 +1,11 @@
 package io.drover.cli.cluster;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.QuorumTable;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.AddVoterRequest;
 import io.drover.proto.v1.AddVoterResponse;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
@@ -15,6 +14,7 @@ import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.RemoveVoterRequest;
 import io.drover.proto.v1.RemoveVoterResponse;
 import io.drover.proto.v1.RequestContext;
+import io.drover.shell.ExitCode;
 import java.util.function.BiFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

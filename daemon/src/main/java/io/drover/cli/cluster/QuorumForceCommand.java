@@ -1,10 +1,9 @@
 package io.drover.cli.cluster;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.RecoveryView;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.EnsembleServiceGrpc;
 import io.drover.proto.v1.ForceEnsembleRequest;
@@ -16,6 +15,7 @@ import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.ReplicaRecovery;
 import io.drover.proto.v1.RequestContext;
+import io.drover.shell.ExitCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;

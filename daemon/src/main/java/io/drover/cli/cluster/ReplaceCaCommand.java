@@ -1,18 +1,18 @@
 package io.drover.cli.cluster;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.AgentList;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.local.ClusterPoller;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.Durations;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.AgentList;
+import io.drover.client.ClusterClient;
+import io.drover.client.ClusterPoller;
 import io.drover.model.problem.FaultRemedies;
 import io.drover.platform.files.PrivateFiles;
+import io.drover.platform.json.ProtoJson;
 import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.ReplaceAuthorityRequest;
 import io.drover.proto.v1.ReplaceAuthorityResponse;
+import io.drover.shell.CommandException;
+import io.drover.shell.Durations;
+import io.drover.shell.ExitCode;
 import io.drover.tls.CertifiedKey;
 import java.io.IOException;
 import java.nio.file.Files;

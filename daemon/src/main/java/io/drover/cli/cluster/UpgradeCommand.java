@@ -1,17 +1,17 @@
 package io.drover.cli.cluster;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.Table;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.model.settings.FeatureLevel;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.CommitUpgradeRequest;
 import io.drover.proto.v1.CommitUpgradeResponse;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package io.drover.cli.command;
 
-import io.drover.cli.client.AgentList;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.AgentList;
 import io.drover.config.ConfigFile;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import io.drover.tls.CertifiedKey;
 import io.drover.tls.PageCertificate;
 import io.drover.tls.TlsFolder;

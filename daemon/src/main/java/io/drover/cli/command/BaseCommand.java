@@ -1,7 +1,7 @@
 package io.drover.cli.command;
 
-import io.drover.cli.client.ClusterClient;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.shell.ExitCode;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.drover.cli.command;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,7 @@
 package io.drover.cli.command;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.StatusView;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.model.VmId;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
@@ -11,6 +9,8 @@ import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,21 +1,21 @@
 package io.drover.cli.command;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.LineDisplay;
 import io.drover.cli.output.LiveDisplay;
 import io.drover.cli.output.OperationView;
 import io.drover.cli.output.ProgressDisplay;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StateLabels;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
-import io.drover.cli.shell.Surroundings;
+import io.drover.client.ClusterClient;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.OperationStep;
 import io.drover.proto.v1.StepState;
 import io.drover.proto.v1.WatchOperationRequest;
 import io.drover.proto.v1.WatchOperationResponse;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
+import io.drover.shell.Surroundings;
 import io.grpc.Context;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.drover.cli.command;
 
 import com.google.protobuf.Timestamp;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
 import io.drover.model.text.TimeText;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZonedDateTime;

@@ -1,6 +1,6 @@
 package io.drover.cli.command;
 
-import io.drover.cli.shell.Surroundings;
+import io.drover.shell.Surroundings;
 import io.grpc.netty.shaded.io.netty.util.internal.logging.InternalLoggerFactory;
 import io.grpc.netty.shaded.io.netty.util.internal.logging.JdkLoggerFactory;
 import java.util.logging.Level;

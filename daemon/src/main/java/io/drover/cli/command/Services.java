@@ -64,7 +64,7 @@ public interface Services {
          *
          * @param isTerminal whether the input is a terminal
          * @return whether the guest is still here
-         * @throws io.drover.cli.shell.CommandException if it is in use or cannot be reached
+         * @throws io.drover.shell.CommandException if it is in use or cannot be reached
          */
         boolean attach(boolean isTerminal);
     }
@@ -72,7 +72,7 @@ public interface Services {
     /**
      * Returns a VM's console, or empty if the agent of a valid configuration file does not run it under QEMU.
      *
-     * @throws io.drover.cli.shell.CommandException if this account may not look
+     * @throws io.drover.shell.CommandException if this account may not look
      */
     Optional<SerialConsole> console(Path config, String vm);
 

@@ -1,7 +1,7 @@
 package io.drover.cli.command;
 
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,20 +1,20 @@
 package io.drover.cli.command;
 
 import com.google.protobuf.Message;
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.OperationView;
 import io.drover.cli.output.PlanView;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.ReportView;
 import io.drover.cli.output.StateLabels;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.CompatibilityReport;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.Plan;
 import io.drover.proto.v1.RequestContext;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.drover.cli.host;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.HostServices;
 import io.drover.cli.command.Lookup;
@@ -9,8 +7,8 @@ import io.drover.cli.command.RequiredPath;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.output.HostTables;
 import io.drover.cli.output.Printer;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.HostFinding;
 import io.drover.proto.v1.HostFindingState;
@@ -24,6 +22,8 @@ import io.drover.proto.v1.SmokeTestStep;
 import io.drover.proto.v1.VerificationServiceGrpc;
 import io.drover.proto.v1.VerifyHostsRequest;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.drover.cli.host;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.RootCommand;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.proto.v1.HostAccess;
 import io.drover.proto.v1.HostRequest;
 import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.WantedHostSettings;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;

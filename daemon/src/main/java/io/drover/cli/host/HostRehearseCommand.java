@@ -1,16 +1,13 @@
 package io.drover.cli.host;
 
 import com.fasterxml.jackson.databind.node.NullNode;
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.Lookup;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.RehearsalView;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.Durations;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.model.text.DurationText;
+import io.drover.platform.json.ProtoJson;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.GetStatusResponse;
@@ -19,6 +16,9 @@ import io.drover.proto.v1.RehearsalReport;
 import io.drover.proto.v1.RehearsalServiceGrpc;
 import io.drover.proto.v1.RehearseRequest;
 import io.drover.proto.v1.RequestContext;
+import io.drover.shell.CommandException;
+import io.drover.shell.Durations;
+import io.drover.shell.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;

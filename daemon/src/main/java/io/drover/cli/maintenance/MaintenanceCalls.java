@@ -1,8 +1,7 @@
 package io.drover.cli.maintenance;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.shell.CommandException;
+import io.drover.client.ClusterClient;
 import io.drover.engine.maintenance.MaintenanceStep;
 import io.drover.engine.maintenance.StepResult;
 import io.drover.model.NodeId;
@@ -20,6 +19,7 @@ import io.drover.proto.v1.MaintenanceRecord;
 import io.drover.proto.v1.MoveKind;
 import io.drover.proto.v1.ResumeNodeRequest;
 import io.drover.proto.v1.SetMaintenanceRequest;
+import io.drover.shell.CommandException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

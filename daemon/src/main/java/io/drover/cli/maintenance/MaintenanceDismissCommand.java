@@ -1,10 +1,10 @@
 package io.drover.cli.maintenance;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.proto.v1.DismissMissedUpdatesRequest;
 import io.drover.proto.v1.DismissMissedUpdatesResponse;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

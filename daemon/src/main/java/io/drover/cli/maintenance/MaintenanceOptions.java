@@ -1,12 +1,12 @@
 package io.drover.cli.maintenance;
 
 import io.drover.cli.command.DrainOptions;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.Durations;
-import io.drover.cli.shell.ExitCode;
 import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.engine.maintenance.MaintenanceTerms;
 import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
+import io.drover.shell.CommandException;
+import io.drover.shell.Durations;
+import io.drover.shell.ExitCode;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

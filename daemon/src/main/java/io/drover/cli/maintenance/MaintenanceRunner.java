@@ -1,13 +1,10 @@
 package io.drover.cli.maintenance;
 
-import io.drover.api.maintenance.ClusterSnapshots;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.OperationWatch;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.local.ClusterPoller;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.client.ClusterPoller;
 import io.drover.engine.maintenance.ClusterSnapshot;
 import io.drover.engine.maintenance.MaintenanceFacts;
 import io.drover.engine.maintenance.MaintenanceRun;
@@ -18,7 +15,10 @@ import io.drover.engine.maintenance.StepResult;
 import io.drover.model.NodeId;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.MaintenanceLead;
+import io.drover.platform.maintenance.ClusterSnapshots;
 import io.drover.platform.messages.MaintenanceCodec;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,12 +1,12 @@
 package io.drover.cli.maintenance;
 
 import io.drover.cli.command.RootCommand;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ShellCommand;
 import io.drover.engine.maintenance.MaintenanceStep;
 import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.engine.maintenance.StepResult;
 import io.drover.model.NodeId;
+import io.drover.shell.CommandException;
+import io.drover.shell.ShellCommand;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,14 +1,10 @@
 package io.drover.cli.maintenance;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.Choices;
 import io.drover.cli.command.Lookup;
 import io.drover.cli.command.PeriodOptions;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.Durations;
-import io.drover.cli.shell.ExitCode;
-import io.drover.cli.shell.Surroundings;
+import io.drover.client.ClusterClient;
 import io.drover.model.maintenance.Immovable;
 import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.platform.messages.Times;
@@ -17,6 +13,10 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.StartMaintenanceRequest;
 import io.drover.proto.v1.StartMaintenanceResponse;
+import io.drover.shell.CommandException;
+import io.drover.shell.Durations;
+import io.drover.shell.ExitCode;
+import io.drover.shell.Surroundings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;

@@ -1,12 +1,11 @@
 package io.drover.cli.node;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.Lookup;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.RecoveryView;
 import io.drover.cli.output.StateLabels;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.model.problem.FaultRemedies;
 import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.Care;
@@ -23,6 +22,7 @@ import io.drover.proto.v1.RemoveNodeRequest;
 import io.drover.proto.v1.RemoveNodeResponse;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,17 +1,17 @@
 package io.drover.cli.node;
 
-import io.drover.cli.client.AgentAddress;
-import io.drover.cli.client.AgentList;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.setup.LeaveMarks;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.AgentAddress;
+import io.drover.client.AgentList;
+import io.drover.client.ClusterClient;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.platform.files.SmallFiles;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateLedger;
 import io.drover.tls.CertifiedKey;

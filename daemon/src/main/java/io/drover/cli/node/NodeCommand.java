@@ -1,7 +1,5 @@
 package io.drover.cli.node;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.cluster.ClusterCommand;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.Choices;
@@ -12,8 +10,8 @@ import io.drover.cli.output.NodeDetails;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StatusView;
-import io.drover.cli.shell.Durations;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.proto.v1.ClearFaultsRequest;
 import io.drover.proto.v1.ClearFaultsResponse;
@@ -23,6 +21,8 @@ import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.ResumeNodeRequest;
+import io.drover.shell.Durations;
+import io.drover.shell.ExitCode;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,17 +1,17 @@
 package io.drover.cli.node;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.Quiet;
 import io.drover.cli.command.RequiredPath;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.Durations;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.platform.polling.Poll;
 import io.drover.proto.v1.HostServiceGrpc;
 import io.drover.proto.v1.LeaveRequest;
 import io.drover.proto.v1.LeaveResponse;
+import io.drover.shell.CommandException;
+import io.drover.shell.Durations;
+import io.drover.shell.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.drover.cli.node;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.Rack;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

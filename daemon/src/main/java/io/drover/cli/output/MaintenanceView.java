@@ -2,11 +2,11 @@ package io.drover.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.drover.api.json.ProtoJson;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.TurnReport;
 import io.drover.model.maintenance.UpdateQuestion;
 import io.drover.model.text.Printable;
+import io.drover.platform.json.ProtoJson;
 import io.drover.platform.messages.MaintenanceCodec;
 import io.drover.platform.messages.Times;
 import io.drover.platform.messages.TurnReportCodec;

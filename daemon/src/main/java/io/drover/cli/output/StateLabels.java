@@ -1,8 +1,8 @@
 package io.drover.cli.output;
 
 import com.google.protobuf.ProtocolMessageEnum;
-import io.drover.api.json.ProtoWords;
 import io.drover.model.vm.ProtectionLevel;
+import io.drover.platform.json.ProtoWords;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.FencingState;
 import io.drover.proto.v1.HealthLevel;

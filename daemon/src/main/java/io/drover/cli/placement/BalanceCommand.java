@@ -1,9 +1,9 @@
 package io.drover.cli.placement;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.proto.v1.BalanceRequest;
+import io.drover.shell.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -1,19 +1,19 @@
 package io.drover.cli.placement;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.RecoveryView;
 import io.drover.cli.output.Table;
 import io.drover.cli.output.WindowsView;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.model.text.Summaries;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.GetCapacityRequest;
 import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.HostLoss;
 import io.drover.proto.v1.ManualRecovery;
 import io.drover.proto.v1.PlaceLoss;
+import io.drover.shell.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,15 +1,14 @@
 package io.drover.cli.placement;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.Table;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.RateText;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.Rack;
@@ -17,6 +16,7 @@ import io.drover.proto.v1.RemoveRackRequest;
 import io.drover.proto.v1.RemoveRackResponse;
 import io.drover.proto.v1.SetRackRequest;
 import io.drover.proto.v1.SetRackResponse;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;

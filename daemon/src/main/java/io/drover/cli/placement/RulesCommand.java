@@ -1,14 +1,13 @@
 package io.drover.cli.placement;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.Choices;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.RulesView;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.model.text.NameMatch;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddRuleResponse;
 import io.drover.proto.v1.AffinityKind;
@@ -19,6 +18,7 @@ import io.drover.proto.v1.RemoveRuleResponse;
 import io.drover.proto.v1.RuleScope;
 import io.drover.proto.v1.RuleStatus;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

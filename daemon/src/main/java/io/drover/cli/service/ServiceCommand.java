@@ -1,7 +1,5 @@
 package io.drover.cli.service;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.RequiredPath;
@@ -10,10 +8,12 @@ import io.drover.cli.output.StatusView;
 import io.drover.cli.setup.ServiceRegistration;
 import io.drover.cli.setup.WindowsService;
 import io.drover.cli.setup.WindowsService.ProcrunValue;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.config.ConfigFile;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

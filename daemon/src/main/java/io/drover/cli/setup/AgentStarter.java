@@ -1,8 +1,8 @@
 package io.drover.cli.setup;
 
-import io.drover.cli.client.AgentAddress;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.AgentAddress;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

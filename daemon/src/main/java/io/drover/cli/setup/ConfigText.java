@@ -1,8 +1,8 @@
 package io.drover.cli.setup;
 
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.JoinResponse;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.util.stream.Collectors;
 
 /** Writes a new node's configuration, with comments. */

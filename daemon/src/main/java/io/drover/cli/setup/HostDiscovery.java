@@ -1,9 +1,9 @@
 package io.drover.cli.setup;
 
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
-import io.drover.cli.shell.Surroundings;
 import io.drover.model.text.Summaries;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
+import io.drover.shell.Surroundings;
 import java.io.File;
 import java.io.IOException;
 import java.net.Inet4Address;

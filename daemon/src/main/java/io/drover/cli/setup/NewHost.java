@@ -1,14 +1,14 @@
 package io.drover.cli.setup;
 
-import io.drover.cli.client.AgentAddress;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.AgentAddress;
 import io.drover.model.text.Summaries;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.platform.files.SharedFiles;
 import io.drover.platform.files.SmallFiles;
 import io.drover.proto.v1.JoinResponse;
 import io.drover.proto.v1.ZooKeeperServer;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import io.drover.tls.TlsFolder;
 import java.io.IOException;
 import java.net.InetSocketAddress;

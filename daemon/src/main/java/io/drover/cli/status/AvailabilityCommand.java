@@ -1,16 +1,16 @@
 package io.drover.cli.status;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.PeriodOptions;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.AvailabilityView;
 import io.drover.cli.output.Printer;
-import io.drover.cli.shell.ExitCode;
-import io.drover.cli.shell.Surroundings;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.GetAvailabilityRequest;
 import io.drover.proto.v1.GetAvailabilityResponse;
+import io.drover.shell.ExitCode;
+import io.drover.shell.Surroundings;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.drover.cli.status;
 
 import io.drover.cli.command.PeriodOptions;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.Severity;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.time.ZonedDateTime;
 import java.util.Locale;
 import picocli.CommandLine.Mixin;

@@ -1,19 +1,19 @@
 package io.drover.cli.status;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.output.EventView;
 import io.drover.cli.output.Printer;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
-import io.drover.cli.shell.Surroundings;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.client.EventFilter;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.ListEventsResponse;
 import io.drover.proto.v1.WatchEventsRequest;
 import io.drover.proto.v1.WatchEventsResponse;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
+import io.drover.shell.Surroundings;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Consumer;

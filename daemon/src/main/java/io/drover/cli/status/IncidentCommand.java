@@ -1,17 +1,17 @@
 package io.drover.cli.status;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.PeriodOptions;
 import io.drover.cli.output.IncidentView;
 import io.drover.cli.output.Printer;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
-import io.drover.cli.shell.Surroundings;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.GetIncidentRequest;
 import io.drover.proto.v1.GetIncidentResponse;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
+import io.drover.shell.Surroundings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

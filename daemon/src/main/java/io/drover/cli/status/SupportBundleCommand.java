@@ -1,17 +1,17 @@
 package io.drover.cli.status;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.PeriodOptions;
 import io.drover.cli.output.IncidentView;
-import io.drover.cli.shell.ExitCode;
-import io.drover.cli.shell.Surroundings;
+import io.drover.client.ClusterClient;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetIncidentRequest;
 import io.drover.proto.v1.GetIncidentResponse;
 import io.drover.proto.v1.ListEventsRequest;
+import io.drover.shell.ExitCode;
+import io.drover.shell.Surroundings;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;

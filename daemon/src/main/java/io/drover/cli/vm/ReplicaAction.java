@@ -1,19 +1,19 @@
 package io.drover.cli.vm;
 
 import com.google.protobuf.Message;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.Lookup;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.RecoveryView;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.GetQuorumRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ReplicaRecovery;
 import io.drover.proto.v1.RequestContext;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,15 +1,13 @@
 package io.drover.cli.vm;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.Lookup;
 import io.drover.cli.output.RecoveryView;
 import io.drover.cli.output.ReplicationView;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.ReplicationFindingKind;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.FailOverReplicasRequest;
 import io.drover.proto.v1.FailOverReplicasResponse;
@@ -20,6 +18,8 @@ import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.TestReplicasRequest;
 import io.drover.proto.v1.TestReplicasResponse;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

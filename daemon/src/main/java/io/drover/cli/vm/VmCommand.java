@@ -1,7 +1,5 @@
 package io.drover.cli.vm;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.Choices;
 import io.drover.cli.command.Lookup;
@@ -9,8 +7,8 @@ import io.drover.cli.output.Printer;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StatusView;
 import io.drover.cli.output.VmDetails;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.CancelVmRequest;
 import io.drover.proto.v1.DiskPlace;
 import io.drover.proto.v1.GetStatusResponse;
@@ -22,6 +20,8 @@ import io.drover.proto.v1.StartVmRequest;
 import io.drover.proto.v1.StopVmRequest;
 import io.drover.proto.v1.StoragePlan;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

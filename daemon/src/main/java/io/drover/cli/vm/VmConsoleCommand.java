@@ -1,18 +1,18 @@
 package io.drover.cli.vm;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.Lookup;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.command.Services;
-import io.drover.cli.local.LocalCluster;
 import io.drover.cli.setup.HostDiscovery;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
-import io.drover.cli.shell.Surroundings;
+import io.drover.client.ClusterClient;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
+import io.drover.shell.Surroundings;
+import io.drover.trial.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;

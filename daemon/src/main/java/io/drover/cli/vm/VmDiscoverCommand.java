@@ -1,16 +1,16 @@
 package io.drover.cli.vm;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.DiscoveryView;
 import io.drover.cli.output.Printer;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.DiscoverVmsRequest;
 import io.drover.proto.v1.DiscoverVmsResponse;
 import io.drover.proto.v1.DiscoveredVm;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;

@@ -1,13 +1,13 @@
 package io.drover.cli.vm;
 
-import io.drover.api.json.ProtoJson;
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.output.ExplanationView;
 import io.drover.cli.output.Printer;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.ExplainVmRequest;
 import io.drover.proto.v1.ExplainVmResponse;
+import io.drover.shell.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -1,10 +1,10 @@
 package io.drover.cli.vm;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.proto.v1.KeepVmRequest;
 import io.drover.proto.v1.KeepVmResponse;
+import io.drover.shell.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

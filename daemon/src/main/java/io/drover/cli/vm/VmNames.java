@@ -1,13 +1,13 @@
 package io.drover.cli.vm;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.Lookup;
 import io.drover.cli.command.RootCommand;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.model.VmId;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.CommandException;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;

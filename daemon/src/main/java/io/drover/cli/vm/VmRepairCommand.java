@@ -1,15 +1,12 @@
 package io.drover.cli.vm;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.CommandSteps;
 import io.drover.cli.command.Lookup;
 import io.drover.cli.command.OperationWatch;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.local.ClusterPoller;
 import io.drover.cli.output.Quantities;
-import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.Durations;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.client.ClusterPoller;
 import io.drover.model.problem.FaultKind;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.DesiredState;
@@ -33,6 +30,9 @@ import io.drover.proto.v1.RevertConfigurationResponse;
 import io.drover.proto.v1.StartVmRequest;
 import io.drover.proto.v1.StopVmRequest;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.CommandException;
+import io.drover.shell.Durations;
+import io.drover.shell.ExitCode;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;

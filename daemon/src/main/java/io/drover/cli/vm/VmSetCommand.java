@@ -1,13 +1,13 @@
 package io.drover.cli.vm;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.SettingArguments;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
 import io.drover.model.settings.SettingDefinition;
 import io.drover.model.vm.VmSpec;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.SetVmResponse;
+import io.drover.shell.ExitCode;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.drover.cli.vm;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.shell.ExitCode;
+import io.drover.client.ClusterClient;
+import io.drover.shell.ExitCode;
 import java.util.List;
 import picocli.CommandLine.Parameters;
 

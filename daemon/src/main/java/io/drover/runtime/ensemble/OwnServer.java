@@ -1,7 +1,7 @@
 package io.drover.runtime.ensemble;
 
-import io.drover.coordination.ensemble.EnsembleServer;
 import io.drover.platform.supervision.Supervisor;
+import io.drover.zookeeper.ensemble.EnsembleServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package io.drover.runtime.ensemble;
 
 import io.drover.api.access.EnsembleAccess;
 import io.drover.config.ZooKeeperConfig;
-import io.drover.coordination.zookeeper.EnsembleStore;
-import io.drover.coordination.zookeeper.ServerList;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.proto.v1.ServerOffer;
+import io.drover.zookeeper.EnsembleStore;
+import io.drover.zookeeper.ServerList;
 import java.io.IOException;
 import java.util.Map;
 

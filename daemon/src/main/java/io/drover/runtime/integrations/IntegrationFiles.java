@@ -1,10 +1,10 @@
 package io.drover.runtime.integrations;
 
 import com.google.protobuf.TextFormat;
+import io.drover.codec.IntegrationCodec;
 import io.drover.config.AgentConfig;
 import io.drover.config.IntegrationReader;
 import io.drover.config.TlsConfig;
-import io.drover.coordination.codec.IntegrationCodec;
 import io.drover.model.settings.Integration;
 import io.drover.model.settings.Integrations;
 import io.drover.platform.files.PrivateFiles;

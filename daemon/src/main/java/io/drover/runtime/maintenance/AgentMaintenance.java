@@ -2,7 +2,6 @@ package io.drover.runtime.maintenance;
 
 import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
-import io.drover.api.maintenance.ClusterSnapshots;
 import io.drover.config.AgentConfig;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.maintenance.ClusterSnapshot;
@@ -16,6 +15,7 @@ import io.drover.node.maintenance.HostTasks;
 import io.drover.node.maintenance.MaintenanceLeader;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
+import io.drover.platform.maintenance.ClusterSnapshots;
 import io.drover.proto.v1.ChoreServiceGrpc;
 import io.drover.proto.v1.RunChoreRequest;
 import io.drover.proto.v1.RunChoreResponse;

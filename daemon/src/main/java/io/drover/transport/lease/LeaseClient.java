@@ -1,7 +1,7 @@
 package io.drover.transport.lease;
 
-import io.drover.coordination.codec.NodeCodec;
-import io.drover.coordination.codec.PolicyCodec;
+import io.drover.codec.NodeCodec;
+import io.drover.codec.PolicyCodec;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;

@@ -1,6 +1,6 @@
 package io.drover.transport.lease;
 
-import io.drover.coordination.codec.PolicyCodec;
+import io.drover.codec.PolicyCodec;
 import io.drover.engine.lease.LeaseVoter;
 import io.drover.model.NodeId;
 import io.drover.model.node.VoterSet;

@@ -3,10 +3,10 @@ package io.drover.api.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.drover.api.json.JsonMessages;
-import io.drover.coordination.codec.VmCodec;
+import io.drover.codec.VmCodec;
 import io.drover.model.VmId;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.json.JsonMessages;
 import io.drover.proto.v1.AddVmRequest;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

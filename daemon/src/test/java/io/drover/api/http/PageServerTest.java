@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.api.http.Pages.Condition;
-import io.drover.coordination.ensemble.TestPorts;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestException;
 import io.drover.platform.messages.RemedyText;
@@ -13,6 +12,7 @@ import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateLedger;
 import io.drover.tls.TestPki;
 import io.drover.tls.TlsKeys;
+import io.drover.zookeeper.ensemble.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

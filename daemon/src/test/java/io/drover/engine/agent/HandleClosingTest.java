@@ -2,7 +2,7 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.coordination.codec.PolicyCodec;
+import io.drover.codec.PolicyCodec;
 import io.drover.model.VmId;
 import io.drover.model.node.LeaseState;
 import io.drover.model.report.ClosedHandles;

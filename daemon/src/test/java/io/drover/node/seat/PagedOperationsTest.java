@@ -2,10 +2,10 @@ package io.drover.node.seat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.codec.RecordCodec;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.StepPages;
 import io.drover.coordination.Versioned;
-import io.drover.coordination.codec.RecordCodec;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.coordination.ensemble.TestPorts;
 import io.drover.disk.BootMark;
 import io.drover.disk.NodeDisk;
 import io.drover.model.NodeId;
@@ -17,6 +16,7 @@ import io.drover.model.settings.LeaseTerms;
 import io.drover.node.lease.LocalVoter;
 import io.drover.node.port.VoterCalls;
 import io.drover.transport.Channels;
+import io.drover.zookeeper.ensemble.TestPorts;
 import io.grpc.Attributes;
 import io.grpc.Server;
 import io.grpc.ServerTransportFilter;

@@ -2,7 +2,7 @@ package io.drover.engine.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.coordination.codec.TraitsCodec;
+import io.drover.codec.TraitsCodec;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.ReplicaOrders;
 import io.drover.engine.coordinator.Requests;

@@ -2,7 +2,6 @@ package io.drover.engine.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.api.maintenance.Interruption;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.FakeHost;
 import io.drover.engine.coordinator.Requests;
@@ -20,6 +19,7 @@ import io.drover.model.problem.Fault;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.NodeReportBuilder;
 import io.drover.model.report.UpdateFacts;
+import io.drover.platform.maintenance.Interruption;
 import io.drover.platform.messages.MaintenanceCodec;
 import java.util.List;
 import java.util.Optional;

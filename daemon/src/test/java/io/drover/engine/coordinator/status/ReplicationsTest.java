@@ -2,7 +2,7 @@ package io.drover.engine.coordinator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.coordination.codec.TraitsCodec;
+import io.drover.codec.TraitsCodec;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.view.NodeView;

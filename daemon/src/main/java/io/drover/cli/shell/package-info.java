@@ -1,5 +1,0 @@
-/** A command's context: terminal, environment, exit codes and the syntax of command-line values. */
-@NullMarked
-package io.drover.cli.shell;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Asks Linux about this machine, and runs its programs. */
-@NullMarked
-package io.drover.hypervisor.qemu.host;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Moves guests to other hosts, and their disks to other files. */
-@NullMarked
-package io.drover.hypervisor.qemu.moves;
-
-import org.jspecify.annotations.NullMarked;
