@@ -53,7 +53,7 @@ public final class AdoptionCodec {
                 .setNameInCluster(copy.canBeAdded() ? copy.id().value() : "")
                 .setClustered(copy.isClustered())
                 .setObstacle(copy.obstacle());
-        copy.bestCare().map(Enums.CARE::toProto).ifPresent(vm::setBestCare);
+        copy.bestProtectionLevel().map(Enums.CARE::toProto).ifPresent(vm::setBestCare);
         if (copy.isClustered() && vm.getManager() == Manager.MANAGER_HOST) {
             vm.setManager(Manager.MANAGER_DROVER);
         }

@@ -356,7 +356,7 @@ public final class StatusResponses {
                 .setMemory(vm.spec().memory())
                 .setCpus(vm.spec().cpus())
                 .setPriority(Enums.PRIORITY.toProto(vm.spec().priority()))
-                .setCare(Enums.CARE.toProto(vm.spec().degree()))
+                .setCare(Enums.CARE.toProto(vm.spec().effectiveLevel()))
                 .setObstacle(vm.spec().traits().pin().map(MobilityLimit::text).orElse(""))
                 .setRestarts(vm.failures().size())
                 .setSpec(VmCodec.toProto(vm.spec()))

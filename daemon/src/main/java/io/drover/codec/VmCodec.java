@@ -219,7 +219,7 @@ public final class VmCodec {
         spec.disks().forEach(disk -> message.addDisks(DeviceCodec.toProto(disk)));
         spec.machine().ifPresent(machine -> message.setMachine(DeviceCodec.toProto(machine)));
         // Older agents refuse a request with a field that they do not know, and the usual values need none.
-        if (spec.care() == ProtectionLevel.PROTECTED) {
+        if (spec.protectionLevel() == ProtectionLevel.PROTECTED) {
             message.clearCare();
         }
         if (!spec.prepareReplica()) {
@@ -228,7 +228,7 @@ public final class VmCodec {
         if (!spec.plannedFailover()) {
             message.clearPlannedFailover();
         }
-        if (spec.isCareProvisional()) {
+        if (spec.isProtectionLevelProvisional()) {
             message.setCareProvisional(true);
         }
         if (spec.isLeaseSuspended()) {
@@ -254,7 +254,7 @@ public final class VmCodec {
                 .definition(message.getDefinition())
                 .isResizePending(message.getResizePending())
                 .traits(TraitsCodec.fromProto(message.getTraits()))
-                .isCareProvisional(
+                .isProtectionLevelProvisional(
                         message.getCareProvisional() && message.getCare() == io.drover.proto.v1.Care.CARE_MOVED)
                 .isUnleased(message.getUnleased())
                 .isLeaseSuspended(message.getLeaseSuspended())

@@ -57,7 +57,7 @@ class FailoverHistoryTest {
                 () -> cluster.ask(Requests.stop("web")),
                 () -> cluster.put(cluster.vm("db")
                         .forgiven()
-                        .withSpec(cluster.vm("db").spec().withCare(ProtectionLevel.MOVED))),
+                        .withSpec(cluster.vm("db").spec().withProtectionLevel(ProtectionLevel.MOVED))),
                 () -> cluster.ask(Requests.migrateTo(
                         "db", cluster.host("hv1").isExecuting(new VmId("db")) ? "hv3" : "hv1", MoveKind.LIVE)),
                 () -> cluster.ask(Requests.remove("mail")),

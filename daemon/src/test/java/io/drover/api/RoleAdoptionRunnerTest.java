@@ -295,7 +295,7 @@ class RoleAdoptionRunnerTest {
     }
 
     @Test
-    void whoeverAsksForLessCareGivesTheProtectionUp() {
+    void whoeverAsksForLessProtectionLevelGivesTheProtectionUp() {
         mobilityLimits = List.of(MobilityLimit.ROLE, MobilityLimit.LOCAL_FILES);
         spec.setCare(Care.CARE_MOVED);
 

@@ -214,7 +214,7 @@ class VmAdoptionTest {
             assertThat(spec.cpus()).isEqualTo(4);
             assertThat(spec.networks()).containsExactly("lan");
             assertThat(spec.definition()).endsWith("SQL1.vmcx");
-            assertThat(spec.degree()).isEqualTo(ProtectionLevel.PROTECTED);
+            assertThat(spec.effectiveLevel()).isEqualTo(ProtectionLevel.PROTECTED);
         });
         assertThat(last().desired()).isEqualTo(DesiredState.RUNNING);
         assertThat(last().node()).contains(new NodeId("hv1"));
@@ -289,7 +289,7 @@ class VmAdoptionTest {
 
         assertThat(add(named("sql1")).getNotesList())
                 .containsExactly("it cannot fail over: " + MobilityLimit.LOCAL_FILES.text());
-        assertThat(last().spec().care()).isEqualTo(ProtectionLevel.MOVED);
+        assertThat(last().spec().protectionLevel()).isEqualTo(ProtectionLevel.MOVED);
     }
 
     @Test
@@ -300,7 +300,7 @@ class VmAdoptionTest {
 
         assertThat(add(named("win11")).getNotesList())
                 .containsExactly("it cannot fail over: no other host could start it: hv2 lacks the key of its TPM");
-        assertThat(last().spec().care()).isEqualTo(ProtectionLevel.MOVED);
+        assertThat(last().spec().protectionLevel()).isEqualTo(ProtectionLevel.MOVED);
     }
 
     @Test

@@ -116,7 +116,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void aNameAloneLeavesSizeStateAndCareToTheCluster() {
+    void aNameAloneLeavesSizeStateAndProtectionLevelToTheCluster() {
         drover("vm add files");
 
         AddVmRequest request = cluster.requests(AddVmRequest.class).get(0);

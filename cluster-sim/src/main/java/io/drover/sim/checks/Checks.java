@@ -55,7 +55,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new OnlyWithLease(cluster, executions, judgements));
         invariants.add(new StoppedForAReason(cluster, executions, judgements));
         invariants.add(noHarm);
-        invariants.add(new CareIsKept(cluster, executions, judgements));
+        invariants.add(new ProtectionLevelIsKept(cluster, executions, judgements));
         invariants.add(new MemoryIsKept(cluster, executions, judgements));
         invariants.add(new TurnOffsAreNeeded(cluster, judgements));
         invariants.add(new StorageCostsNoMemory(cluster, executions, judgements));

@@ -127,7 +127,7 @@ final class Acts {
             case HALT -> halt(node, at);
             case SWITCH -> restartOfSwitch(at);
             case STOP_MANY -> stopMany(at);
-            case CARE -> careChange(at);
+            case CARE -> protectionLevelChange(at);
             case NAMES -> List.of(at(at, meddling.names(node)));
             default -> commands.of(trouble, node, at);
         };
@@ -194,8 +194,8 @@ final class Acts {
         return all;
     }
 
-    private List<Scenario.Moment> careChange(long at) {
-        List<Scenario.Moment> all = new ArrayList<>(List.of(at(at, meddling.changeOfCare())));
+    private List<Scenario.Moment> protectionLevelChange(long at) {
+        List<Scenario.Moment> all = new ArrayList<>(List.of(at(at, meddling.changeOfProtectionLevel())));
         if (dice.chance(0.4)) {
             all.addAll(of(IN_WAIT[dice.below(IN_WAIT.length)], at + dice.between(-SECOND, SECOND)));
         }

@@ -451,10 +451,10 @@ final class HistoryGenerator {
     private VmSpec spec(VmId vm) {
         return VmSpec.of(vm, dice.between(1, 4) * GIB)
                 .withLiveMigratable(dice.chance(0.9))
-                .withCare(hasDegreesOfCare() ? Meddling.care(dice) : ProtectionLevel.PROTECTED);
+                .withProtectionLevel(hasProtectionLevels() ? Meddling.protectionLevel(dice) : ProtectionLevel.PROTECTED);
     }
 
-    private boolean hasDegreesOfCare() {
+    private boolean hasProtectionLevels() {
         return profile == Profile.OUTSIDER || profile == Profile.IDENTITIES;
     }
 

@@ -28,14 +28,14 @@ final class Meddling {
         this.dice = chance.dice();
     }
 
-    static ProtectionLevel care(Dice dice) {
+    static ProtectionLevel protectionLevel(Dice dice) {
         return dice.chance(0.6)
                 ? ProtectionLevel.PROTECTED
                 : dice.chance(0.6) ? ProtectionLevel.MOVED : ProtectionLevel.WATCHED;
     }
 
-    Act changeOfCare() {
-        return new Act.SetVm(chance.vm(), new TreeMap<>(Map.of("care", Words.of(care(dice)))));
+    Act changeOfProtectionLevel() {
+        return new Act.SetVm(chance.vm(), new TreeMap<>(Map.of("care", Words.of(protectionLevel(dice)))));
     }
 
     Act halt() {

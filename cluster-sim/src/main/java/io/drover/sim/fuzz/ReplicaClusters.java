@@ -55,7 +55,7 @@ final class ReplicaClusters {
             int owner = number == 1 || dice.chance(0.85) ? 0 : 1;
             int replica = hosts.size() > 2 && dice.chance(0.2) ? 2 : 1 - owner;
             VmSpec vm = VmSpec.of(new VmId("vm" + number), GIB)
-                    .withCare(ProtectionLevel.MOVED)
+                    .withProtectionLevel(ProtectionLevel.MOVED)
                     .withPrepareReplica(hasThirdVoter && dice.chance(0.6))
                     .withStartAfter(
                             number > 1 && dice.chance(0.6)

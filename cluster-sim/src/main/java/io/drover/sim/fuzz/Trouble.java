@@ -118,7 +118,7 @@ enum Trouble {
     BAD_ZOOKEEPER,
     /** Somebody handles a VM in the hypervisor, often at a delicate moment. */
     OUTSIDER,
-    /** An operator changes a VM's degree of care. */
+    /** An operator changes a VM's protection level. */
     CARE,
     /** Somebody renames a VM, or starts one that is not in the cluster, perhaps with a clustered VM's name. */
     NAMES,

@@ -183,7 +183,7 @@ public final class LivenessCheck {
         }
         boolean isThere = vm.phase() instanceof Phase.Placed placed && hosts.equals(Set.of(placed.owner()));
         if (isThere && vm.desired() == DesiredState.RUNNING && vm.stopRequest().isEmpty()) {
-            return care(cluster, vm)
+            return protectionLevel(cluster, vm)
                     .or(() -> cluster.staleHostOf(vm).map(host -> host + " still has a registration of " + vm.id()));
         } else if (hosts.isEmpty()
                 && vm.phase() instanceof Phase.Placed
@@ -217,7 +217,7 @@ public final class LivenessCheck {
     }
 
     /** A VM that runs must be under its host's lease exactly if it is protected. */
-    private static Optional<String> care(SimCluster cluster, VmRecord vm) {
+    private static Optional<String> protectionLevel(SimCluster cluster, VmRecord vm) {
         boolean isListed = cluster.machine(vm.phase().node().orElseThrow())
                 .disk()
                 .protectedGuests()
@@ -228,7 +228,7 @@ public final class LivenessCheck {
                         && vm.spec().isUnleased() != isProtected
                         && vm.outsideAct().isEmpty()
                 ? Optional.empty()
-                : Optional.of(vm.id() + " is " + Words.of(vm.spec().degree()) + ", listed " + isListed + ", unleased "
+                : Optional.of(vm.id() + " is " + Words.of(vm.spec().effectiveLevel()) + ", listed " + isListed + ", unleased "
                         + vm.spec().isUnleased() + ", outside act " + vm.outsideAct());
     }
 }

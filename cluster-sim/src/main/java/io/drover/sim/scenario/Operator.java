@@ -111,7 +111,7 @@ final class Operator {
     /** Only the host that runs a VM can report that a tie has ended. */
     private boolean mayBeTied(VmId vm) {
         return cluster.world().outsider().mobilityLimits(vm).stream()
-                        .anyMatch(tie -> tie.bestCare() != ProtectionLevel.PROTECTED)
+                        .anyMatch(tie -> tie.bestProtectionLevel() != ProtectionLevel.PROTECTED)
                 || cluster.ledger().account(vm).hosts().stream()
                         .allMatch(host ->
                                 cluster.machine(host).hypervisor().localDisks().hasDiskOf(vm));

@@ -88,7 +88,7 @@ final class InitialState {
                     .add(VmSpec.of(role.id(), role.memory()), role.owner(), role.possibleOwners());
             if (role.isMonitored()) {
                 ClusterPlan.Vm watched =
-                        new ClusterPlan.Vm(spec.withCare(ProtectionLevel.WATCHED), Optional.of(role.owner()), true);
+                        new ClusterPlan.Vm(spec.withProtectionLevel(ProtectionLevel.WATCHED), Optional.of(role.owner()), true);
                 seedRunning(VmRecord.added(recorded(watched), DesiredState.RUNNING), role.owner());
             }
             cluster.ledger().added(role.id(), true);

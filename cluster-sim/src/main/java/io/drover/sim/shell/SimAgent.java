@@ -103,7 +103,7 @@ public final class SimAgent {
             GuardCheck check = new GuardCheck(machine.page(), "sim", loop::nanos);
             node.closedFor(check::trouble);
             if (!cluster.defects().has(Defect.GUARD_LEFT_ALONE)) {
-                new GuardCare(machine, check).begin(program);
+                new GuardProtectionLevel(machine, check).begin(program);
             }
         }
         this.server = cluster.plan()

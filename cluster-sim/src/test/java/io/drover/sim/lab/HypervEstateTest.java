@@ -66,7 +66,7 @@ class HypervEstateTest {
     void existingVmsAreDiscoveredAndAdded() throws Exception {
         vmsOutsideTheClusterAreShownAndStandInTheWayOfAReboot();
         aNameThatNoHostHasIsRefusedWithTheNearMiss();
-        twoCommandsBringAllUnderCareAndDisturbNoGuest();
+        twoCommandsBringAllUnderProtectionLevelAndDisturbNoGuest();
     }
 
     private void vmsOutsideTheClusterAreShownAndStandInTheWayOfAReboot() {
@@ -88,7 +88,7 @@ class HypervEstateTest {
         assertThat(add.err()).contains("no host has a VM of that name", "template");
     }
 
-    private void twoCommandsBringAllUnderCareAndDisturbNoGuest() throws Exception {
+    private void twoCommandsBringAllUnderProtectionLevelAndDisturbNoGuest() throws Exception {
         assertThat(vms()).hasSize(80);
         // A host's hardware and keys are read twice a minute.
         cluster.until(() -> assertThat(cluster.run("vm discover"))

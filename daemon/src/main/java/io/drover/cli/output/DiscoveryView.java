@@ -30,7 +30,7 @@ public final class DiscoveryView {
                     vm.getCpus() == 0 ? "" : vm.getCpus(),
                     StateLabels.of(vm.getManager()),
                     vm.getGuestName(),
-                    bestCare(vm),
+                    bestProtectionLevel(vm),
                     because(vm));
         }
         return table.isEmpty() ? List.of("no VM was found") : table.lines(colours);
@@ -50,7 +50,7 @@ public final class DiscoveryView {
             details.line("node", vm.getNode());
             details.line("state", StateLabels.of(vm.getState()));
             details.line("manager", StateLabels.of(vm.getManager()));
-            details.line("best protection", bestCare(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + because(vm)));
+            details.line("best protection", bestProtectionLevel(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + because(vm)));
             details.line("memory", vm.getMemory() == 0 ? "" : Quantities.bytes(vm.getMemory()));
             details.line("processors", vm.getCpus() == 0 ? "" : Integer.toUnsignedString(vm.getCpus()));
             vm.getDisksList().forEach(disk -> details.line("disk", disk.getPath()));
@@ -77,7 +77,7 @@ public final class DiscoveryView {
         return vm.getObstacle() + (vm.getManager() == Manager.MANAGER_WINDOWS_CLUSTER ? ", which fails it over" : "");
     }
 
-    private static String bestCare(DiscoveredVm vm) {
+    private static String bestProtectionLevel(DiscoveredVm vm) {
         return vm.getBestCareValue() == 0 ? "none" : StateLabels.protection(StateLabels.of(vm.getBestCare()));
     }
 }

@@ -32,7 +32,7 @@ public final class StateLabels {
         return of(value).toLowerCase(Locale.ROOT);
     }
 
-    public static String care(VmStatus vm) {
+    public static String protectionLevel(VmStatus vm) {
         return of(vm.getCare());
     }
 
@@ -179,12 +179,12 @@ public final class StateLabels {
     }
 
     /** Returns the glossary's term for a protection level as JSON names it. Any other text stays as it is. */
-    public static String protection(String care) {
+    public static String protection(String protectionLevel) {
         return Stream.of(ProtectionLevel.values())
-                .filter(level -> level.name().equalsIgnoreCase(care))
+                .filter(level -> level.name().equalsIgnoreCase(protectionLevel))
                 .map(ProtectionLevel::term)
                 .findFirst()
-                .orElse(care);
+                .orElse(protectionLevel);
     }
 
     /** Drover's own priority does not apply to a role. */

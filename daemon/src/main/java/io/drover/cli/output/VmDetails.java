@@ -40,7 +40,7 @@ public final class VmDetails {
         details.line("desired", StateLabels.of(vm.getDesired()));
         details.line(
                 "protection",
-                StateLabels.protection(StateLabels.care(vm))
+                StateLabels.protection(StateLabels.protectionLevel(vm))
                         + (vm.getObstacle().isEmpty() ? "" : ": " + vm.getObstacle()));
         details.line("message", vm.getMessage());
         details.line("to do", vm.getRemedy());

@@ -62,9 +62,9 @@ final class VmBatch {
     /**
      * What became of one VM.
      *
-     * @param care in words; empty unless it was added
+     * @param protectionLevel in words; empty unless it was added
      */
-    private record Outcome(String name, Result result, String node, String care, List<String> notes) {}
+    private record Outcome(String name, Result result, String node, String protectionLevel, List<String> notes) {}
 
     VmBatch(WriteCommand command, ClusterClient client) {
         this.command = command;
@@ -213,7 +213,7 @@ final class VmBatch {
                             vm.getName().isEmpty() ? name : vm.getName(),
                             Result.ADDED,
                             node,
-                            StateLabels.care(vm),
+                            StateLabels.protectionLevel(vm),
                             answer.getNotesList());
         } catch (CommandException e) {
             if (e.code() != ExitCode.REFUSED && e.code() != ExitCode.USAGE) {
@@ -239,7 +239,7 @@ final class VmBatch {
                 each.name(),
                 each.result().word,
                 each.node(),
-                StateLabels.protection(each.care()),
+                StateLabels.protection(each.protectionLevel()),
                 String.join("; ", each.notes())));
         return table.isEmpty()
                 ? List.of("no matching unclustered VM was found on the hosts")
@@ -253,7 +253,7 @@ final class VmBatch {
                     .put("name", each.name())
                     .put("result", each.result().word)
                     .put("node", each.node())
-                    .put("care", each.care())
+                    .put("care", each.protectionLevel())
                     .putArray("notes");
             each.notes().forEach(notes::add);
         }

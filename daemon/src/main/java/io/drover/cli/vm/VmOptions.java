@@ -57,7 +57,7 @@ final class VmOptions {
             paramLabel = "LEVEL",
             description = "The protection level: monitor-only, migration-only or highly-available."
                     + " Default: highly-available if the VM can fail over, otherwise migration-only.")
-    private String care = "";
+    private String protectionLevel = "";
 
     @Option(
             names = "--adopt",
@@ -281,7 +281,7 @@ final class VmOptions {
                         "memory",
                         memory,
                         "care",
-                        care,
+                        protectionLevel,
                         "cpus",
                         cpus,
                         "priority",

@@ -93,7 +93,7 @@ public final class Descriptions {
                 .disks(definition.disks())
                 .networks(definition.networks())
                 .traits(definition.traits())
-                .isUnleased(known.isUnleased() || definition.traits().bestCare() != ProtectionLevel.PROTECTED);
+                .isUnleased(known.isUnleased() || definition.traits().bestProtectionLevel() != ProtectionLevel.PROTECTED);
         long memory = guest.memory() > 0 ? guest.memory() : definition.memory();
         boolean isNearEnough = guest.memory() > 0
                 && definition.traits().startupMemory() > 0
@@ -106,12 +106,12 @@ public final class Descriptions {
 
     /** Returns the event for a change, or an empty string if it is not worth one. */
     private static String news(VmSpec before, VmSpec after) {
-        if (after.degree() != before.degree()) {
+        if (after.effectiveLevel() != before.effectiveLevel()) {
             return after.traits()
                     .pin()
-                    .map(mobilityLimit -> "has its protection level limited to '" + Words.of(after.degree())
+                    .map(mobilityLimit -> "has its protection level limited to '" + Words.of(after.effectiveLevel())
                             + "', because " + mobilityLimit.text())
-                    .orElse("can have the protection level '" + Words.of(after.degree()) + "' again");
+                    .orElse("can have the protection level '" + Words.of(after.effectiveLevel()) + "' again");
         }
         boolean isStatic = after.traits().startupMemory() == 0;
         if (after.cpus() != before.cpus() || (isStatic && after.memory() != before.memory())) {

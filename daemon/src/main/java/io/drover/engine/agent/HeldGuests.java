@@ -26,7 +26,7 @@ final class HeldGuests {
         this.clustered = clustered;
     }
 
-    /** A call to pause a guest may take effect after its VM's care was lowered. The mark lasts as long as it may. */
+    /** A call to pause a guest may take effect after its VM's protection level was lowered. The mark lasts as long as it may. */
     void noteLatePause(TrackedVm vm) {
         if (!core.lease.isMarked()) {
             vm.suspension.markCleared();
@@ -44,7 +44,7 @@ final class HeldGuests {
             vm.suspension.savedForLease();
             core.changed(vm);
         } else if (vm.is(GuestState.PAUSED) && vm.record() != null && clustered.isOfOthers(vm) && !isHeldHere(vm)) {
-            // Whoever paused it went by a list from before the VM's care was lowered.
+            // Whoever paused it went by a list from before the VM's protection level was lowered.
             vm.suspension.pausedByUntracedCall();
             core.changed(vm);
         }

@@ -297,7 +297,7 @@ public final class FaultCatalog {
         return Fault.of(FaultKind.VM_UNPROTECTED, vm.id(), text)
                 .withToDo(Remedy.of(
                         "to accept that",
-                        Action.setVm(vm.id(), "protection", vm.degree().word())));
+                        Action.setVm(vm.id(), "protection", vm.effectiveLevel().word())));
     }
 
     public static Fault vmSilent(VmSpec vm, String message, Optional<String> whyNotReset) {

@@ -513,21 +513,21 @@ public final class Obstacles {
     // Why a VM would not fail over.
 
     public static Obstacle notProtected(VmSpec vm) {
-        String care = Words.of(vm.care());
+        String protectionLevel = Words.of(vm.protectionLevel());
         return vm.traits()
                 .pin()
                 .map(pin -> of(ObstacleKind.NOT_PROTECTED, Words.of(pin), pin.text(), ""))
                 .orElseGet(() -> of(
                         ObstacleKind.NOT_PROTECTED,
-                        care,
-                        "it is not highly available, but " + vm.care().term(),
+                        protectionLevel,
+                        "it is not highly available, but " + vm.protectionLevel().term(),
                         Remedy.of(Action.setVm(vm.id(), "protection", "highly-available"))))
                 .holding(vm.id());
     }
 
     /** For an unprotected VM whose other hosts lack something that it needs. */
     public static Obstacle notProtectable(VmSpec vm, String why) {
-        return of(ObstacleKind.NOT_PROTECTED, Words.of(vm.care()), why, Remedy.of(ActionKind.EXPLAIN_VM, vm.id()))
+        return of(ObstacleKind.NOT_PROTECTED, Words.of(vm.protectionLevel()), why, Remedy.of(ActionKind.EXPLAIN_VM, vm.id()))
                 .holding(vm.id());
     }
 

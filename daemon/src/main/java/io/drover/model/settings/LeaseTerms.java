@@ -148,6 +148,7 @@ public record LeaseTerms(
     @Setting(
             label = "Tolerated network interruption",
             term = "toleratedInterruption",
+            stored = "blip",
             byDefault = "10s",
             most = "50m",
             help = "the longest interruption of a network that pauses no VM; sets"

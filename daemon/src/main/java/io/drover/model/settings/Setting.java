@@ -25,6 +25,9 @@ public @interface Setting {
     /** The glossary's name, where it differs from the released one, which programs get. Operators may type either. */
     String term() default "";
 
+    /** The name that records, backups and JSON have, if it is not the one in Java. */
+    String stored() default "";
+
     /** What it means, as a phrase. The range is added to it. */
     String help();
 

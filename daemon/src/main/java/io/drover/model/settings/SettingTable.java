@@ -7,6 +7,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class SettingTable<R extends Record> {
     /** The record's own settings and groups, by the names of their components. */
     private final Map<String, SettingDefinition> own = new LinkedHashMap<>();
 
+    private final Map<String, SettingDefinition> ofComponent = new HashMap<>();
     private final Map<String, SettingTable<?>> groups = new LinkedHashMap<>();
 
     /** The methods that compute the record's derived settings, by the names that operators type. */
@@ -49,15 +51,16 @@ public final class SettingTable<R extends Record> {
             if (method.isAnnotationPresent(Setting.class)
                     && components.stream()
                             .noneMatch(component -> component.getName().equals(method.getName()))) {
-                derived.put(prefix + method.getName(), method);
+                derived.put(prefix + storedName(method), method);
             }
         }
         derived.forEach((name, method) -> all.put(name, new SettingDefinition(name, method, true)));
         for (RecordComponent component : components) {
-            String name = prefix + component.getName();
+            String name = prefix + storedName(component.getAccessor());
             if (component.isAnnotationPresent(Setting.class)) {
                 SettingDefinition setting = new SettingDefinition(name, component.getAccessor(), false);
-                own.put(component.getName(), setting);
+                own.put(storedName(component.getAccessor()), setting);
+ofComponent.put(component.getName(), setting);
                 all.put(name, setting);
             } else if (component.isAnnotationPresent(Setting.Group.class)) {
                 SettingTable<?> group = new SettingTable<>(component.getType().asSubclass(Record.class), name + ".");
@@ -131,7 +134,7 @@ public final class SettingTable<R extends Record> {
         Map<String, Object> values = new LinkedHashMap<>();
         derived.forEach((name, method) -> values.put(name, reflect(() -> method.invoke(record))));
         for (RecordComponent component : components) {
-            SettingDefinition setting = own.get(component.getName());
+            SettingDefinition setting = ofComponent.get(component.getName());
             SettingTable<?> group = groups.get(component.getName());
             if (setting != null) {
                 values.put(setting.name(), get(component, record));
@@ -173,7 +176,7 @@ public final class SettingTable<R extends Record> {
      */
     public R with(R record, Map<String, Object> values) {
         R next = create(component -> {
-            SettingDefinition setting = own.get(component.getName());
+            SettingDefinition setting = ofComponent.get(component.getName());
             SettingTable<?> group = groups.get(component.getName());
             Object value = setting == null ? null : values.get(setting.name());
             if (setting != null && value != null) {
@@ -231,7 +234,7 @@ public final class SettingTable<R extends Record> {
      */
     public R defaults(Object... others) {
         Iterator<Object> next = List.of(others).iterator();
-        return create(component -> Optional.ofNullable(own.get(component.getName()))
+        return create(component -> Optional.ofNullable(ofComponent.get(component.getName()))
                 .flatMap(SettingDefinition::byDefault)
                 .orElseGet(next::next));
     }
@@ -266,5 +269,10 @@ public final class SettingTable<R extends Record> {
             }
             throw new LinkageError("a record with settings must be public", e);
         }
+    }
+
+    private static String storedName(Method accessor) {
+        Setting setting = accessor.getAnnotation(Setting.class);
+        return setting == null || setting.stored().isEmpty() ? accessor.getName() : setting.stored();
     }
 }

@@ -10,17 +10,17 @@ public enum MobilityLimit {
     GPU_PARTITION(ProtectionLevel.PROTECTED, "it has a GPU partition on a host before Windows Server 2025"),
     SHARED_DISK(ProtectionLevel.PROTECTED, "it shares a disk with other VMs");
 
-    private final ProtectionLevel bestCare;
+    private final ProtectionLevel bestProtectionLevel;
     private final String text;
 
-    MobilityLimit(ProtectionLevel bestCare, String text) {
-        this.bestCare = bestCare;
+    MobilityLimit(ProtectionLevel bestProtectionLevel, String text) {
+        this.bestProtectionLevel = bestProtectionLevel;
         this.text = text;
     }
 
     /** Returns the most that the cluster can do for such a VM. No tie lets a VM migrate live as it is. */
-    public ProtectionLevel bestCare() {
-        return bestCare;
+    public ProtectionLevel bestProtectionLevel() {
+        return bestProtectionLevel;
     }
 
     /** Returns a sentence about the VM. */

@@ -24,8 +24,8 @@ import java.util.Optional;
  * @param definition the host path of the file to import it from after its host is lost; empty if unknown or not needed
  * @param isResizePending whether it has not run yet with the memory and processors that an operator set
  * @param machine what a QEMU guest sees; empty for the basic machine, and for other hypervisors
- * @param care what an operator wants; {@link #degree} is what the VM gets
- * @param isCareProvisional whether nobody has chosen its care, which was the best that it could have. The cluster raises
+ * @param protectionLevel what an operator wants; {@link #effectiveLevel} is what the VM gets
+ * @param isProtectionLevelProvisional whether nobody has chosen its protection level, which was the best that it could have. The cluster raises
  *     that when it can
  * @param isUnleased whether its owner's lease need not cover the guest, so that the end of that lease proves nothing
  *     about it. Anybody may set this. Only the owner clears it, after it has put the guest under its lease
@@ -125,8 +125,9 @@ public record VmSpec(
                 label = "Protection level",
                 byDefault = "protected",
                 term = "protection",
+                stored = "care",
                 help = "what Drover does for the VM")
-        ProtectionLevel care,
+        ProtectionLevel protectionLevel,
 
         @Setting(
                 label = "Prepared for Replica failover",
@@ -143,7 +144,7 @@ public record VmSpec(
         boolean plannedFailover,
 
         VmTraits traits,
-        boolean isCareProvisional,
+        boolean isProtectionLevelProvisional,
         boolean isUnleased,
         boolean isLeaseSuspended)
         implements VmSpecBuilder.With {
@@ -231,17 +232,17 @@ public record VmSpec(
         return VmSpecBuilder.builder(this).isUnleased(isUnleased).build();
     }
 
-    public VmSpec withCareProvisional(boolean isCareProvisional) {
-        return VmSpecBuilder.builder(this).isCareProvisional(isCareProvisional).build();
+    public VmSpec withProtectionLevelProvisional(boolean isProtectionLevelProvisional) {
+        return VmSpecBuilder.builder(this).isProtectionLevelProvisional(isProtectionLevelProvisional).build();
     }
 
-    /** Returns what the cluster does for the VM: the care that is wanted, as far as its ties allow. */
-    public ProtectionLevel degree() {
-        return care.atMost(traits.bestCare());
+    /** Returns what the cluster does for the VM: the protection level that is wanted, as far as its ties allow. */
+    public ProtectionLevel effectiveLevel() {
+        return protectionLevel.atMost(traits.bestProtectionLevel());
     }
 
     public boolean isProtected() {
-        return degree() == ProtectionLevel.PROTECTED;
+        return effectiveLevel() == ProtectionLevel.PROTECTED;
     }
 
     /** Whether the cluster starts it on another host without being asked. */
@@ -255,13 +256,13 @@ public record VmSpec(
     }
 
     public boolean isWatched() {
-        return degree() == ProtectionLevel.WATCHED;
+        return effectiveLevel() == ProtectionLevel.WATCHED;
     }
 
     /** Whether the cluster can migrate it live without moving its files. */
     public boolean movesLive() {
         return liveMigratable
-                && care != ProtectionLevel.WATCHED
+                && protectionLevel != ProtectionLevel.WATCHED
                 && traits.mobilityLimits().isEmpty();
     }
 

@@ -52,14 +52,14 @@ public record VmTraits(
 
     /** Returns the tie that keeps any other host from starting the VM. */
     public Optional<MobilityLimit> pin() {
-        return mobilityLimit().filter(mobilityLimit -> mobilityLimit.bestCare() != ProtectionLevel.PROTECTED);
+        return mobilityLimit().filter(mobilityLimit -> mobilityLimit.bestProtectionLevel() != ProtectionLevel.PROTECTED);
     }
 
     /** Returns the most that the cluster can do for the VM. */
-    public ProtectionLevel bestCare() {
+    public ProtectionLevel bestProtectionLevel() {
         return mobilityLimits.isEmpty()
                 ? ProtectionLevel.PROTECTED
-                : mobilityLimits.get(0).bestCare();
+                : mobilityLimits.get(0).bestProtectionLevel();
     }
 
     /** Returns the bytes that a move has to find room for. See {@link VmSpec#carryingFiles}. */

@@ -279,7 +279,7 @@ final class SharedFolder {
         }
     }
 
-    /** Reads a part of a VM's record that a simulated host does not keep, such as its machine or its care. */
+    /** Reads a part of a VM's record that a simulated host does not keep, such as its machine or its protection level. */
     private static final class Always<T> extends JsonDeserializer<T> {
         private final T value;
 

@@ -89,7 +89,7 @@ class CopyCheckTest {
         world.change(world.record(VM)
                 .withSpec(original.spec()
                         .withDefinition("b.vmcx")
-                        .withCare(ProtectionLevel.MOVED)
+                        .withProtectionLevel(ProtectionLevel.MOVED)
                         .withUnleased(true))
                 .assignedTo(SELF)
                 .claimedBy(SELF, 1));

@@ -131,7 +131,7 @@ class DutiesTest extends DutiesFixture {
     void aPreparedVmStartsWithItsHostInADisarmedClusterButNotInSafeMode(
             boolean isPrepared, boolean hasBooted, GuestState state, boolean isSafeMode, boolean acts) {
         VmRecord vm =
-                ADDED.withSpec(ADDED.spec().withCare(ProtectionLevel.MOVED).withPrepareReplica(isPrepared));
+                ADDED.withSpec(ADDED.spec().withProtectionLevel(ProtectionLevel.MOVED).withPrepareReplica(isPrepared));
         FailoverPolicy armed = UsualSettings.NEWEST.failover();
         ClusterSettings settings = UsualSettings.NEWEST.withFailover(
                 isSafeMode ? armed.inSafeMode("test") : armed.disarmed(Optional.empty(), "test"));

@@ -79,7 +79,7 @@ class GuestEventKindsTest {
         "WATCHED, OFF"
     })
     void eachCrashIsRecordedOnceWhoeverRestartsTheGuest(ProtectionLevel level, GuestState found) {
-        world.change(stored().withSpec(stored().spec().withCare(level)));
+        world.change(stored().withSpec(stored().spec().withProtectionLevel(level)));
         world.settle();
 
         world.lastCrash = 7;
@@ -98,7 +98,7 @@ class GuestEventKindsTest {
 
     @Test
     void aMonitoredGuestThatStaysOffAfterACrashIsNotStarted() {
-        world.change(stored().withSpec(stored().spec().withCare(ProtectionLevel.WATCHED)));
+        world.change(stored().withSpec(stored().spec().withProtectionLevel(ProtectionLevel.WATCHED)));
         world.settle();
 
         world.lastCrash = 7;

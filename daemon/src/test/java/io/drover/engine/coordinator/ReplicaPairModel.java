@@ -71,7 +71,7 @@ public final class ReplicaPairModel {
     public static VmSpec local(String name, long gib) {
         return Specs.of(name, gib)
                 .knownAs(name, "D:\\" + name + ".vmcx")
-                .withCare(ProtectionLevel.MOVED)
+                .withProtectionLevel(ProtectionLevel.MOVED)
                 .withUnleased(true)
                 .withTraits(new VmTraits("hv1", 0, List.of(MobilityLimit.LOCAL_FILES), List.of(), 0));
     }

@@ -61,7 +61,7 @@ public final class WindowsModel {
         roles.values()
                 .forEach(role -> cluster.running(
                         Specs.of(role.name(), 1)
-                                .withCare(ProtectionLevel.WATCHED)
+                                .withProtectionLevel(ProtectionLevel.WATCHED)
                                 .withTraits(traits)
                                 .withUnleased(true),
                         role.owner().toLowerCase(Locale.ROOT)));

@@ -121,7 +121,7 @@ public final class ClosingOrders {
     }
 
     private static boolean isUnprotected(VmSpec vm) {
-        return vm.isUnleased() || vm.degree() != ProtectionLevel.PROTECTED;
+        return vm.isUnleased() || vm.effectiveLevel() != ProtectionLevel.PROTECTED;
     }
 
     private static boolean isAnyFenced(Collection<NodeRecord> nodes) {

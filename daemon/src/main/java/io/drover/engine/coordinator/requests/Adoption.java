@@ -172,8 +172,8 @@ public final class Adoption {
         if (asked.hasMemory() && asked.settings().memory() != spec.memory()) {
             notes.add("its memory is " + ByteCount.text(spec.memory()) + ", as reported by its host");
         }
-        if (copy.bestCare().equals(Optional.of(ProtectionLevel.MOVED)) && !asked.hasCare()) {
-            spec = spec.withCare(ProtectionLevel.MOVED).withCareProvisional(true);
+        if (copy.bestProtectionLevel().equals(Optional.of(ProtectionLevel.MOVED)) && !asked.hasCare()) {
+            spec = spec.withProtectionLevel(ProtectionLevel.MOVED).withProtectionLevelProvisional(true);
             notes.add("it cannot fail over: " + copy.obstacle());
         }
         String name = nameInCluster(asked, copy);
@@ -211,7 +211,7 @@ public final class Adoption {
     private static Outcome ofRole(AskedVm asked, Copy copy, Add add) {
         HostedVm vm = copy.vm();
         if (!asked.takesOver()) {
-            return asked.settings().care() == ProtectionLevel.WATCHED
+            return asked.settings().protectionLevel() == ProtectionLevel.WATCHED
                     ? add
                     : refused(
                             asked.name(),

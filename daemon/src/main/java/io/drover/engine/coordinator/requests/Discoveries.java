@@ -78,7 +78,7 @@ public final class Discoveries {
                 ? Optional.of("it is a replica")
                 : known.map(spec -> whyNotTheVm(view, found, spec)).orElseGet(() -> whyNotNew(vm, id));
         return obstacle.map(why -> new Copy(found, id, false, Optional.empty(), why))
-                .orElseGet(() -> withBestCare(view, found, id, known));
+                .orElseGet(() -> withBestProtectionLevel(view, found, id, known));
     }
 
     /** Only a guest with an identifier can have another name in the cluster than on its host. */
@@ -114,7 +114,7 @@ public final class Discoveries {
                 .map(report -> "it is another copy of a VM that is in the cluster");
     }
 
-    private static Copy withBestCare(ClusterView view, FoundVm found, VmId id, Optional<VmSpec> known) {
+    private static Copy withBestProtectionLevel(ClusterView view, FoundVm found, VmId id, Optional<VmSpec> known) {
         HostedVm vm = found.vm();
         HostedVm sized = known.map(spec -> vm.withMemory(vm.memory() == 0 ? spec.memory() : vm.memory())
                         .withCpus(vm.cpus() == 0 ? spec.cpus() : vm.cpus()))
@@ -125,7 +125,7 @@ public final class Discoveries {
                 .map(MobilityLimit::text)
                 .or(() -> HostSuitability.noOtherHost(view, spec, found.node()));
         ProtectionLevel best = spec.traits()
-                .bestCare()
+                .bestProtectionLevel()
                 .atMost(obstacle.isPresent() ? ProtectionLevel.MOVED : ProtectionLevel.PROTECTED);
         return new Copy(
                 new FoundVm(found.node(), sized, found.definedAs()),

@@ -34,11 +34,11 @@ public record Discovery(List<Copy> copies, Map<NodeId, String> silent, Map<Strin
      *
      * @param id the name that it has in the cluster, or would get there
      * @param isClustered whether it is in the cluster; another copy of a clustered VM is not
-     * @param bestCare the most that the cluster could do for it; empty if it cannot be added
+     * @param bestProtectionLevel the most that the cluster could do for it; empty if it cannot be added
      * @param obstacle tells people why it cannot be protected; empty if it can
      */
     public record Copy(
-            FoundVm found, VmId id, boolean isClustered, Optional<ProtectionLevel> bestCare, String obstacle) {
+            FoundVm found, VmId id, boolean isClustered, Optional<ProtectionLevel> bestProtectionLevel, String obstacle) {
         public NodeId node() {
             return found.node();
         }
@@ -48,7 +48,7 @@ public record Discovery(List<Copy> copies, Map<NodeId, String> silent, Map<Strin
         }
 
         public boolean canBeAdded() {
-            return bestCare.isPresent();
+            return bestProtectionLevel.isPresent();
         }
 
         /** Returns the name under which people find it: the cluster's if it is clustered, or else its host's. */

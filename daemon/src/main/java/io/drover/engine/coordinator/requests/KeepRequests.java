@@ -96,7 +96,7 @@ final class KeepRequests {
     private static Reason[] effects(
             ClusterView view, VmRecord before, VmRecord after, Request.KeepVm request, String choice) {
         List<String> texts = new ArrayList<>(List.of(choice + Verdicts.because(request.context())));
-        if (after.spec().care() != before.spec().care()) {
+        if (after.spec().protectionLevel() != before.spec().protectionLevel()) {
             texts.add("is migration only, because a replica cannot be highly available until replication is"
                     + " reversed or removed");
         }

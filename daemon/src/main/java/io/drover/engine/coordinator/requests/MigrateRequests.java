@@ -164,7 +164,7 @@ final class MigrateRequests {
             return Optional.of(Verdicts.unknownNode(view, request.target().get()));
         }
         if (vm.spec().isWatched()) {
-            return ProtectionLevels.unlessCaredFor(what(vm), vm.spec());
+            return ProtectionLevels.unlessManaged(what(vm), vm.spec());
         }
         Optional<String> why = immovable(view, request, vm);
         if (why.isPresent()) {

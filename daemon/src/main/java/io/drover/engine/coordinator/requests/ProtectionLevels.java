@@ -34,15 +34,15 @@ final class ProtectionLevels {
 
     /** Returns why a VM cannot change to the requested protection level. */
     static Optional<Verdict> refusal(ClusterView view, VmRecord vm, VmSpec next) {
-        if (next.care() == vm.spec().care()) {
+        if (next.protectionLevel() == vm.spec().protectionLevel()) {
             return Optional.empty();
         }
         String what = "VM '" + vm.id() + "' is not changed";
-        if (next.degree() != next.care()) {
+        if (next.effectiveLevel() != next.protectionLevel()) {
             MobilityLimit mobilityLimit = next.traits().pin().orElseThrow();
             return Optional.of(Verdicts.refused(
                     what,
-                    "its protection level can only be '" + Words.of(next.degree()) + "', because "
+                    "its protection level can only be '" + Words.of(next.effectiveLevel()) + "', because "
                             + mobilityLimit.text(),
                     mobilityLimit == MobilityLimit.ROLE
                             ? "remove it from Drover, and add it again as a role to adopt"
@@ -58,7 +58,7 @@ final class ProtectionLevels {
     }
 
     /** Refuses to touch a VM that is only watched. */
-    static Optional<Verdict> unlessCaredFor(String what, VmSpec vm) {
+    static Optional<Verdict> unlessManaged(String what, VmSpec vm) {
         if (!vm.isWatched()) {
             return Optional.empty();
         }

@@ -19,7 +19,7 @@ public final class ProtectionUpgrades {
 
     public static void advance(Round round) {
         for (VmRecord vm : round.vms().unsettled()) {
-            if (vm.spec().isCareProvisional()
+            if (vm.spec().isProtectionLevelProvisional()
                     && vm.spec().traits().pin().isEmpty()
                     && !(vm.phase() instanceof Phase.Migrating)) {
                 round.view().nodes().values().stream()
@@ -42,7 +42,7 @@ public final class ProtectionUpgrades {
 
     private static void raise(Round round, VmRecord vm, NodeView host) {
         round.put(
-                vm.withSpec(vm.spec().withCare(ProtectionLevel.PROTECTED).withCareProvisional(false)),
+                vm.withSpec(vm.spec().withProtectionLevel(ProtectionLevel.PROTECTED).withProtectionLevelProvisional(false)),
                 Reason.of(
                         Severity.INFO,
                         EventKind.VM_SETTINGS_CHANGED,

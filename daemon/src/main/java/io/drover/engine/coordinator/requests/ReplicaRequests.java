@@ -181,6 +181,6 @@ final class ReplicaRequests {
                             + " voters, and it has " + voters,
                     Remedy.of("add a witness on any third machine", ActionKind.INVITE_NODE)));
         }
-        return ProtectionLevels.unlessCaredFor(what, vm);
+        return ProtectionLevels.unlessManaged(what, vm);
     }
 }

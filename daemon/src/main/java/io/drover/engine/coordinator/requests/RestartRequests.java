@@ -40,7 +40,7 @@ final class RestartRequests {
         VmRecord vm = found.get();
         Round round = new Round(view);
         String what = "VM '" + vm.id() + "' is not restarted";
-        return ProtectionLevels.unlessCaredFor(what, vm.spec())
+        return ProtectionLevels.unlessManaged(what, vm.spec())
                 .or(() -> Verdicts.unlessRunning(view, what))
                 .or(() -> round.operationOn(vm.id())
                         .map(other -> Verdicts.refused(

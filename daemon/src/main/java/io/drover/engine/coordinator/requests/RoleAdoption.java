@@ -53,7 +53,7 @@ public final class RoleAdoption {
         List<String> heirs = owners.possible().stream()
                 .filter(computer -> !computer.equalsIgnoreCase(vm.traits().host()))
                 .toList();
-        if (vm.care() != ProtectionLevel.PROTECTED || heirs.isEmpty()) {
+        if (vm.protectionLevel() != ProtectionLevel.PROTECTED || heirs.isEmpty()) {
             return Optional.empty();
         }
         VmSpec freed = vm.withTraits(vm.traits()

@@ -173,7 +173,7 @@ final class VmRequests {
         VmRecord vm = known.get();
         String what = "VM '" + vm.id() + "' is not started";
         Optional<Verdict> untouchable =
-                ProtectionLevels.unlessCaredFor(what, vm.spec()).or(() -> Verdicts.unlessRunning(view, what));
+                ProtectionLevels.unlessManaged(what, vm.spec()).or(() -> Verdicts.unlessRunning(view, what));
         if (vm.isParked()) {
             NodeId host = vm.phase().node().orElseThrow();
             return Verdicts.refused(
@@ -316,7 +316,7 @@ final class VmRequests {
         }
         VmRecord vm = found.get();
         String what = "VM '" + vm.id() + "' is not stopped";
-        Optional<Verdict> untouchable = ProtectionLevels.unlessCaredFor(what, vm.spec());
+        Optional<Verdict> untouchable = ProtectionLevels.unlessManaged(what, vm.spec());
         if (untouchable.isPresent()) {
             return untouchable.get();
         }

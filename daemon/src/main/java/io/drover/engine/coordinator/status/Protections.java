@@ -43,7 +43,7 @@ public final class Protections {
     /** Returns whether a VM's host has failed, and only that host or a failover to its replica can bring it back. */
     static boolean needsDecision(ClusterView view, VmRecord vm) {
         return vm.desired() == DesiredState.RUNNING
-                && vm.spec().degree() == ProtectionLevel.MOVED
+                && vm.spec().effectiveLevel() == ProtectionLevel.MOVED
                 && vm.phase()
                         .node()
                         .flatMap(view::node)

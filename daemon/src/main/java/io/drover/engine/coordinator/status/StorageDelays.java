@@ -39,7 +39,7 @@ final class StorageDelays {
                 .collect(Collectors.toSet());
         this.unprotectedDisks = view.vms().values().stream()
                 .map(VmRecord::spec)
-                .filter(vm -> vm.isUnleased() || vm.degree() != ProtectionLevel.PROTECTED)
+                .filter(vm -> vm.isUnleased() || vm.effectiveLevel() != ProtectionLevel.PROTECTED)
                 .flatMap(StorageDelays::disks)
                 .collect(Collectors.toSet());
     }

@@ -72,7 +72,7 @@ final class VmProblems {
                 .map(fault -> OF_A_GUEST.contains(fault.kind()) && Protections.isRecoverableFromLiveHost(view, vm)
                         ? fault.withRemedy(FaultRemedy.REPAIR_OR_FAIL_OVER)
                         : fault)
-                .or(() -> ofCare(vm))
+                .or(() -> ofProtectionLevel(vm))
                 .map(fault -> fault.affecting(hosts(vm, condition), fault.vms()));
     }
 
@@ -139,10 +139,10 @@ final class VmProblems {
                         && (fault.kind() != FaultKind.VM_PAUSED || staysPaused));
     }
 
-    private static Optional<Fault> ofCare(VmRecord vm) {
-        boolean lacksCare =
-                vm.spec().care() == ProtectionLevel.PROTECTED && !vm.spec().isProtected();
-        return lacksCare && vm.desired() == DesiredState.RUNNING
+    private static Optional<Fault> ofProtectionLevel(VmRecord vm) {
+        boolean lacksProtectionLevel =
+                vm.spec().protectionLevel() == ProtectionLevel.PROTECTED && !vm.spec().isProtected();
+        return lacksProtectionLevel && vm.desired() == DesiredState.RUNNING
                 ? Optional.of(FaultCatalog.vmUnprotected(vm.spec()))
                 : Optional.empty();
     }

@@ -108,7 +108,7 @@ public final class Replicas {
     public static boolean canRecoverAny(ClusterView view, NodeId node) {
         return view.vms().unsettled().stream()
                 .anyMatch(vm -> isOn(vm, node)
-                        && vm.spec().degree() == ProtectionLevel.MOVED
+                        && vm.spec().effectiveLevel() == ProtectionLevel.MOVED
                         && !of(view, vm).isEmpty());
     }
 

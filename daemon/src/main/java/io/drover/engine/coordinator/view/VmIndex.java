@@ -152,7 +152,7 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
                 && vm.otherCopies().isEmpty()
                 && !vm.replica().isFailoverPending()
                 && vm.replica().underWay().isEmpty()
-                && !vm.spec().isCareProvisional();
+                && !vm.spec().isProtectionLevelProvisional();
     }
 
     private static boolean isDisplaced(VmRecord vm) {

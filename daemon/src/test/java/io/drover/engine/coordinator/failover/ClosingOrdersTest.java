@@ -87,7 +87,7 @@ class ClosingOrdersTest {
     @Test
     void aDiskThatAnUnprotectedGuestOfTheFencedHostHasTooIsNot() {
         List<DiskSpec> disks = List.of(new DiskSpec("\\\\fs\\vms\\data.vhdx", "vhdx"));
-        cluster.running(Specs.of("rescue", 1).withDisks(disks).withCare(ProtectionLevel.MOVED), "hv1");
+        cluster.running(Specs.of("rescue", 1).withDisks(disks).withProtectionLevel(ProtectionLevel.MOVED), "hv1");
         cluster.running(Specs.of("db", 4).withDisks(disks).withTraits(VmTraits.UNKNOWN.withHost("pc-hv1")), "hv1")
                 .ticks(2);
         cluster.host("hv1").powerOff();

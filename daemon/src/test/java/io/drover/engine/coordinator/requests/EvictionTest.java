@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class EvictionTest {
     private static final NodeId DEAD = new NodeId("hv3");
     private static final VmSpec UNPROTECTED =
-            Specs.of("app", 4).withCare(ProtectionLevel.MOVED).withUnleased(true);
+            Specs.of("app", 4).withProtectionLevel(ProtectionLevel.MOVED).withUnleased(true);
 
     private final ClusterModel cluster = ClusterModel.of(3);
 

@@ -153,7 +153,7 @@ class KeepRequestsTest {
 
         assertThat(cluster.nodeOf("db")).isEqualTo("hv2");
         assertThat(cluster.vm("db").spec().definition()).isEqualTo("hv2.vmcx");
-        assertThat(cluster.vm("db").spec().care()).isEqualTo(ProtectionLevel.MOVED);
+        assertThat(cluster.vm("db").spec().protectionLevel()).isEqualTo(ProtectionLevel.MOVED);
         assertThat(stateOn(HV1)).contains(State.REJECTED);
         assertThat(stateOn(HV2)).isEmpty();
     }

@@ -36,7 +36,7 @@ class LocalDrainTest {
         cluster.running(
                 Specs.of("clone", 4)
                         .knownAs("clone", "D:\\vms\\clone.vmcx")
-                        .withCare(ProtectionLevel.MOVED)
+                        .withProtectionLevel(ProtectionLevel.MOVED)
                         .withUnleased(true)
                         .withTraits(TraitsCodec.fromProto(TraitsCodec.toProto(traits))),
                 "hv1");

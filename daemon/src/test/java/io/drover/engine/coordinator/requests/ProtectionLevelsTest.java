@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What an operator may ask under each degree of care. */
+/** What an operator may ask under each protection level. */
 class ProtectionLevelsTest {
     private final ClusterModel cluster = ClusterModel.of(3);
 
-    private static VmSpec only(ProtectionLevel care, String name) {
-        return Specs.of(name, 4).withCare(care).withUnleased(true);
+    private static VmSpec only(ProtectionLevel protectionLevel, String name) {
+        return Specs.of(name, 4).withProtectionLevel(protectionLevel).withUnleased(true);
     }
 
     @Test

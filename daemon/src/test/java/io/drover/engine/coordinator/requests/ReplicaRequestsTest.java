@@ -76,7 +76,7 @@ class ReplicaRequestsTest {
     private static VmSpec local(String name, long gib) {
         return Specs.of(name, gib)
                 .knownAs(name, "D:\\" + name + ".vmcx")
-                .withCare(ProtectionLevel.MOVED)
+                .withProtectionLevel(ProtectionLevel.MOVED)
                 .withUnleased(true)
                 .withTraits(new VmTraits("hv1", 0, List.of(MobilityLimit.LOCAL_FILES), List.of(), 0));
     }

@@ -247,7 +247,7 @@ class OneAnswerTest extends AffinityRulesFixture {
             case 0 -> Specs.fixed(vm.withTraits(traits.withNeeds(List.of(AMD))));
             case 1 -> Specs.onlyOn(vm, host, other);
             case 2 -> Specs.networks(vm, "dmz");
-            case 3 -> vm.withCare(ProtectionLevel.MOVED);
+            case 3 -> vm.withProtectionLevel(ProtectionLevel.MOVED);
             case 4 -> vm.withTraits(traits.withNeeds(List.of(AMD)));
             case 5 ->
                 vm.withTraits(traits.withMobilityLimits(List.of(MobilityLimit.LOCAL_FILES))

@@ -81,7 +81,7 @@ class TemporaryStopTest {
                 cluster.host("hv1").offers(HostAbilities.UNKNOWN.withLostConfigurations(Set.of(app.id())));
                 yield cluster.ticks(1);
             }
-            case MONITORED_ONLY -> cluster.put(app.withSpec(app.spec().withCare(ProtectionLevel.WATCHED)));
+            case MONITORED_ONLY -> cluster.put(app.withSpec(app.spec().withProtectionLevel(ProtectionLevel.WATCHED)));
             case RESTART_LIMIT -> cluster.put(app.withFailed(true));
             case DISARMED ->
                 cluster.settings(cluster.settings()

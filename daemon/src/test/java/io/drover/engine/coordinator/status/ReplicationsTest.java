@@ -61,7 +61,7 @@ class ReplicationsTest {
     private static final Optional<Duration> OLD = Optional.of(Duration.ofHours(2));
     private static final VmSpec VM = Specs.of("db", 4)
             .knownAs("guid", "D:\\db.vmcx")
-            .withCare(ProtectionLevel.WATCHED)
+            .withProtectionLevel(ProtectionLevel.WATCHED)
             .withTraits(new VmTraits("hv1", 0, List.of(MobilityLimit.LOCAL_FILES), List.of(KEY), 0));
 
     private final ClusterModel cluster =

@@ -46,7 +46,7 @@ final class ReplicaWarnings {
                     .filter(other -> !(isHostUp && Reports.isRunningOn(view, other.id(), host)))
                     .filter(other -> Replicas.isOn(other, host)
                             && other.desired() == DesiredState.RUNNING
-                            && other.spec().degree() == ProtectionLevel.MOVED)
+                            && other.spec().effectiveLevel() == ProtectionLevel.MOVED)
                     .forEach(other -> warnings.add("it starts after " + other.id()
                             + ", which does not fail over with it; to start without that VM, stop it"));
         });

@@ -5,13 +5,13 @@ import io.drover.sim.kernel.Program;
 import io.drover.sim.world.Machine;
 
 /** Supervises an agent's guard as on a real host: restarts it if it dies and replaces it if it hangs. */
-final class GuardCare {
+final class GuardProtectionLevel {
     private static final long LOOK_EVERY = 1_000_000_000L;
 
     private final Machine machine;
     private final GuardCheck check;
 
-    GuardCare(Machine machine, GuardCheck check) {
+    GuardProtectionLevel(Machine machine, GuardCheck check) {
         this.machine = machine;
         this.check = check;
     }

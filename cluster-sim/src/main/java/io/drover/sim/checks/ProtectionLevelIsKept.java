@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Only a protected VM is stopped for a lease, and Drover does nothing at all to a VM that is only watched, or
  * is not in the cluster.
  */
-final class CareIsKept extends Invariant {
+final class ProtectionLevelIsKept extends Invariant {
 
     /** How long a call that was made under the earlier degree may hang. */
     private static final long AFTERMATH = 90_000_000_000L;
@@ -41,7 +41,7 @@ final class CareIsKept extends Invariant {
 
     private record Belief(VmId vm, NodeId host) {}
 
-    CareIsKept(SimCluster cluster, Executions executions, Judgements judgements) {
+    ProtectionLevelIsKept(SimCluster cluster, Executions executions, Judgements judgements) {
         super("care is kept", cluster, judgements);
         this.executions = executions;
     }
@@ -64,7 +64,7 @@ final class CareIsKept extends Invariant {
     /** A VM that is added may have had any degree before it was removed. */
     private static boolean isLowered(@Nullable Object before, VmRecord after) {
         return !(before instanceof VmRecord earlier)
-                || after.spec().degree().compareTo(earlier.spec().degree()) < 0;
+                || after.spec().effectiveLevel().compareTo(earlier.spec().effectiveLevel()) < 0;
     }
 
     @Override
@@ -97,17 +97,17 @@ final class CareIsKept extends Invariant {
 
     @Override
     void changes(Truth.Change change) {
-        Optional<ProtectionLevel> degree =
-                executions.record(change.vm()).map(vm -> vm.spec().degree());
-        boolean isForbidden = degree.orElse(ProtectionLevel.WATCHED) == ProtectionLevel.WATCHED
+        Optional<ProtectionLevel> effectiveLevel =
+                executions.record(change.vm()).map(vm -> vm.spec().effectiveLevel());
+        boolean isForbidden = effectiveLevel.orElse(ProtectionLevel.WATCHED) == ProtectionLevel.WATCHED
                 ? !change.why().isBy(GuestEvent.Source.WORLD) && !change.why().isBy(GuestEvent.Source.OUTSIDER)
-                : degree.get() == ProtectionLevel.MOVED && change.why().isBy(GuestEvent.Source.SELF_FENCING);
-        if (degree.orElse(ProtectionLevel.WATCHED) != ProtectionLevel.PROTECTED) {
+                : effectiveLevel.get() == ProtectionLevel.MOVED && change.why().isBy(GuestEvent.Source.SELF_FENCING);
+        if (effectiveLevel.orElse(ProtectionLevel.WATCHED) != ProtectionLevel.PROTECTED) {
             judges();
         }
         if (isForbidden && !isExcused(new Belief(change.vm(), change.host()))) {
             broken(change.vm() + " on " + change.host() + " " + change.why() + ", although it is "
-                    + degree.map(care -> "only " + Words.of(care)).orElse("not in the cluster"));
+                    + effectiveLevel.map(protectionLevel -> "only " + Words.of(protectionLevel)).orElse("not in the cluster"));
         }
     }
 
