@@ -347,7 +347,7 @@ class ConfigFileTest {
         {lease.pauseBefore: 3s}                     | 3000 | 8000
         {lease.pauseBefore: 20s, lease.blip: 10s}   | 20000 | 10000
         """)
-    void aNewHypervClusterHasSixSecondsToPauseUnlessItsFileHasOtherTerms(String given, long pauseBefore, long blip)
+    void aNewHypervClusterHasSixSecondsToPauseUnlessItsFileHasOtherTerms(String given, long pauseBefore, long toleratedInterruption)
             throws IOException {
         String hyperv = MINIMAL.replace("{type: qemu, directory: /qemu}", "{type: hyperv, address: hv1}");
 
@@ -356,7 +356,7 @@ class ConfigFileTest {
                 .lease();
 
         assertThat(lease.pauseBefore()).hasMillis(pauseBefore);
-        assertThat(lease.blip()).hasMillis(blip);
+        assertThat(lease.toleratedInterruption()).hasMillis(toleratedInterruption);
     }
 
     @Test

@@ -132,7 +132,7 @@ final class FailoverBench extends Bench {
             paramLabel = "TIME",
             converter = Durations.class,
             description = "The cluster's lease.blip; not with simulated guests. Default: that of a new cluster.")
-    private Duration blip = LeaseTerms.DEFAULTS.blip();
+    private Duration toleratedInterruption = LeaseTerms.DEFAULTS.toleratedInterruption();
 
     @Override
     void measure(Path folder, RawFile figures) throws IOException, InterruptedException {
@@ -161,7 +161,7 @@ final class FailoverBench extends Bench {
                     "--victim",
                     victim.name().toLowerCase(Locale.ROOT),
                     "other with simulated guests");
-            require(blip.equals(LeaseTerms.DEFAULTS.blip()), "--guests", "sim", "qemu with --blip");
+            require(toleratedInterruption.equals(LeaseTerms.DEFAULTS.toleratedInterruption()), "--guests", "sim", "qemu with --blip");
             require(!tls, "--guests", "sim", "qemu with --tls");
             LargeHost.measure(program(), folder, runs, vms, out(), figures);
             return;
@@ -185,7 +185,7 @@ final class FailoverBench extends Bench {
                                 victim,
                                 crash,
                                 tls,
-                                blip),
+                                toleratedInterruption),
                         out())
                 .measure(folder, runs, isNamespaced, figures);
     }
@@ -221,6 +221,6 @@ final class FailoverBench extends Bench {
                 "--memory",
                 SizeText.format(memory),
                 "at least 64MiB, and at most " + SizeText.format(HYPERV_CAPACITY) + " for all VMs together");
-        return new HypervBenchCluster.Setup(program(), vms, memory, each, blip, Optional.empty());
+        return new HypervBenchCluster.Setup(program(), vms, memory, each, toleratedInterruption, Optional.empty());
     }
 }

@@ -51,12 +51,12 @@ final class HypervBenchCluster implements AutoCloseable {
      * @param delay what the hosts add to each call
      * @param samba empty if the share is a local folder
      */
-    record Setup(Path program, int vms, long memory, Duration delay, Duration blip, Optional<Samba> samba) {
+    record Setup(Path program, int vms, long memory, Duration delay, Duration toleratedInterruption, Optional<Samba> samba) {
 
         /** Returns after how long the work for all VMs is taken to hang. */
         Duration limit() {
             return Duration.ofMinutes(2)
-                    .plus(blip)
+                    .plus(toleratedInterruption)
                     .plus(delay.multipliedBy(20).plusSeconds(1).multipliedBy(vms));
         }
     }
@@ -104,7 +104,7 @@ final class HypervBenchCluster implements AutoCloseable {
                 0,
                 setup.samba().map(Samba::environment).orElse(Map.of()),
                 "--set",
-                "lease.blip=" + DurationText.format(setup.blip()));
+                "lease.blip=" + DurationText.format(setup.toleratedInterruption()));
         HypervBenchCluster cluster = new HypervBenchCluster(setup, agents);
         long formedAt = System.nanoTime();
         cluster.load();
@@ -117,7 +117,7 @@ final class HypervBenchCluster implements AutoCloseable {
      * cut in that time would measure this wait.
      */
     private void outlastStartup(long formedAt) {
-        Duration wait = LeaseTerms.HYPERV.withBlip(setup.blip()).duration().multipliedBy(2);
+        Duration wait = LeaseTerms.HYPERV.withToleratedInterruption(setup.toleratedInterruption()).duration().multipliedBy(2);
         Waits.until(
                 "the cluster has settled", LOOK, wait.plus(wait), () -> System.nanoTime() - formedAt > wait.toNanos());
     }

@@ -69,7 +69,7 @@ final class QemuFailover {
 
     /** @param redfishCall what an emulated Redfish controller adds to each call */
     record Setup(
-            int vms, Fencing fencing, Duration redfishCall, Victim victim, Crash crash, boolean tls, Duration blip) {}
+            int vms, Fencing fencing, Duration redfishCall, Victim victim, Crash crash, boolean tls, Duration toleratedInterruption) {}
 
     private final Setup setup;
     private final PrintWriter out;
@@ -121,10 +121,10 @@ final class QemuFailover {
                 }
             }
             unnoticed =
-                    new LongestBlip(lab, ledger, names()).find(() -> choose(lab, false), setup.blip(), isNamespaced);
+                    new LongestInterruption(lab, ledger, names()).find(() -> choose(lab, false), setup.toleratedInterruption(), isNamespaced);
             figures.write(figures.line("blip")
                     .put("vms", setup.vms())
-                    .put("setting_ms", setup.blip().toMillis())
+                    .put("setting_ms", setup.toleratedInterruption().toMillis())
                     .put("unnoticed_ms", unnoticed.toMillis()));
             if (!ledger.doubles().isEmpty()) {
                 throw new IOException("guests executed twice at a time: " + ledger.doubles());
@@ -142,7 +142,7 @@ final class QemuFailover {
         var unused = lab.ask(stub -> stub.setConfig(SetConfigRequest.newBuilder()
                 .setContext(LabCluster.context())
                 .putValues("failover.quarantineAfter", "0")
-                .putValues("lease.blip", DurationText.format(setup.blip()))
+                .putValues("lease.blip", DurationText.format(setup.toleratedInterruption()))
                 .build()));
         for (String vm : names()) {
             VmSpec spec = VmSpec.newBuilder()
@@ -159,7 +159,7 @@ final class QemuFailover {
         }
         awaitAll(lab);
         // A cluster that has just started fences nobody for two leases, and nothing signals the end of that.
-        Waits.pass(LeaseTerms.DEFAULTS.withBlip(setup.blip()).duration().multipliedBy(2));
+        Waits.pass(LeaseTerms.DEFAULTS.withToleratedInterruption(setup.toleratedInterruption()).duration().multipliedBy(2));
     }
 
     private List<String> names() {

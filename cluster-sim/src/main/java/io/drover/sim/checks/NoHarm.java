@@ -57,7 +57,7 @@ final class NoHarm extends Invariant {
     private long strayed;
 
     /** A longer lease, and since when all hosts can have read of it. */
-    private record Lengthening(long at, Duration blipBefore) {}
+    private record Lengthening(long at, Duration interruptionBefore) {}
 
     /** One host's contact with the voters, in virtual time. */
     private static final class Contact {
@@ -108,7 +108,7 @@ final class NoHarm extends Invariant {
 
     private void followAll(long now) {
         if (lengthened.isPresent() && cluster.agents().stream().anyMatch(this::cannotReadLongerLease)) {
-            lengthened = lengthened.map(change -> new Lengthening(now, change.blipBefore()));
+            lengthened = lengthened.map(change -> new Lengthening(now, change.interruptionBefore()));
         }
         Set<NodeId> granting = granting();
         for (Machine machine : cluster.world().machines()) {
@@ -141,7 +141,7 @@ final class NoHarm extends Invariant {
         contact.since = isInTouch ? Optional.of(contact.since.orElse(now)) : Optional.empty();
         if (now - contact.since.orElse(now) >= IN_TOUCH) {
             contact.lastSure = now;
-        } else if (contact.since.orElse(now) - contact.lastSure > terms.blip().toNanos()) {
+        } else if (contact.since.orElse(now) - contact.lastSure > terms.toleratedInterruption().toNanos()) {
             contact.outageAt = Optional.of(now);
         } else if (hasMissedLengthening(contact, now)) {
             // A slow host pauses a guest after it is in touch again.
@@ -259,8 +259,8 @@ final class NoHarm extends Invariant {
         long now = cluster.world().kernel().now();
         Duration before = lengthened
                 .filter(last -> now - last.at() <= REJOIN)
-                .map(Lengthening::blipBefore)
-                .orElse(terms.blip());
+                .map(Lengthening::interruptionBefore)
+                .orElse(terms.toleratedInterruption());
         lengthened = Optional.of(new Lengthening(now, before));
     }
 
@@ -290,7 +290,7 @@ final class NoHarm extends Invariant {
                         .noneMatch(excuse -> excuses(excuse.getKey(), now <= excuse.getValue()))
                 && !excuses(Excuse.LEASE_LENGTHENED, hasMissedLengthening(contact, now))) {
             broken(vm + " on " + host + " " + why + ", although the host was never out of touch for more than "
-                    + terms.blip().toMillis() + " ms; " + cluster.console().describe(host));
+                    + terms.toleratedInterruption().toMillis() + " ms; " + cluster.console().describe(host));
         }
     }
 
@@ -298,7 +298,7 @@ final class NoHarm extends Invariant {
     private boolean hasMissedLengthening(Contact contact, long now) {
         return lengthened
                 .filter(change -> contact.lastSure - change.at() <= AFTERMATH
-                        && now - contact.lastSure > change.blipBefore().toNanos())
+                        && now - contact.lastSure > change.interruptionBefore().toNanos())
                 .isPresent();
     }
 }

@@ -138,7 +138,7 @@ public record LeaseTerms(
         return TimeOrder.shorter(WATCHDOG_DELAY, TimeOrder.half(pauseBefore));
     }
 
-    /** Returns terms with this time to pause and the same {@link #blip}. */
+    /** Returns terms with this time to pause and the same {@link #toleratedInterruption}. */
     public LeaseTerms withPauseBefore(Duration time) {
         Duration length = TimeOrder.longer(pausesAfter().plus(time), shortest(renewEvery));
         return new LeaseTerms(length, renewEvery, time, keepPaused, killTime, granularity, driftPpm);
@@ -153,17 +153,17 @@ public record LeaseTerms(
             most = "50m",
             help = "the longest interruption of a network that pauses no VM; sets"
                     + " lease.duration, and fencing takes lease.pauseBefore and about 2 s longer")
-    public Duration blip() {
-        return TimeOrder.longer(Duration.ZERO, pausesAfter().minus(aroundBlip()));
+    public Duration toleratedInterruption() {
+        return TimeOrder.longer(Duration.ZERO, pausesAfter().minus(aroundInterruption()));
     }
 
-    /** Returns terms with the lease that this {@link #blip} needs. */
-    public LeaseTerms withBlip(Duration blip) {
-        return withDuration(TimeOrder.longer(blip.plus(aroundBlip()).plus(pauseBefore), shortest(renewEvery)));
+    /** Returns terms with the lease that this {@link #toleratedInterruption} needs. */
+    public LeaseTerms withToleratedInterruption(Duration toleratedInterruption) {
+        return withDuration(TimeOrder.longer(toleratedInterruption.plus(aroundInterruption()).plus(pauseBefore), shortest(renewEvery)));
     }
 
     /** An outage may begin just before a renewal, and end just after another. */
-    private Duration aroundBlip() {
+    private Duration aroundInterruption() {
         return renewEvery.plus(renewEvery).plus(RECONNECTING);
     }
 

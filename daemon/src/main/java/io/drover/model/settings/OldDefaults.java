@@ -27,7 +27,7 @@ public final class OldDefaults {
         }
         LeaseTerms lease = stored.lease();
         if (lease.duration().equals(old.lease().duration())) {
-            lease = lease.withBlip(today.lease().blip());
+            lease = lease.withToleratedInterruption(today.lease().toleratedInterruption());
         }
         if (lease.pauseBefore().equals(old.lease().pauseBefore())) {
             lease = lease.withPauseBefore(today.lease().pauseBefore());

@@ -69,8 +69,8 @@ class SettingTableTest {
     }
 
     @Test
-    void theLeaseFollowsFromTheBlip() {
-        assertThat(LeaseTerms.DEFAULTS.blip()).isEqualTo(Duration.ofSeconds(10));
+    void theLeaseFollowsFromTheInterruption() {
+        assertThat(LeaseTerms.DEFAULTS.toleratedInterruption()).isEqualTo(Duration.ofSeconds(10));
         assertThat(ClusterSettings.UNSTORED.with(Map.of("lease.blip", "")).lease())
                 .isEqualTo(LeaseTerms.DEFAULTS);
         assertThat(ClusterSettings.DEFAULTS.with(Map.of("lease.blip", "1.25s")).lease())
@@ -83,12 +83,12 @@ class SettingTableTest {
         assertThat(ClusterSettings.DEFAULTS
                         .with(Map.of("lease.duration", "30s"))
                         .lease()
-                        .blip())
+                        .toleratedInterruption())
                 .isEqualTo(Duration.ofMillis(27_750));
     }
 
     @Test
-    void aBlipAndALeaseThatDisagreeAreRefused() {
+    void aInterruptionAndALeaseThatDisagreeAreRefused() {
         assertThatThrownBy(() -> ClusterSettings.DEFAULTS.with(Map.of("lease.blip", "5s", "lease.duration", "30s")))
                 .hasMessage(
                         "lease.toleratedInterruption: it makes lease.duration 7s250ms (expected: only one of the two)");

@@ -53,7 +53,7 @@ public final class Arming {
         ClusterSettings settings = round.view().settings();
         LeaseTerms lease = settings.lease();
         ClusterSettings next = settings.withFailover(settings.failover().withRaisedLease(Optional.empty()))
-                .withLease(lease.blip().equals(raised.raised()) ? lease.withBlip(raised.usual()) : lease);
+                .withLease(lease.toleratedInterruption().equals(raised.raised()) ? lease.withToleratedInterruption(raised.usual()) : lease);
         if (SettingRequests.hindrance(round.view(), next).isEmpty()) {
             round.put(
                     next,
@@ -68,7 +68,7 @@ public final class Arming {
 
     /** A second suspension keeps the usual value from the first. No suspension shortens the lease. */
     private static ClusterSettings tolerating(ClusterSettings settings, Duration interruption) {
-        Duration now = settings.lease().blip();
+        Duration now = settings.lease().toleratedInterruption();
         if (interruption.compareTo(now) <= 0) {
             return settings;
         }
@@ -79,12 +79,12 @@ public final class Arming {
                 .map(RaisedLease::usual)
                 .orElse(now);
         return next.withFailover(next.failover()
-                .withRaisedLease(Optional.of(new RaisedLease(usual, next.lease().blip()))));
+                .withRaisedLease(Optional.of(new RaisedLease(usual, next.lease().toleratedInterruption()))));
     }
 
     private static String tolerance(ClusterSettings settings) {
         return "tolerates network interruptions of "
-                + DurationText.format(settings.lease().blip());
+                + DurationText.format(settings.lease().toleratedInterruption());
     }
 
     static Verdict disarm(ClusterView view, Request.Disarm request) {

@@ -106,11 +106,11 @@ public final class Advice {
     }
 
     private static Optional<Remedy> onLease(LeaseTerms lease) {
-        Duration usual = LeaseTerms.DEFAULTS.blip();
-        return lease.blip().compareTo(usual) >= 0
+        Duration usual = LeaseTerms.DEFAULTS.toleratedInterruption();
+        return lease.toleratedInterruption().compareTo(usual) >= 0
                 ? Optional.empty()
                 : Optional.of(Remedy.of(
-                        "a network interruption of more than " + DurationText.format(lease.blip())
+                        "a network interruption of more than " + DurationText.format(lease.toleratedInterruption())
                                 + " can pause VMs; unless failover has to be this fast",
                         Action.set("lease.toleratedInterruption", DurationText.format(usual))));
     }
@@ -131,7 +131,7 @@ public final class Advice {
                         + DurationText.format(usual) + ", which delays fencing by "
                         + DurationText.format(usual.minus(lease.pauseBefore())),
                 Action.set("lease.pauseBefore", DurationText.format(usual))
-                        .setting("lease.toleratedInterruption", DurationText.format(lease.blip()))));
+                        .setting("lease.toleratedInterruption", DurationText.format(lease.toleratedInterruption()))));
     }
 
     private static Optional<Remedy> onFaults(ClusterView view) {

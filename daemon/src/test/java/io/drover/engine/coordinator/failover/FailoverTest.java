@@ -81,7 +81,7 @@ class FailoverTest extends FailoverFixture {
     }
 
     @Test
-    void aBlipCostsNoRestart() {
+    void aInterruptionCostsNoRestart() {
         ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv3", 4).ticks(3);
         cluster.host("hv3").cut(true);
         cluster.ticks(4);

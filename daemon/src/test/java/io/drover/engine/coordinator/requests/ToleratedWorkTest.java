@@ -15,7 +15,7 @@ class ToleratedWorkTest {
     private final Duration usual = tolerated();
 
     private Duration tolerated() {
-        return cluster.settings().lease().blip();
+        return cluster.settings().lease().toleratedInterruption();
     }
 
     private static Request suspend(Duration interruption) {

@@ -59,7 +59,7 @@ class UpgradesTest {
         LeaseTerms lease = OldDefaults.replaced(stored, HYPERV).lease();
 
         assertThat(lease.pauseBefore()).hasSeconds(6);
-        assertThat(lease.blip()).hasSeconds(30);
+        assertThat(lease.toleratedInterruption()).hasSeconds(30);
     }
 
     @Test

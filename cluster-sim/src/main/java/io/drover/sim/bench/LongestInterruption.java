@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Finds the longest outage of one host that none of its guests notices, by trying longer and longer ones. */
-record LongestBlip(LabCluster lab, GuestLedger ledger, List<String> vms) {
+record LongestInterruption(LabCluster lab, GuestLedger ledger, List<String> vms) {
     private static final Set<String> NOTICED = Set.of(
             EventKind.VM_PAUSED_FOR_LEASE.label(),
             EventKind.VM_RESUMED.label(),
