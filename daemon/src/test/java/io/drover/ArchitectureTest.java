@@ -23,7 +23,7 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.VmRecord;
 import io.drover.platform.polling.Poll;
-import io.drover.runtime.guard.GuardProcess;
+import io.drover.runtime.watchdog.WatchdogProcess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -135,7 +135,7 @@ imports("client", "shell", "platform..", "tls", "config", "model..", "proto.."),
                         "node..",
                         "codec..",
                         "platform.messages",
-                        "engine.guard..",
+                        "engine.watchdog..",
                         "engine.lease..",
                         "model..",
                         "proto.."),
@@ -356,7 +356,7 @@ imports("client", "shell", "platform..", "tls", "config", "model..", "proto.."),
         // The watchdog process goes on whatever happens to its threads.
         noClasses()
                 .that()
-                .doNotBelongToAnyOf(Poll.class, GuardProcess.class)
+                .doNotBelongToAnyOf(Poll.class, WatchdogProcess.class)
                 .should()
                 .accessTargetWhere(describe(
                         "a sleep",

@@ -36,7 +36,7 @@ import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VoterSetRecord;
 import io.drover.proto.v1.Watch;
 import io.drover.qemu.files.GuestFolder;
-import io.drover.runtime.guard.GuardProcess;
+import io.drover.runtime.watchdog.WatchdogProcess;
 import io.drover.zookeeper.PathLayout;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -192,8 +192,8 @@ class ReleasesTest {
 
     private void assertTheLeaseAndTheVoteAreRemembered(Path data) throws IOException {
         // On Linux, this file names a folder in the memory of the host that has written it.
-        Files.delete(GuardProcess.folder(data).resolve("deadlines"));
-        try (NodeDisk disk = new NodeDisk(data, GuardProcess.folder(data), new BootMark(1))) {
+        Files.delete(WatchdogProcess.folder(data).resolve("deadlines"));
+        try (NodeDisk disk = new NodeDisk(data, WatchdogProcess.folder(data), new BootMark(1))) {
             assertThat(disk.lease().lastIncarnation())
                     .isEqualTo(read(RecordKey.of(NODE)).incarnation());
             assertThat(disk.lease().terms()).isEqualTo(read(RecordKey.CONFIG).lease());

@@ -20,9 +20,9 @@ import io.drover.cli.placement.CapacityCommand;
 import io.drover.cli.placement.RackCommand;
 import io.drover.cli.placement.RulesCommand;
 import io.drover.cli.service.AgentCommand;
-import io.drover.cli.service.GuardCommand;
 import io.drover.cli.service.LocalCommand;
 import io.drover.cli.service.ServiceCommand;
+import io.drover.cli.service.WatchdogCommand;
 import io.drover.cli.service.WitnessCommand;
 import io.drover.cli.service.ZooKeeperCommand;
 import io.drover.cli.status.AvailabilityCommand;
@@ -164,7 +164,7 @@ final class CommandTree {
         commands.put("completion", CompletionCommand::new);
         commands.put("agent", AgentCommand::new);
         commands.put("witness", WitnessCommand::new);
-        commands.put("guard", GuardCommand::new);
+        commands.put("guard", WatchdogCommand::new);
         commands.put("zookeeper", ZooKeeperCommand::new);
         return commands;
     }

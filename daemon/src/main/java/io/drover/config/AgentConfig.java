@@ -23,7 +23,7 @@ import java.util.Set;
  * @param memoryReserve bytes of host memory never given to VMs
  * @param probes the node's health probes, including the built-in ones
  * @param fencing which devices can power off which node
- * @param watchdog the timer that resets the host when its guard hangs, if any
+ * @param hardwareWatchdog the timer that resets the host when its watchdog process hangs, if any
  * @param tls empty if the node is open to everybody who can reach it
  * @param page how people get into the page, if the node is closed
  * @param notifications empty if this agent tells nobody
@@ -46,7 +46,7 @@ public record AgentConfig(
         long memoryReserve,
         List<ProbeConfig> probes,
         FencingConfig fencing,
-        Optional<WatchdogConfig> watchdog,
+        Optional<HardwareWatchdogConfig> hardwareWatchdog,
         Optional<TlsConfig> tls,
         PageConfig page,
         Optional<NotificationConfig> notifications,

@@ -123,7 +123,7 @@ final class AgentReader {
                 host.memoryReserve,
                 probes,
                 host.fencing,
-                host.watchdog,
+                host.hardwareWatchdog,
                 tls,
                 page,
                 notifications,
@@ -165,7 +165,7 @@ final class AgentReader {
             HypervisorConfig hypervisor,
             long memoryReserve,
             FencingConfig fencing,
-            Optional<WatchdogConfig> watchdog) {}
+            Optional<HardwareWatchdogConfig> hardwareWatchdog) {}
 
     private Host host(Optional<String> role, String advertisedHost) {
         if (root.has("role") && !role.equals(Optional.of("node"))) {
@@ -176,7 +176,7 @@ final class AgentReader {
         checkReserve(reserve, hypervisor);
         FencingConfig fencing =
                 root.section("fencing").map(new FencingReader(folder)::read).orElse(FencingReader.NONE);
-        return new Host(hypervisor, reserve, fencing, root.section("watchdog").map(this::watchdog));
+        return new Host(hypervisor, reserve, fencing, root.section("watchdog").map(this::hardwareWatchdog));
     }
 
     /** Power is never switched on a guess, so a device belongs only to the node with exactly its name. */
@@ -209,12 +209,12 @@ final class AgentReader {
         return new TlsConfig(new TlsFolder(directory), TlsMode.valueOf(mode.toUpperCase(Locale.ROOT)));
     }
 
-    private WatchdogConfig watchdog(Section section) {
-        WatchdogConfig watchdog = new WatchdogConfig(
+    private HardwareWatchdogConfig hardwareWatchdog(Section section) {
+        HardwareWatchdogConfig hardwareWatchdog = new HardwareWatchdogConfig(
                 section.optional("device", ValueKind.path(folder), DEFAULT_WATCHDOG),
                 section.required("timeout", WATCHDOG_TIMEOUT));
         section.finish();
-        return watchdog;
+        return hardwareWatchdog;
     }
 
     /** Replaces a wildcard, which others cannot connect to, with the machine's name. */

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files that list a host's protected guests. The agent writes them; the guard and the next agent process read them.
+ * The files that list a host's protected guests. The agent writes them; the watchdog process and the next agent process read them.
  * They must survive a process restart but not a reboot, after which no guest is running, so writes are not synced.
  *
  * <p>{@code clustered} has one name per line, and is all that releases up to 0.3.0 read and write. {@code identities}
@@ -109,7 +109,7 @@ public final class ClusteredFile {
         write(NAMES, names(guests));
     }
 
-    /** Writes a list that has been deleted again, for the next guard. Never replaces what an agent has written. */
+    /** Writes a list that has been deleted again, for the next watchdog process. Never replaces what an agent has written. */
     public void restore(ProtectedGuests guests) {
         restore(IDENTITIES, () -> identities(guests));
         restore(NAMES, () -> names(guests));

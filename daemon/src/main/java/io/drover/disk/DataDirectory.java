@@ -173,7 +173,7 @@ public final class DataDirectory implements AutoCloseable {
                 config.memoryReserve(),
                 config.probes(),
                 config.fencing(),
-                config.watchdog(),
+                config.hardwareWatchdog(),
                 config.tls(),
                 config.page(),
                 config.notifications(),

@@ -1,6 +1,6 @@
 package io.drover.disk;
 
-import io.drover.node.guard.GuardPage;
+import io.drover.node.watchdog.WatchdogPage;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
@@ -10,14 +10,14 @@ import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** The memory-mapped page shared by the agent and the guard. It need not survive a reboot. */
+/** The memory-mapped page shared by the agent and the watchdog process. It need not survive a reboot. */
 public final class DeadlineFile {
     private DeadlineFile() {}
 
     /**
      * Returns the mark for this host's current boot. If the kernel has no boot id, this file carries the mark, and a
-     * guard that is still alive proves that the host has not rebooted. Clocks are compared only if no guard is alive.
-     * The file records when the monotonic clock was zero as the last guard saw it, so clock drift is harmless while a
+     * guard that is still alive proves that the host has not rebooted. Clocks are compared only if no watchdog process is alive.
+     * The file records when the monotonic clock was zero as the last watchdog process saw it, so clock drift is harmless while a
      * guard runs.
      *
      * @param kernels {@link BootMark#ofKernel}
@@ -30,11 +30,11 @@ public final class DeadlineFile {
         }
         Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElseThrow();
         Files.createDirectories(folder);
-        GuardPage page = map(file);
+        WatchdogPage page = map(file);
         long zeroAt = zeroAt(wallClock, nanoTime);
         // A host that has lost its time may boot with the same wall-clock time as before.
         boolean isLater = page.beat() == 0 || nanoTime - page.beat() >= 0;
-        boolean isContinued = page.boot() != 0 && (GuardLock.isHeld(folder) || (isLater && isLike(page, zeroAt)));
+        boolean isContinued = page.boot() != 0 && (WatchdogLock.isHeld(folder) || (isLater && isLike(page, zeroAt)));
         if (!isContinued) {
             page.begin(BootMark.fresh().value());
         }
@@ -43,7 +43,7 @@ public final class DeadlineFile {
     }
 
     /** Compares boot times. In pages from version 0.1 and earlier, the mark itself is the boot time. */
-    private static boolean isLike(GuardPage page, long zeroAt) {
+    private static boolean isLike(WatchdogPage page, long zeroAt) {
         long before = page.zeroAt() == 0 ? page.boot() : page.zeroAt();
         return new BootMark(before).isSame(new BootMark(zeroAt));
     }
@@ -54,9 +54,9 @@ public final class DeadlineFile {
     }
 
     /** Opens the page for the agent, creating it if none exists for this boot. */
-    public static GuardPage open(Path file, BootMark boot) throws IOException {
+    public static WatchdogPage open(Path file, BootMark boot) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
-        GuardPage page = map(file);
+        WatchdogPage page = map(file);
         if (!isOf(boot, page)) {
             page.begin(boot.value());
         }
@@ -64,30 +64,30 @@ public final class DeadlineFile {
     }
 
     /**
-     * Opens the page for the guard. The agent that started the guard has ensured that the file belongs to this boot.
+     * Opens the page for the watchdog process. The agent that started the watchdog process has ensured that the file belongs to this boot.
      *
      * @param kernels {@link BootMark#ofKernel}
      * @throws IOException if the file is missing or does not match the kernel's boot id
      */
-    public static GuardPage existing(Path file, Optional<BootMark> kernels) throws IOException {
-        if (!Files.exists(file) || Files.size(file) < GuardPage.BYTES) {
+    public static WatchdogPage existing(Path file, Optional<BootMark> kernels) throws IOException {
+        if (!Files.exists(file) || Files.size(file) < WatchdogPage.BYTES) {
             throw new IOException(file + ": not there; the agent makes it before it starts the watchdog process");
         }
-        GuardPage page = map(file);
+        WatchdogPage page = map(file);
         if (page.boot() == 0 || kernels.filter(boot -> !isOf(boot, page)).isPresent()) {
             throw new IOException(file + ": written before the host's last boot");
         }
         return page;
     }
 
-    private static boolean isOf(BootMark boot, GuardPage page) {
+    private static boolean isOf(BootMark boot, WatchdogPage page) {
         return page.boot() != 0 && boot.isSame(new BootMark(page.boot()));
     }
 
-    static GuardPage map(Path file) throws IOException {
+    static WatchdogPage map(Path file) throws IOException {
         try (FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            return new GuardPage(channel.map(FileChannel.MapMode.READ_WRITE, 0, GuardPage.BYTES)
+            return new WatchdogPage(channel.map(FileChannel.MapMode.READ_WRITE, 0, WatchdogPage.BYTES)
                     .order(ByteOrder.nativeOrder()));
         }
     }

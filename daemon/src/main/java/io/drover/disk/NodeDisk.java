@@ -34,13 +34,13 @@ public final class NodeDisk implements Disk, AutoCloseable {
     /**
      * Opens a data folder.
      *
-     * @param guardFolder the part that the guard reads
+     * @param watchdogFolder the part that the watchdog process reads
      * @param boot the host's current boot
      */
-    public NodeDisk(Path dataDirectory, Path guardFolder, BootMark boot) {
+    public NodeDisk(Path dataDirectory, Path watchdogFolder, BootMark boot) {
         this.voter = new VoterFile(dataDirectory);
         this.lease = new LeaseFile(dataDirectory, boot);
-        this.clustered = new ClusteredFile(guardFolder);
+        this.clustered = new ClusteredFile(watchdogFolder);
         this.guests = clustered.read();
     }
 

@@ -1,5 +1,5 @@
 /**
- * The files in a node's data folder, including those shared by its agent and guard.
+ * The files in a node's data folder, including those shared by its agent and watchdog process.
  *
  * <h2>What a restarted agent remembers</h2>
  *

@@ -143,8 +143,8 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
                 parts);
     }
 
-    /** Creates an adapter whose polls leave out definitions and logs, because a guard has no time to read them. */
-    public static HypervHypervisor ofGuard(HypervisorConfig.Hyperv config) {
+    /** Creates an adapter whose polls leave out definitions and logs, because a watchdog process has no time to read them. */
+    public static HypervHypervisor ofWatchdog(HypervisorConfig.Hyperv config) {
         return of(config).withoutDefinitions();
     }
 

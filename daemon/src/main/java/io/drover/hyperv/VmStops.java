@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 
 /** Pauses and stops every guest that may be a VM, because several can have its name. Blocks; thread-safe. */
 record VmStops(HostCalls calls, VmGuids names, VmExecution execution, VmPower power, Endings endings) {
-    /** Pauses all candidates: a caller such as the guard may not know which is the clustered VM. */
+    /** Pauses all candidates: a caller such as the watchdog process may not know which is the clustered VM. */
     void pauseAll(VmId vm, Runnable checkPermit) {
         checkPermit.run();
         String guid = names.of(vm);

@@ -88,7 +88,7 @@ public interface Hypervisor extends AutoCloseable {
     /**
      * Restores a saved guest and resumes it. The call may be delayed for so long that the VM has run elsewhere, and its
      * memory would then corrupt its disks. The default suits hypervisors on which a saved guest keeps other hosts from
-     * starting the VM. All others must run the check once the guest is in memory, where the guard can kill it.
+     * starting the VM. All others must run the check once the guest is in memory, where the watchdog process can kill it.
      *
      * @param checkPermit throws if the guest may no longer run here; it then stays saved
      */

@@ -97,7 +97,7 @@ final class Departure {
         });
         return announce(incarnation)
                 .thenCompose(isRecorded -> {
-                    // Otherwise only the guard's renewals keep the coordinator from fencing this node.
+                    // Otherwise only the watchdog process's renewals keep the coordinator from fencing this node.
                     if (isRecorded) {
                         lease.needsNoStandIn();
                     }

@@ -35,11 +35,9 @@ import io.drover.node.Identity;
 import io.drover.node.LeaseParts;
 import io.drover.node.Node;
 import io.drover.node.NodePorts;
-import io.drover.node.guard.GuardList;
 import io.drover.node.port.ForcedStops;
 import io.drover.node.port.NodeObserver;
-import io.drover.runtime.guard.PortRestraint;
-import io.drover.runtime.guard.ThreadedRestraint;
+import io.drover.node.watchdog.WatchdogList;
 import io.drover.runtime.host.HostGuests;
 import io.drover.runtime.host.HostMemory;
 import io.drover.runtime.host.HostPower;
@@ -48,6 +46,8 @@ import io.drover.runtime.process.EventLoop;
 import io.drover.runtime.process.Reasons;
 import io.drover.runtime.process.Version;
 import io.drover.runtime.process.Workers;
+import io.drover.runtime.watchdog.PortRestraint;
+import io.drover.runtime.watchdog.ThreadedRestraint;
 import io.drover.transport.Channels;
 import io.drover.transport.MigrationClient;
 import io.drover.transport.MigrationServer;
@@ -132,7 +132,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         this.targets = new TargetInquiries(place, channels);
         ForcedStops forcedStops = new ThreadedRestraint(
                 PortRestraint.ofAgent(hypervisor),
-                new GuardList(lease.disk()::protectedGuests),
+                new WatchdogList(lease.disk()::protectedGuests),
                 new DiskRequests(hypervisor::localPath),
                 urgent);
         HostGuests guests = new HostGuests(hypervisor, forcedStops, files, targets, workers, urgent, checks);

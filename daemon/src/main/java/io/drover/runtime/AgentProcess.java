@@ -13,8 +13,8 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.model.problem.RequestException;
 import io.drover.platform.messages.RemedyText;
 import io.drover.platform.supervision.ProcessPriority;
-import io.drover.runtime.guard.GuardProcess;
 import io.drover.runtime.process.LogSetup;
+import io.drover.runtime.watchdog.WatchdogProcess;
 import io.drover.tls.NodeTls;
 import io.drover.zookeeper.ensemble.EnsembleServer;
 import java.io.IOException;
@@ -133,7 +133,7 @@ public final class AgentProcess {
         }
     }
 
-    /** Ends the process without the orderly stop, which needs the event loop. The guard keeps running. */
+    /** Ends the process without the orderly stop, which needs the event loop. The watchdog process keeps running. */
     static void abort() {
         new StopDeadline(Duration.ofSeconds(5)).enforce(LogSetup::flush);
         Runtime.getRuntime().halt(FAILED);
@@ -144,10 +144,10 @@ public final class AgentProcess {
      *
      * @return the exit code
      */
-    public static int guard(Path configFile) {
+    public static int watchdog(Path configFile) {
         try {
             AgentConfig first = DataDirectory.namedByFolder(ConfigFile.read(configFile));
-            GuardProcess.run(first, () -> readAgain(configFile, first));
+            WatchdogProcess.run(first, () -> readAgain(configFile, first));
             return STOPPED;
         } catch (ConfigException | HypervisorException e) {
             return notStarted(e);

@@ -2,12 +2,12 @@ package io.drover.runtime;
 
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
-import io.drover.disk.GuardMemory;
+import io.drover.disk.WatchdogMemory;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
-import io.drover.node.guard.GuardCheck;
+import io.drover.node.watchdog.WatchdogCheck;
 import io.drover.platform.files.LogFile;
 import io.drover.platform.supervision.JavaCommand;
 import io.drover.platform.supervision.Supervisor;
@@ -15,7 +15,7 @@ import io.drover.qemu.QemuHypervisor;
 import io.drover.runtime.ensemble.AgentEnsemble;
 import io.drover.runtime.ensemble.OwnServer;
 import io.drover.runtime.ensemble.SelfEviction;
-import io.drover.runtime.guard.GuardProcess;
+import io.drover.runtime.watchdog.WatchdogProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,11 +31,11 @@ final class ChildProcesses {
     private ChildProcesses() {}
 
     /** Starts the watchdog process, and the keeper of the ensemble, which starts the server if this node is to run one. */
-    static AgentEnsemble start(AgentBasics agent, GuardMemory memory, NodeWiring host, Runnable hasLeft) {
+    static AgentEnsemble start(AgentBasics agent, WatchdogMemory memory, NodeWiring host, Runnable hasLeft) {
         AgentConfig config = agent.config();
         ScheduledExecutorService executor = openExecutor(agent, host.hypervisor());
         if (!config.isWitness()) {
-            startGuard(agent, memory, host.node(), executor);
+            startWatchdog(agent, memory, host.node(), executor);
         }
         Path folder = agent.data().path().resolve("zookeeper");
         List<String> command = command(ZOOKEEPER_FLAGS, "zookeeper", agent.configFile());
@@ -80,21 +80,21 @@ final class ChildProcesses {
         return executor;
     }
 
-    private static void startGuard(
-            AgentBasics agent, GuardMemory memory, AgentNode node, ScheduledExecutorService executor) {
-        Path folder = GuardProcess.folder(agent.data().path());
-        Supervisor guard = new Supervisor(
+    private static void startWatchdog(
+            AgentBasics agent, WatchdogMemory memory, AgentNode node, ScheduledExecutorService executor) {
+        Path folder = WatchdogProcess.folder(agent.data().path());
+        Supervisor watchdog = new Supervisor(
                 "guard", command(List.of(), "guard", agent.configFile()), folder, executor, agent.clock());
-        // The guard outlives this process: guests keep running and must be paused if no agent returns in time.
-        agent.closing().add("guard", guard);
-        start(guard, "its watchdog process", folder);
+        // The watchdog process outlives this process: guests keep running and must be paused if no agent returns in time.
+        agent.closing().add("guard", watchdog);
+        start(watchdog, "its watchdog process", folder);
         if (memory.hasMoved()) {
-            guard.replace("it reads its deadlines from the data folder");
+            watchdog.replace("it reads its deadlines from the data folder");
         }
-        GuardCheck check = GuardProcess.check(memory);
+        WatchdogCheck check = WatchdogProcess.check(memory);
         node.node().closedFor(check::trouble);
         var unused = executor.scheduleWithFixedDelay(
-                () -> check.reasonToReplace().ifPresent(guard::replace), 1, 1, TimeUnit.SECONDS);
+                () -> check.reasonToReplace().ifPresent(watchdog::replace), 1, 1, TimeUnit.SECONDS);
     }
 
     private static List<String> command(List<String> flags, String what, Path configFile) {

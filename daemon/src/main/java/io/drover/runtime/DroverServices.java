@@ -43,8 +43,8 @@ public final class DroverServices implements Services {
     }
 
     @Override
-    public int guard(Path config) {
-        return AgentProcess.guard(config);
+    public int watchdog(Path config) {
+        return AgentProcess.watchdog(config);
     }
 
     @Override

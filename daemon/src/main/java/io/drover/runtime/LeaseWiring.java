@@ -5,8 +5,8 @@ import io.drover.config.HostPort;
 import io.drover.config.OwnName;
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
-import io.drover.disk.GuardMemory;
 import io.drover.disk.NodeDisk;
+import io.drover.disk.WatchdogMemory;
 import io.drover.metrics.LeaseMetrics;
 import io.drover.metrics.NodeMeter;
 import io.drover.model.event.EventKind;
@@ -16,20 +16,20 @@ import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.node.LeaseParts;
-import io.drover.node.guard.GuardPage;
 import io.drover.node.lease.LeaseKeeper;
 import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.VoterAccess;
 import io.drover.node.port.Disk;
 import io.drover.node.port.Failures;
 import io.drover.node.port.VoterCalls;
+import io.drover.node.watchdog.WatchdogPage;
 import io.drover.platform.supervision.ProcessMark;
-import io.drover.runtime.guard.CodeInMemory;
-import io.drover.runtime.guard.GuardProcess;
 import io.drover.runtime.host.HostNetworks;
 import io.drover.runtime.host.HostTime;
 import io.drover.runtime.process.Closing;
 import io.drover.runtime.process.EventLoop;
+import io.drover.runtime.watchdog.CodeInMemory;
+import io.drover.runtime.watchdog.WatchdogProcess;
 import io.drover.transport.Channels;
 import io.drover.transport.lease.LeaseClient;
 import io.drover.transport.lease.LeaseServer;
@@ -44,16 +44,16 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /** Wires up a node's lease components on a host. */
-record LeaseWiring(AgentBasics agent, LeaseParts parts, GuardMemory memory, HostNetworks networks, NodeMeter meter) {
+record LeaseWiring(AgentBasics agent, LeaseParts parts, WatchdogMemory memory, HostNetworks networks, NodeMeter meter) {
     /**
-     * Prepares the folder that the agent shares with its guard.
+     * Prepares the folder that the agent shares with its watchdog process.
      *
      * @throws RequestException if the data directory cannot be used
      */
-    private static GuardMemory guardMemory(AgentConfig config) {
-        Path folder = GuardProcess.folder(config.dataDirectory());
+    private static WatchdogMemory watchdogMemory(AgentConfig config) {
+        Path folder = WatchdogProcess.folder(config.dataDirectory());
         try {
-            return GuardMemory.prepare(folder);
+            return WatchdogMemory.prepare(folder);
         } catch (IOException e) {
             throw new RequestException(RequestError.of(
                     ErrorKind.FAILED,
@@ -71,7 +71,7 @@ record LeaseWiring(AgentBasics agent, LeaseParts parts, GuardMemory memory, Host
     static LeaseWiring open(AgentBasics agent) {
         NodeMeter meter = new NodeMeter(agent.metrics());
         HostNetworks networks = HostNetworks.find();
-        GuardMemory memory = guardMemory(agent.config());
+        WatchdogMemory memory = watchdogMemory(agent.config());
         LeaseParts lease = openParts(agent, memory, networks, meter);
         agent.security()
                 .ifPresent(
@@ -85,7 +85,7 @@ record LeaseWiring(AgentBasics agent, LeaseParts parts, GuardMemory memory, Host
         return parts.localVoter().voters().members().contains(agent.config().node());
     }
 
-    private static LeaseParts openParts(AgentBasics agent, GuardMemory memory, HostNetworks networks, NodeMeter meter) {
+    private static LeaseParts openParts(AgentBasics agent, WatchdogMemory memory, HostNetworks networks, NodeMeter meter) {
         AgentConfig config = agent.config();
         Closing closing = agent.closing();
         LeaseMetrics metrics = agent.metrics().lease();
@@ -96,7 +96,7 @@ record LeaseWiring(AgentBasics agent, LeaseParts parts, GuardMemory memory, Host
             Path deadlines = memory.deadlines();
             BootMark boot =
                     DeadlineFile.presentRun(deadlines, BootMark.ofKernel(), InstantSource.system(), System.nanoTime());
-            GuardPage page = DeadlineFile.open(deadlines, boot);
+            WatchdogPage page = DeadlineFile.open(deadlines, boot);
             NodeDisk disk = closing.add("disk", new NodeDisk(data, memory.folder(), boot));
             Disk.LeaseRecord kept = disk.lease();
             HostTime time = new HostTime();
@@ -123,7 +123,7 @@ record LeaseWiring(AgentBasics agent, LeaseParts parts, GuardMemory memory, Host
             closing.add("lease", () -> page.setStopped(true));
             keeper.start(agent.folder().home(config.advertisedGrpc().toString()));
             CodeInMemory.ofLease();
-            // After the first write of the deadlines, so that the guard does not end this agent for the silence of the
+            // After the first write of the deadlines, so that the watchdog process does not end this agent for the silence of the
             // last.
             new ProcessMark(memory.agentProcess()).write(ProcessHandle.current());
             return new LeaseParts(localVoter, access, keeper, disk);

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Halts the process if a stop takes too long. An agent whose stop hangs keeps renewing its lease, until the Windows
- * service ends it together with the guard, and nothing pauses the guests. A halt leaves the guard running.
+ * service ends it together with the watchdog process, and nothing pauses the guests. A halt leaves the watchdog process running.
  *
  * <p>The disk or the log may be what hangs, so this writes nothing, and is created before it is needed. Thread-safe.
  */

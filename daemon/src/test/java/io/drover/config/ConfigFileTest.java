@@ -176,7 +176,7 @@ class ConfigFileTest {
                                 new TreeMap<>(Map.of(
                                         new NodeId("n2"), List.of(controller(), outlet()),
                                         new NodeId("n3"), List.of(pinnedController())))),
-                        Optional.of(new WatchdogConfig(path("/dev/watchdog1"), Duration.ofSeconds(2))),
+                        Optional.of(new HardwareWatchdogConfig(path("/dev/watchdog1"), Duration.ofSeconds(2))),
                         Optional.empty(),
                         PageConfig.DEFAULTS,
                         Optional.empty(),

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What agent and guard tell each other of a host's guests. */
+/** What agent and watchdog process tell each other of a host's guests. */
 class ClusteredFileTest {
     @TempDir
     Path folder;

@@ -3,8 +3,8 @@ package io.drover.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.drover.engine.guard.Deadlines;
-import io.drover.node.guard.GuardPage;
+import io.drover.engine.watchdog.Deadlines;
+import io.drover.node.watchdog.WatchdogPage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -29,19 +29,19 @@ class DeadlineFileTest {
     private Path folder;
 
     @Test
-    void guardReadsWhatTheAgentWrote() throws IOException {
-        GuardPage agents = DeadlineFile.open(file(), BOOT);
-        GuardPage guards = DeadlineFile.existing(file(), Optional.of(BOOT));
-        assertThat(guards.read()).isEmpty();
+    void watchdogReadsWhatTheAgentWrote() throws IOException {
+        WatchdogPage agents = DeadlineFile.open(file(), BOOT);
+        WatchdogPage watchdogs = DeadlineFile.existing(file(), Optional.of(BOOT));
+        assertThat(watchdogs.read()).isEmpty();
 
         agents.write(SOME);
-        guards.setHeld(true);
+        watchdogs.setHeld(true);
         agents.setStopped(true);
-        guards.setBeat(-5, "1");
+        watchdogs.setBeat(-5, "1");
 
-        assertThat(guards.read()).contains(SOME);
+        assertThat(watchdogs.read()).contains(SOME);
         assertThat(agents.isHeld()).isTrue();
-        assertThat(guards.isStopped()).isTrue();
+        assertThat(watchdogs.isStopped()).isTrue();
         assertThat(agents.beat()).isEqualTo(-5);
     }
 
@@ -54,21 +54,21 @@ class DeadlineFileTest {
 
     @Test
     void nothingIsLeftAfterARestartOfTheHost() throws IOException {
-        GuardPage before = DeadlineFile.open(file(), BOOT);
+        WatchdogPage before = DeadlineFile.open(file(), BOOT);
         before.write(SOME);
         before.setHeld(true);
         BootMark later = new BootMark(6L << 40);
 
         assertThatThrownBy(() -> DeadlineFile.existing(file(), Optional.of(later)))
                 .hasMessageContaining("before the host's last boot");
-        GuardPage after = DeadlineFile.open(file(), later);
+        WatchdogPage after = DeadlineFile.open(file(), later);
         assertThat(after.read()).isEmpty();
         assertThat(after.isHeld()).isFalse();
     }
 
     @Test
     void whatIsHalfWrittenIsNotRead() throws IOException {
-        GuardPage agents = DeadlineFile.open(file(), BOOT);
+        WatchdogPage agents = DeadlineFile.open(file(), BOOT);
         agents.write(SOME);
         try (FileChannel channel = FileChannel.open(file(), StandardOpenOption.WRITE)) {
             ByteBuffer other =
@@ -83,8 +83,8 @@ class DeadlineFileTest {
 
     @Test
     void readerNeverSeesAMixtureOfTwoWrites() throws Exception {
-        GuardPage agents = DeadlineFile.open(file(), BOOT);
-        GuardPage guards = DeadlineFile.existing(file(), Optional.of(BOOT));
+        WatchdogPage agents = DeadlineFile.open(file(), BOOT);
+        WatchdogPage watchdogs = DeadlineFile.existing(file(), Optional.of(BOOT));
         AtomicBoolean done = new AtomicBoolean();
         Thread writer = new Thread(() -> {
             for (long i = 1; i < 200_000; i++) {
@@ -95,12 +95,12 @@ class DeadlineFileTest {
         writer.start();
         long seen = 0;
         while (!done.get()) {
-            Deadlines found = guards.read().orElse(new Deadlines(0, 0, 0, 0));
+            Deadlines found = watchdogs.read().orElse(new Deadlines(0, 0, 0, 0));
             assertThat(found).isEqualTo(new Deadlines(found.killAt(), found.killAt(), found.killAt(), found.killAt()));
             seen = Math.max(seen, found.killAt());
         }
         writer.join();
-        assertThat(guards.read().orElseThrow().killAt()).isEqualTo(199_999).isGreaterThanOrEqualTo(seen);
+        assertThat(watchdogs.read().orElseThrow().killAt()).isEqualTo(199_999).isGreaterThanOrEqualTo(seen);
     }
 
     // ---- where the kernel has no mark
@@ -110,41 +110,41 @@ class DeadlineFileTest {
         return DeadlineFile.presentRun(file(), Optional.empty(), InstantSource.fixed(time), up.toNanos());
     }
 
-    private GuardPage guardLooks(Duration up, Instant time) throws IOException {
-        GuardPage page = DeadlineFile.existing(file(), Optional.empty());
+    private WatchdogPage watchdogLooks(Duration up, Instant time) throws IOException {
+        WatchdogPage page = DeadlineFile.existing(file(), Optional.empty());
         page.setBeat(up.toNanos(), "1");
         page.setZeroAt(DeadlineFile.zeroAt(InstantSource.fixed(time), up.toNanos()));
         return page;
     }
 
     @Test
-    void runIsTheSameForAsLongAsAGuardLivesWhateverTheClocksSay() throws IOException {
+    void runIsTheSameForAsLongAsAWatchdogLivesWhateverTheClocksSay() throws IOException {
         BootMark first = presentRun(Duration.ofMinutes(1), START);
         DeadlineFile.open(file(), first).write(SOME);
-        GuardLock guard = GuardLock.take(folder).orElseThrow();
+        WatchdogLock watchdog = WatchdogLock.take(folder).orElseThrow();
 
         assertThat(presentRun(Duration.ofDays(12), START.plus(Duration.ofDays(13))))
                 .isEqualTo(first);
-        guard.close();
+        watchdog.close();
 
         assertThat(DeadlineFile.existing(file(), Optional.empty()).read()).contains(SOME);
     }
 
     @Test
-    void clocksMayDriftForAsLongAsAGuardHasLived() throws IOException {
+    void clocksMayDriftForAsLongAsAWatchdogHasLived() throws IOException {
         BootMark first = presentRun(Duration.ofMinutes(1), START);
         Instant later = START.plus(Duration.ofDays(12)).plusSeconds(25);
-        guardLooks(Duration.ofDays(12), later);
+        watchdogLooks(Duration.ofDays(12), later);
 
         assertThat(presentRun(Duration.ofDays(12).plusSeconds(5), later.plusSeconds(6)))
                 .isEqualTo(first);
     }
 
     @Test
-    void runThatNoGuardHasLivedThroughIsAnother() throws IOException {
+    void runThatNoWatchdogHasLivedThroughIsAnother() throws IOException {
         BootMark first = presentRun(Duration.ofMinutes(1), START);
         DeadlineFile.open(file(), first).write(SOME);
-        guardLooks(Duration.ofHours(1), START.plus(Duration.ofHours(1)));
+        watchdogLooks(Duration.ofHours(1), START.plus(Duration.ofHours(1)));
 
         BootMark second = presentRun(Duration.ofMinutes(1), START.plus(Duration.ofHours(2)));
 
@@ -155,7 +155,7 @@ class DeadlineFileTest {
     @Test
     void hostThatHasLostItsTimeIsNotTakenForTheRunBefore() throws IOException {
         BootMark first = presentRun(Duration.ofMinutes(1), START);
-        guardLooks(Duration.ofHours(1), START.plus(Duration.ofHours(1)));
+        watchdogLooks(Duration.ofHours(1), START.plus(Duration.ofHours(1)));
 
         assertThat(presentRun(Duration.ofMinutes(1), START).isSame(first)).isFalse();
     }

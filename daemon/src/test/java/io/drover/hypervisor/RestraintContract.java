@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** On every hypervisor, a guard holds exactly the guests on its host's list. */
+/** On every hypervisor, a watchdog process holds exactly the guests on its host's list. */
 public abstract class RestraintContract {
     /** It is no plain name, so QEMU knows it by another. */
     private static final VmId LISTED = new VmId("SQL Server 01");
@@ -29,7 +29,7 @@ public abstract class RestraintContract {
     /** Starts a guest that its host calls by this name. */
     protected abstract Guest start(VmId name);
 
-    /** Returns the way of a guard that has only just begun, and so has never seen the guests. */
+    /** Returns the way of a watchdog process that has only just begun, and so has never seen the guests. */
     protected abstract Restraint restraint();
 
     protected void awaitThat(String what, BooleanSupplier condition) {

@@ -34,13 +34,13 @@ import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.ProtectedGuests;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
-import io.drover.node.guard.GuardPage;
 import io.drover.node.lease.LeaseKeeper;
 import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.VoterAccess;
 import io.drover.node.port.Disk;
 import io.drover.node.port.LocalServer;
 import io.drover.node.port.NodeObserver;
+import io.drover.node.watchdog.WatchdogPage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,7 +97,7 @@ class NodeTest {
     private Path folder;
 
     private LocalVoter localVoter;
-    private GuardPage page;
+    private WatchdogPage page;
     private LeaseKeeper keeper;
     private Node node;
 

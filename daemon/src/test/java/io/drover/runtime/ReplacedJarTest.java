@@ -7,18 +7,18 @@ import io.drover.config.HypervisorConfig;
 import io.drover.disk.BootMark;
 import io.drover.disk.ClusteredFile;
 import io.drover.disk.DeadlineFile;
-import io.drover.disk.GuardMemory;
-import io.drover.engine.guard.Deadlines;
+import io.drover.disk.WatchdogMemory;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.RenewalNote;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ProtectedGuests;
 import io.drover.model.vm.VmSpec;
-import io.drover.node.guard.GuardPage;
 import io.drover.node.port.VoterCalls;
-import io.drover.runtime.guard.CodeInMemory;
-import io.drover.runtime.guard.GuardProcess;
+import io.drover.node.watchdog.WatchdogPage;
+import io.drover.runtime.watchdog.CodeInMemory;
+import io.drover.runtime.watchdog.WatchdogProcess;
 import io.drover.transport.Channels;
 import io.drover.transport.lease.LeaseClient;
 import io.drover.trial.simulated.SimulatedHypervisor;
@@ -74,7 +74,7 @@ class ReplacedJarTest {
 
     /** Where this build has put the program's classes. */
     private static Path classes() {
-        return Path.of(GuardProcess.class
+        return Path.of(WatchdogProcess.class
                 .getProtectionDomain()
                 .getCodeSource()
                 .getLocation()
@@ -120,7 +120,7 @@ class ReplacedJarTest {
     }
 
     @Test
-    void guardHoldsAndSavesGuestsWithWhatItHasInMemory() throws IOException {
+    void watchdogHoldsAndSavesGuestsWithWhatItHasInMemory() throws IOException {
         Path data = folder.resolve("data");
         Path config = Files.writeString(folder.resolve("agent.yaml"), """
                 cluster: c
@@ -134,12 +134,12 @@ class ReplacedJarTest {
                 new NodeId("node1"),
                 InstantSource.system());
         host.start(VmSpec.of(VM, 1L << 20));
-        GuardMemory memory = GuardMemory.prepare(GuardProcess.folder(data));
+        WatchdogMemory memory = WatchdogMemory.prepare(WatchdogProcess.folder(data));
         new ClusteredFile(memory.folder()).write(ProtectedGuests.named(VM));
         Path deadlines = memory.deadlines();
         BootMark boot =
                 DeadlineFile.presentRun(deadlines, BootMark.ofKernel(), InstantSource.system(), System.nanoTime());
-        GuardPage page = DeadlineFile.open(deadlines, boot);
+        WatchdogPage page = DeadlineFile.open(deadlines, boot);
         start("io.drover.cli.Drover", "guard", "--config", config.toString());
         awaitLog("watches the guests of");
 

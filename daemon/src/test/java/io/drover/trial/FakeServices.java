@@ -47,7 +47,7 @@ public final class FakeServices implements Services {
     }
 
     @Override
-    public int guard(Path config) {
+    public int watchdog(Path config) {
         return zookeeper(config);
     }
 

@@ -28,7 +28,7 @@ final class BenchProcesses {
     static void endAll(Path folder) {
         long graceEnd = System.nanoTime() + GRACE.toNanos();
         Set<ProcessHandle> asked = new HashSet<>();
-        // Each pass searches again, because an agent restarts its guard and its ZooKeeper server.
+        // Each pass searches again, because an agent restarts its watchdog process and its ZooKeeper server.
         Waits.until("the processes in " + folder + " have exited", POLL, GRACE.multipliedBy(2), () -> {
             List<ProcessHandle> found = ProcessHandle.allProcesses()
                     .filter(process -> worksIn(process, folder))

@@ -1,13 +1,13 @@
 package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.drover.engine.guard.Deadlines;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.sim.bench.HypervBenchCluster.Guest;
 import io.drover.sim.bench.HypervBenchCluster.Setup;
 import io.drover.sim.hyperv.host.EnabledState;
-import io.drover.sim.lab.GuardDeadlines;
 import io.drover.sim.lab.Signals;
 import io.drover.sim.lab.Waits;
+import io.drover.sim.lab.WatchdogDeadlines;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -28,13 +28,13 @@ import java.util.Optional;
  * @param spare from when the last VM stopped until the lease ended; negative if that was too late
  */
 record PauseTrial(Outage outage, int vms, long paused, long turnedOff, Duration spare) {
-    /** A guard that turns VMs off has done so this long after the end of the lease. */
+    /** A watchdog process that turns VMs off has done so this long after the end of the lease. */
     private static final Duration AFTERMATH = Duration.ofSeconds(2);
 
     enum Outage {
         /** The other agents fall silent, so the host's agent pauses its VMs. */
         ISOLATED("the host is isolated"),
-        /** The host's own agent falls silent, so its guard pauses them. */
+        /** The host's own agent falls silent, so its watchdog process pauses them. */
         HUNG("its agent hangs");
 
         private final String text;
@@ -53,7 +53,7 @@ record PauseTrial(Outage outage, int vms, long paused, long turnedOff, Duration 
         Signals.send("STOP", silent);
         try {
             nodes.forEach(node ->
-                    GuardDeadlines.forbidStandIn(cluster.agents().folder().resolve(node)));
+                    WatchdogDeadlines.forbidStandIn(cluster.agents().folder().resolve(node)));
             Map<String, Instant> stopped = new HashMap<>();
             Waits.until("all VMs have stopped", HypervBenchCluster.LOOK, setup.limit(), () -> {
                 guests(cluster).stream()
@@ -89,7 +89,7 @@ record PauseTrial(Outage outage, int vms, long paused, long turnedOff, Duration 
     }
 
     private static Instant leaseEnd(Path data) throws IOException {
-        Optional<Deadlines> told = GuardDeadlines.read(data);
+        Optional<Deadlines> told = WatchdogDeadlines.read(data);
         long end = told.orElseThrow(() -> new IOException(data + " has no deadlines of a guard"))
                 .killAt();
         return Instant.now().plusNanos(end - System.nanoTime());

@@ -1,10 +1,10 @@
 package io.drover.sim.bench;
 
-import io.drover.disk.GuardMemory;
+import io.drover.disk.WatchdogMemory;
 import io.drover.model.node.VoterSet;
 import io.drover.platform.supervision.JavaCommand;
 import io.drover.proto.client.DroverClient;
-import io.drover.runtime.guard.GuardProcess;
+import io.drover.runtime.watchdog.WatchdogProcess;
 import io.drover.sim.lab.DroverProgram;
 import io.drover.tls.AuthorityNames;
 import io.drover.tls.TrialKeys;
@@ -243,7 +243,7 @@ final class ScaleCluster implements AutoCloseable {
     }
 
     private void loseMemory(String node) throws IOException {
-        BenchFolders.remove(GuardMemory.find(GuardProcess.folder(data(node))).folder());
+        BenchFolders.remove(WatchdogMemory.find(WatchdogProcess.folder(data(node))).folder());
         BenchFolders.remove(guests().resolve(node));
     }
 

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A paused or saved guest keeps its memory while its VM has no other owner and nobody asks for a stop. Only the guard
+ * A paused or saved guest keeps its memory while its VM has no other owner and nobody asks for a stop. Only the watchdog process
  * of a fenced host may turn it off, to free its disks for another host. One that somebody has saved also stays with a
  * host that goes away in order.
  */

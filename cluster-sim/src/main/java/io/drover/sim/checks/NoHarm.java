@@ -43,7 +43,7 @@ final class NoHarm extends Invariant {
     /** A host that is in touch again may have to rejoin and wait for its voters, and no longer than this. */
     private static final long REJOIN = 90 * SECOND;
 
-    /** A guard has noticed that its agent is absent after this many renewal intervals. */
+    /** A watchdog process has noticed that its agent is absent after this many renewal intervals. */
     private static final int NOTICED = 5;
 
     private final Map<NodeId, Contact> contacts = new HashMap<>();
@@ -118,15 +118,15 @@ final class NoHarm extends Invariant {
             if (cluster.isRenewing(machine.id())) {
                 contact.renewedAt = now;
                 contact.renewedBy = cluster.agent(machine.id()).orElseThrow().voters();
-            } else if (!machine.mayGuardStandIn()
-                    // A guard does not renew for an empty host, which may still receive a guest before its lease ends.
+            } else if (!machine.mayWatchdogStandIn()
+                    // A watchdog process does not renew for an empty host, which may still receive a guest before its lease ends.
                     || !machine.hypervisor().hasGuestsInMemory()
                     || !machine.disk().isWell()
                     || machine.disk().wasWiped()
                     || machine.agent().isResponsive()) {
                 contact.renewedBy = VoterSet.NONE;
             }
-            boolean isInTouch = isInTouch(machine, granting) || isGuardInTouch(contact, machine, granting, now);
+            boolean isInTouch = isInTouch(machine, granting) || isWatchdogInTouch(contact, machine, granting, now);
             follow(contact, machine, contact.hasRenewed && isInTouch, now);
         }
     }
@@ -150,11 +150,11 @@ final class NoHarm extends Invariant {
         }
         if (contact.outageAt.isPresent()) {
             HypervisorCalls calls = machine.hypervisor().calls();
-            // A guard that hung through the outage learns of it only when it continues, and pauses the guests then.
-            long guardEndsAt = machine.isGuardLost() ? now + calls.longestPausingTime() : 0;
-            contact.callsEndAt = Math.max(contact.callsEndAt, Math.max(calls.lastEnd(), guardEndsAt) + SECOND);
+            // A watchdog process that hung through the outage learns of it only when it continues, and pauses the guests then.
+            long watchdogEndsAt = machine.isWatchdogLost() ? now + calls.longestPausingTime() : 0;
+            contact.callsEndAt = Math.max(contact.callsEndAt, Math.max(calls.lastEnd(), watchdogEndsAt) + SECOND);
             boolean isBack = contact.lastSure == now
-                    && !machine.isGuardLost()
+                    && !machine.isWatchdogLost()
                     && machine.mayRunGuests()
                     && cluster.isRenewing(machine.id())
                     && isClear(machine);
@@ -202,8 +202,8 @@ final class NoHarm extends Invariant {
         return missing == 0;
     }
 
-    /** A guard knows only the voters of its agent, and casts its own host's vote. */
-    private boolean isGuardInTouch(Contact contact, Machine machine, Set<NodeId> granting, long now) {
+    /** A watchdog process knows only the voters of its agent, and casts its own host's vote. */
+    private boolean isWatchdogInTouch(Contact contact, Machine machine, Set<NodeId> granting, long now) {
         VoterSet voters = contact.renewedBy;
         return now - contact.renewedAt > NOTICED * terms.renewEvery().toNanos()
                 && cluster.world()

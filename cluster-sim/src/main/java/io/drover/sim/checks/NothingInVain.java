@@ -43,7 +43,7 @@ final class NothingInVain extends Invariant {
     /** When a record last changed while random faults were on. */
     private long randomFaultsAt = -1;
 
-    /** When a node last joined, or got its guard back. That brings room which a move under way could not count on. */
+    /** When a node last joined, or got its watchdog process back. That brings room which a move under way could not count on. */
     private long joinedAt = -1;
 
     private record Taking(long at, OperationId operation) {}
@@ -74,7 +74,7 @@ final class NothingInVain extends Invariant {
 
     @Override
     void poll(long now) {
-        if (cluster.world().machines().stream().anyMatch(Machine::isGuardLost)) {
+        if (cluster.world().machines().stream().anyMatch(Machine::isWatchdogLost)) {
             joinedAt = now;
         }
     }

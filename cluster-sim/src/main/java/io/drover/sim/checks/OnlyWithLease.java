@@ -1,9 +1,9 @@
 package io.drover.sim.checks;
 
-import io.drover.engine.guard.GuardWatch;
+import io.drover.engine.watchdog.WatchdogRules;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.node.guard.Guard;
+import io.drover.node.watchdog.Watchdog;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.GuestEvent;
 import io.drover.sim.world.Machine;
@@ -92,10 +92,10 @@ final class OnlyWithLease extends Invariant {
         long running = cluster.world().kernel().now() - execution.since();
         long limit = machine.page()
                 .read()
-                .map(lease -> Math.max(GuardWatch.SECOND_PAUSE.toNanos(), lease.killAt() - lease.holdAt()))
+                .map(lease -> Math.max(WatchdogRules.SECOND_PAUSE.toNanos(), lease.killAt() - lease.holdAt()))
                 .orElse(0L);
         long pause = Math.min(machine.hypervisor().calls().longestPausingTime(), limit);
-        return execution.isUnforeseen() && running < over && running <= Guard.REST.toNanos() + pause + killTime;
+        return execution.isUnforeseen() && running < over && running <= Watchdog.REST.toNanos() + pause + killTime;
     }
 
     /** Returns how long ago a node's lease expired by its own clock, or a negative value if it has not. */

@@ -1,6 +1,6 @@
 package io.drover.sim.checks;
 
-import io.drover.engine.guard.Deadlines;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.model.NodeId;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Machine;
@@ -15,10 +15,10 @@ import java.util.Optional;
  * {@link NoHarm} whether the lease had to end.
  */
 final class TurnOffsAreNeeded extends Invariant {
-    /** The guard polls, and waits briefly for a listing, before it asks for the pause. */
+    /** The watchdog process polls, and waits briefly for a listing, before it asks for the pause. */
     private static final long ASKED_WITHIN = 650_000_000L;
 
-    /** When each host last had no guard that could act. */
+    /** When each host last had no watchdog process that could act. */
     private final Map<NodeId, Long> unguardedAt = new HashMap<>();
 
     TurnOffsAreNeeded(SimCluster cluster, Judgements judgements) {
@@ -28,7 +28,7 @@ final class TurnOffsAreNeeded extends Invariant {
     @Override
     void poll(long now) {
         for (Machine machine : cluster.world().machines()) {
-            if (machine.isGuardLost() || !machine.isAwake()) {
+            if (machine.isWatchdogLost() || !machine.isAwake()) {
                 unguardedAt.put(machine.id(), now);
             }
         }

@@ -326,7 +326,7 @@ final class Acts {
                     node, surprises.chance(0.5) ? 1 : 2, Duration.ofNanos(surprises.between(10 * MILLI, 60 * MILLI))));
         }
         if (surprises.chance(0.3)) {
-            all.add(new Act.HangGuardBeforeTurnOff(node, Duration.ofNanos(surprises.between(SECOND, 25 * SECOND))));
+            all.add(new Act.HangWatchdogBeforeTurnOff(node, Duration.ofNanos(surprises.between(SECOND, 25 * SECOND))));
         }
         return all;
     }

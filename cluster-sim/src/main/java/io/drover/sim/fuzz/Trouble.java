@@ -36,9 +36,9 @@ enum Trouble {
     SLOW_TO_STOP,
     /** A hypervisor fails to list its guests, or lists only some. */
     LISTING,
-    /** A host's guard dies, or hangs. */
+    /** A host's watchdog process dies, or hangs. */
     GUARD,
-    /** A host's agent and guard both die or freeze, often while its network or its fencing device fails too. */
+    /** A host's agent and watchdog process both die or freeze, often while its network or its fencing device fails too. */
     BOTH_PROCESSES,
     /** A host crashes, and its power stays on. */
     BLUE_SCREEN,

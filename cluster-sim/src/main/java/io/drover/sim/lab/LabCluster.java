@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of real processes on this machine: agents with their guards and ZooKeeper servers, and QEMU guests that
+ * A cluster of real processes on this machine: agents with their watchdog processes and ZooKeeper servers, and QEMU guests that
  * count. Either each node has its own network namespace or all share loopback. {@link #close} kills all of the
  * cluster's processes and removes its networks. So does the exit of this process, unless it is killed.
  *
@@ -325,7 +325,7 @@ public final class LabCluster implements AutoCloseable {
         node(node).startAgent();
     }
 
-    /** See {@link GuardDeadlines#forbidStandIn}. */
+    /** See {@link WatchdogDeadlines#forbidStandIn}. */
     public void forbidStandIn(String node) {
         node(node).forbidStandIn();
     }

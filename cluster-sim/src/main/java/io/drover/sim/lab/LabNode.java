@@ -364,20 +364,20 @@ final class LabNode {
         return living(root.resolve(name).resolve("zookeeper").resolve("server.pid"));
     }
 
-    /** Returns the node's guard process, if any. */
-    Optional<ProcessHandle> guard() {
+    /** Returns the node's watchdog process process, if any. */
+    Optional<ProcessHandle> watchdog() {
         return living(root.resolve(name).resolve("guard").resolve("server.pid"));
     }
 
     /** Returns how long the node's guests may keep running without a renewal; zero if they may not run. */
     Duration leaseLeft() {
-        long left = GuardDeadlines.read(root.resolve(name))
+        long left = WatchdogDeadlines.read(root.resolve(name))
                 .map(deadlines -> deadlines.holdAt() - System.nanoTime())
                 .orElse(0L);
         return Duration.ofNanos(Math.max(0, left));
     }
 
-    String guardLog() {
+    String watchdogLog() {
         try {
             return Files.readString(root.resolve(name).resolve("guard").resolve("server.log"));
         } catch (IOException e) {
@@ -427,9 +427,9 @@ final class LabNode {
         Signals.send("STOP", List.of(agent().toHandle()));
     }
 
-    /** See {@link GuardDeadlines#forbidStandIn}. */
+    /** See {@link WatchdogDeadlines#forbidStandIn}. */
     void forbidStandIn() {
-        GuardDeadlines.forbidStandIn(dataFolder());
+        WatchdogDeadlines.forbidStandIn(dataFolder());
     }
 
     /** Resumes the agent. */
@@ -448,7 +448,7 @@ final class LabNode {
             return LabNetwork.processes(site.namespace().get());
         }
         Stream<ProcessHandle> own = agent == null ? Stream.empty() : Stream.of(agent.toHandle());
-        Stream<ProcessHandle> helpers = Stream.concat(guard().stream(), zookeeper().stream());
+        Stream<ProcessHandle> helpers = Stream.concat(watchdog().stream(), zookeeper().stream());
         return Stream.concat(Stream.concat(own, helpers), guestProcesses())
                 .filter(ProcessHandle::isAlive)
                 .toList();

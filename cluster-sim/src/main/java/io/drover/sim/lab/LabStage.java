@@ -127,7 +127,7 @@ final class LabStage implements AutoCloseable {
         }
     }
 
-    /** Plays the service, which starts another agent once the guard has ended the frozen one. */
+    /** Plays the service, which starts another agent once the watchdog process has ended the frozen one. */
     private void freeze(String node) {
         LabNode host = lab.node(node);
         if (host.agentRuns()) {
@@ -136,7 +136,7 @@ final class LabStage implements AutoCloseable {
             var unused = host.agentExit()
                     .thenRunAsync(
                             () -> {
-                                if (frozen.remove(node) && host.guard().isPresent() && !host.agentRuns()) {
+                                if (frozen.remove(node) && host.watchdog().isPresent() && !host.agentRuns()) {
                                     lab.restartAgent(node);
                                 }
                             },

@@ -125,10 +125,10 @@ final class ClusterVariables {
     final Flag up;
     /** The agent has joined as the current incarnation in the node's record. */
     final Flag joined;
-    /** Ticks left on the lease that the guests run under (the guard's deadline), then on the kill time. */
+    /** Ticks left on the lease that the guests run under (the watchdog process's deadline), then on the kill time. */
     final Count lease;
 
-    /** Agent and guard have both died, and their successors have not caught up with the deadline. */
+    /** Agent and watchdog process have both died, and their successors have not caught up with the deadline. */
     final Flag unguarded;
 
     /** No node's probe reaches the host. */
@@ -188,7 +188,7 @@ final class ClusterVariables {
 
     final EnumVariable<TurnOff> turnOff;
 
-    /** The memory that agent and guard share has a note of the turn-off. */
+    /** The memory that agent and watchdog process share has a note of the turn-off. */
     final Flag noted;
 
     /** A turn-off was sent to a paused guest, or under a valid lease. */

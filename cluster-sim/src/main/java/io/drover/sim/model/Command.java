@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * A guarded command: a possible next step in every state where its guard holds.
+ * A guarded command: a possible next step in every state where its watchdog process holds.
  *
  * @param name the text shown in a counterexample
  */
-record Command(String name, Predicate<State> guard, Consumer<State> effect) {}
+record Command(String name, Predicate<State> watchdog, Consumer<State> effect) {}

@@ -26,7 +26,7 @@ public enum Feature {
     /** Agents die and their host restarts them; guests keep running. */
     AGENT_RESTART,
     /**
-     * A guard renews the lease of a dead agent for any time, and casts the vote of its own host. For an agent that
+     * A watchdog process renews the lease of a dead agent for any time, and casts the vote of its own host. For an agent that
      * hangs, its renewals are those of a slow agent.
      */
     STAND_IN,
@@ -38,13 +38,13 @@ public enum Feature {
      */
     SELF_RESUME,
     /**
-     * Agent and guard both stay dead for any time while the guests run. The host or its device then still answers. Brings
+     * Agent and watchdog process both stay dead for any time while the guests run. The host or its device then still answers. Brings
      * storage locks, which outlast a power failure and can be closed.
      */
     UNGUARDED,
-    /** Agent or guard turn a guest off that is slow to pause, and may hang for any time before and after the last check. */
+    /** Agent or watchdog process turn a guest off that is slow to pause, and may hang for any time before and after the last check. */
     LATE_TURN_OFF,
-    /** A host without agent and guard may show no sign of life either, and still reach the file server. */
+    /** A host without agent and watchdog process may show no sign of life either, and still reach the file server. */
     HIDDEN_HOST,
     /** A host that nobody reaches is treated like one that answers. */
     STRICT_FENCING,

@@ -118,7 +118,7 @@ final class LeaseRules extends Rules {
                 });
     }
 
-    /** A guard only prolongs a lease that has not ended. */
+    /** A watchdog process only prolongs a lease that has not ended. */
     private boolean standsIn(State s, int n) {
         return c.on.is(s, n) && !acts(s, n) && c.lease.get(s, n) > 0;
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * few. See docs/design/simulator.md for the combinations left out.
  */
 public final class ModelSettings {
-    /** A host that runs on without agent and guard, and whose file handles can be closed. */
+    /** A host that runs on without agent and watchdog process, and whose file handles can be closed. */
     private static final ModelSetting EVIDENCE = ModelSetting.of(
             "evidence",
             1,
@@ -69,7 +69,7 @@ public final class ModelSettings {
                     Feature.AGENT_RESTART,
                     Feature.REBOOT,
                     Feature.LATE_WRITES),
-            // A guard that renews for its agent, while that dies and rejoins at any moment.
+            // A watchdog process that renews for its agent, while that dies and rejoins at any moment.
             ModelSetting.of(
                     "stand-in",
                     2,

@@ -98,18 +98,18 @@ final class NodeRules extends Rules {
         if (!c.is(Mutant.NO_GUARD)) {
             command(
                     "the guard of node " + n + " acts for an agent that does not",
-                    s -> hasGuard(s, n) && c.lease.get(s, n) <= 0 && mustSelfFence(s, n),
-                    s -> guardActs(s, n));
+                    s -> hasWatchdog(s, n) && c.lease.get(s, n) <= 0 && mustSelfFence(s, n),
+                    s -> watchdogActs(s, n));
         }
     }
 
-    /** An agent that returns starts a guard. */
-    private boolean hasGuard(State s, int n) {
+    /** An agent that returns starts a watchdog process. */
+    private boolean hasWatchdog(State s, int n) {
         return c.on.is(s, n) && (!c.unguarded.is(s, n) || c.up.is(s, n));
     }
 
-    /** The guard stops the guests. Only killing the agent cancels its pending actions. */
-    private void guardActs(State s, int n) {
+    /** The watchdog process stops the guests. Only killing the agent cancels its pending actions. */
+    private void watchdogActs(State s, int n) {
         for (int v = 0; v < vms; v++) {
             stopExecuting(s, n, v);
         }
@@ -227,7 +227,7 @@ final class NodeRules extends Rules {
                 s -> storeUnleased(s, v, false));
     }
 
-    /** The second pause has no deadline here, so the result holds for any that the guard allows. */
+    /** The second pause has no deadline here, so the result holds for any that the watchdog process allows. */
     private void waking(int n, int v) {
         command(
                 "the hypervisor of node " + n + " resumes vm " + v,

@@ -34,8 +34,8 @@ abstract class Rules {
         this.commands = commands;
     }
 
-    final void command(String name, Predicate<State> guard, Consumer<State> effect) {
-        commands.add(new Command(name, guard, effect));
+    final void command(String name, Predicate<State> watchdog, Consumer<State> effect) {
+        commands.add(new Command(name, watchdog, effect));
     }
 
     /** Returns whether the node's agent is running and has joined as the current incarnation. */

@@ -52,7 +52,7 @@ final class Search {
             }
             load(number);
             for (Command command : model.commands()) {
-                if (!command.guard().test(state)) {
+                if (!command.watchdog().test(state)) {
                     continue;
                 }
                 next.become(state);
@@ -112,7 +112,7 @@ final class Search {
     private SearchResult.Step step(State at, int to) {
         State tried = model.layout().newState();
         for (Command command : model.commands()) {
-            if (!command.guard().test(at)) {
+            if (!command.watchdog().test(at)) {
                 continue;
             }
             tried.become(at);

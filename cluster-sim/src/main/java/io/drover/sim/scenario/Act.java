@@ -75,16 +75,16 @@ public sealed interface Act {
     /** A hypervisor serves only so many calls at once, each in this time. With 0 calls, it has no queue. */
     record QueueCalls(NodeId node, int callsAtOnce, Duration each) implements Act {}
 
-    /** A guard hangs between its next check of the lease and the turn-off. */
-    record HangGuardBeforeTurnOff(NodeId node, Duration length) implements Act {}
+    /** A watchdog process hangs between its next check of the lease and the turn-off. */
+    record HangWatchdogBeforeTurnOff(NodeId node, Duration length) implements Act {}
 
     /** Sets how many of its guests a host's hypervisor lists when asked for all. */
     record ListGuests(NodeId node, GuestList.Extent extent) implements Act {}
 
-    /** A host's guard dies, or hangs. */
+    /** A host's watchdog process dies, or hangs. */
     record LoseGuard(NodeId node, boolean hangs) implements Act {}
 
-    /** A hung guard continues. */
+    /** A hung watchdog process continues. */
     record ThawGuard(NodeId node) implements Act {}
 
     /** A host's operating system crashes, and stays so until the host is reset. Its power stays on. */

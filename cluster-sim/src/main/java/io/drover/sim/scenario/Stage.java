@@ -282,8 +282,8 @@ public final class Stage {
                     .hypervisor()
                     .calls()
                     .serves(queue.callsAtOnce(), queue.each().toNanos());
-        } else if (act instanceof Act.HangGuardBeforeTurnOff hang) {
-            cluster.machine(hang.node()).hangGuardBeforeTurnOff(hang.length().toNanos());
+        } else if (act instanceof Act.HangWatchdogBeforeTurnOff hang) {
+            cluster.machine(hang.node()).hangWatchdogBeforeTurnOff(hang.length().toNanos());
         } else if (act instanceof Act.SlowToStop slow) {
             hosts.slowToStop(slow.node(), slow.pausing(), slow.turningOff());
         } else if (act instanceof Act.ListGuests list) {

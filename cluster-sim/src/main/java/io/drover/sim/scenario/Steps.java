@@ -99,7 +99,7 @@ final class Steps {
         add("queueCalls", Act.QueueCalls.class, node, Field.required("atOnce", ValueKind.integer(0, 64)), time("each"));
         add(
                 "hangGuardBeforeTurnOff",
-                Act.HangGuardBeforeTurnOff.class,
+                Act.HangWatchdogBeforeTurnOff.class,
                 node,
                 Field.optional("for", ScenarioValues.MOMENT, FREEZE));
         add(

@@ -36,11 +36,11 @@ public enum Defect {
     LEASE_ASSUMED_AT_START("leases"),
     /** Guests are started and resumed even if the lease expired after the decision. */
     START_WITHOUT_LEASE("freezes"),
-    /** No guard acts for a hung agent. */
+    /** No watchdog process acts for a hung agent. */
     NO_GUARD("freezes"),
-    /** A dead or hung guard is not replaced. */
+    /** A dead or hung watchdog process is not replaced. */
     GUARD_LEFT_ALONE("freezes"),
-    /** The list of guests for the guard to pause is written when a node joins and never extended. */
+    /** The list of guests for the watchdog process to pause is written when a node joins and never extended. */
     GUARD_BY_AN_OLD_LIST("freezes"),
     /** An agent turns guests off as it has last seen them, without reading them again. */
     TURN_OFF_UNREAD("freezes"),

@@ -17,7 +17,7 @@ public final class HostTroubles {
         cluster.machine(node).hypervisor().calls().stopsGuestsIn(pausing.toNanos(), turningOff.toNanos());
     }
 
-    /** Kills or hangs a host's guard. */
+    /** Kills or hangs a host's watchdog process. */
     public void loseGuard(NodeId node, boolean hangs) {
         Machine machine = cluster.machine(node);
         boolean hasDeadlines = machine.page().read().isPresent();

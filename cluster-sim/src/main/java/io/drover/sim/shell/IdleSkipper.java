@@ -84,7 +84,7 @@ final class IdleSkipper {
         return true;
     }
 
-    /** Since the last look, that is. A guard that had not seen the new lease before a skip would take it for a gap. */
+    /** Since the last look, that is. A watchdog process that had not seen the new lease before a skip would take it for a gap. */
     private boolean hasAnyoneJoined() {
         long before = incarnations;
         incarnations =
@@ -131,7 +131,7 @@ final class IdleSkipper {
         }
         Optional<SimAgent> found = cluster.agent(machine.id());
         if (found.isEmpty() || machine.agent().isFrozen()) {
-            return !machine.hypervisor().hasGuestsInMemory() && !machine.mayGuardStandIn();
+            return !machine.hypervisor().hasGuestsInMemory() && !machine.mayWatchdogStandIn();
         }
         SimAgent agent = found.get();
         if (agent.incarnation() == 0) {

@@ -1,8 +1,8 @@
 package io.drover.sim.shell;
 
 import io.drover.coordination.RecordKey;
-import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.VoterMemory;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.model.NodeId;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeHome;

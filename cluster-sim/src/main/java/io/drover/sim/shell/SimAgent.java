@@ -12,7 +12,6 @@ import io.drover.node.Identity;
 import io.drover.node.LeaseParts;
 import io.drover.node.Node;
 import io.drover.node.NodePorts;
-import io.drover.node.guard.GuardCheck;
 import io.drover.node.lease.LeaseKeeper;
 import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.VoterAccess;
@@ -20,6 +19,7 @@ import io.drover.node.port.Disk;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;
+import io.drover.node.watchdog.WatchdogCheck;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.JournalLog;
 import io.drover.sim.world.Machine;
@@ -100,10 +100,10 @@ public final class SimAgent {
                 this::probes,
                 why -> cluster.failed(self, why));
         if (!cluster.isWitness(self) && !cluster.defects().has(Defect.NO_GUARD)) {
-            GuardCheck check = new GuardCheck(machine.page(), "sim", loop::nanos);
+            WatchdogCheck check = new WatchdogCheck(machine.page(), "sim", loop::nanos);
             node.closedFor(check::trouble);
             if (!cluster.defects().has(Defect.GUARD_LEFT_ALONE)) {
-                new GuardProtectionLevel(machine, check).begin(program);
+                new WatchdogProtectionLevel(machine, check).begin(program);
             }
         }
         this.server = cluster.plan()

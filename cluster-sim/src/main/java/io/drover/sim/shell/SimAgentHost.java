@@ -5,8 +5,8 @@ import io.drover.sim.kernel.Program;
 import io.drover.sim.world.Machine;
 import java.util.Optional;
 
-/** A simulated guard's access to its agent and to the voters. */
-record SimAgentHost(SimCluster cluster, Machine machine, Program guard) implements AgentHost {
+/** A simulated watchdog process's access to its agent and to the voters. */
+record SimAgentHost(SimCluster cluster, Machine machine, Program watchdog) implements AgentHost {
     @Override
     public boolean hasAgentEnded() {
         return !machine.agent().isRunning();
@@ -29,7 +29,7 @@ record SimAgentHost(SimCluster cluster, Machine machine, Program guard) implemen
     public Optional<VoterContact> contactVoters() {
         return machine.disk().isWell()
                 ? Optional.of(new VoterContact(
-                        machine.disk().leaseAtStart(), new AgentCalls(cluster, machine.id(), guard), () -> {}))
+                        machine.disk().leaseAtStart(), new AgentCalls(cluster, machine.id(), watchdog), () -> {}))
                 : Optional.empty();
     }
 }

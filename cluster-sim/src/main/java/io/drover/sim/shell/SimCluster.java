@@ -121,7 +121,7 @@ public final class SimCluster {
             voters.add(node.id());
         }
         Machine machine = machine(node.id());
-        machine.guardStandsInBy(guard -> new SimAgentHost(this, machine, guard));
+        machine.watchdogStandsInBy(watchdog -> new SimAgentHost(this, machine, watchdog));
         machine.listen(new Machine.Listener() {
             @Override
             public void booted() {
@@ -169,7 +169,7 @@ public final class SimCluster {
         }
         machine.agent().start();
         if (!defects.has(Defect.NO_GUARD) && !isWitness(machine.id())) {
-            machine.guard();
+            machine.watchdog();
         }
         stopping.remove(machine.id());
         world.eras().of(machine).run(machine, true);
@@ -476,7 +476,7 @@ public final class SimCluster {
     public void wipeDisk(NodeId node) {
         Machine machine = machine(node);
         // Without agent, guard and deadlines, nothing could stop a guest that runs or that a late call starts.
-        if (!machine.agent().isRunning() && !machine.isGuardLost()) {
+        if (!machine.agent().isRunning() && !machine.isWatchdogLost()) {
             machine.disk().wipe();
             emptied.merge(node, 1, Integer::sum);
         }

@@ -31,8 +31,8 @@ public final class LeaseStops {
         calls.begin(caller, calls.quickTime(), done, told -> accept(vm, meant, GuestEvent.PAUSED, told));
     }
 
-    /** Pauses a guest through the guard's own channel, where calls may fail, and never hang. */
-    void pauseForGuard(VmId vm, Done done) {
+    /** Pauses a guest through the watchdog process's own channel, where calls may fail, and never hang. */
+    void pauseForWatchdog(VmId vm, Done done) {
         Guest meant = requested(vm);
         long time = calls.queue() + calls.quickTime();
         calls.takesEffectIn(time);

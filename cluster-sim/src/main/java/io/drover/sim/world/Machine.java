@@ -2,8 +2,8 @@ package io.drover.sim.world;
 
 import io.drover.model.NodeId;
 import io.drover.model.node.HealthLevel;
-import io.drover.node.guard.GuardPage;
 import io.drover.node.port.AgentHost;
+import io.drover.node.watchdog.WatchdogPage;
 import io.drover.sim.kernel.Clock;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
@@ -57,9 +57,9 @@ public final class Machine {
     private final SimHypervisor hypervisor;
     private final Baseboard baseboard;
     private final SimDisk disk;
-    private final GuardPage page = new GuardPage();
+    private final WatchdogPage page = new WatchdogPage();
 
-    private final SimGuard guard;
+    private final SimWatchdog watchdog;
     private final Sleep sleep;
     private boolean isPowered = true;
     private boolean isUp = true;
@@ -102,7 +102,7 @@ public final class Machine {
         this.baseboard = new Baseboard(kernel, dice.of("baseboard"), this);
         this.disk = new SimDisk(kernel, dice.of("disk"), this);
         this.sleep = new Sleep(kernel, this);
-        this.guard = new SimGuard(world, this, new Program(kernel, clock));
+        this.watchdog = new SimWatchdog(world, this, new Program(kernel, clock));
     }
 
     public NodeId id() {
@@ -156,8 +156,8 @@ public final class Machine {
         return disk;
     }
 
-    /** Returns the memory shared by the agent and the guard. */
-    public GuardPage page() {
+    /** Returns the memory shared by the agent and the watchdog process. */
+    public WatchdogPage page() {
         return page;
     }
 
@@ -168,43 +168,43 @@ public final class Machine {
                 .isEmpty();
     }
 
-    /** Starts the guard, as the agent does when there is none. */
-    public void guard() {
-        guard.start();
+    /** Starts the watchdog process, as the agent does when there is none. */
+    public void watchdog() {
+        watchdog.start();
     }
 
-    /** Has the guards that start from now on stand in for an absent agent. */
-    public void guardStandsInBy(Function<Program, AgentHost> host) {
-        guard.standsInBy(host);
+    /** Has the watchdog processes that start from now on stand in for an absent agent. */
+    public void watchdogStandsInBy(Function<Program, AgentHost> host) {
+        watchdog.standsInBy(host);
     }
 
-    /** Returns whether the guard would renew the lease if the agent were absent now. */
-    public boolean mayGuardStandIn() {
-        return guard.canStandIn() && !page.standIn().allowedFor(clock.read()).isZero();
+    /** Returns whether the watchdog process would renew the lease if the agent were absent now. */
+    public boolean mayWatchdogStandIn() {
+        return watchdog.canStandIn() && !page.standIn().allowedFor(clock.read()).isZero();
     }
 
-    /** Kills or hangs the guard. */
+    /** Kills or hangs the watchdog process. */
     public void loseGuard(boolean hangs) {
         world.journal().note("the guard of " + id + (hangs ? " hangs" : " dies"));
         if (hangs) {
-            guard.hang();
+            watchdog.hang();
         } else {
-            guard.end();
+            watchdog.end();
         }
-        new GuardLoss(this).watch();
+        new WatchdogLoss(this).watch();
     }
 
-    /** Returns whether the host is up but no guard is watching the deadlines. */
-    public boolean isGuardLost() {
-        return isUp && !guard.isWell();
+    /** Returns whether the host is up but no watchdog process is watching the deadlines. */
+    public boolean isWatchdogLost() {
+        return isUp && !watchdog.isWell();
     }
 
-    /** Lets a hung guard continue. */
+    /** Lets a hung watchdog process continue. */
     public void thawGuard() {
-        guard.thaw();
+        watchdog.thaw();
     }
 
-    /** Returns whether guests ran while a lost guard should have paused them, and no guard has had time for that since. */
+    /** Returns whether guests ran while a lost guard should have paused them, and no watchdog process has had time for that since. */
     public boolean isUnguarded() {
         return kernel.now() < unguardedUntil;
     }
@@ -237,16 +237,16 @@ public final class Machine {
         return firewallChangedAt > kernel.now() - TRIALS_NANOS;
     }
 
-    /** Kills the guard so that it can be replaced. */
-    public void endGuard(String why) {
+    /** Kills the watchdog process so that it can be replaced. */
+    public void endWatchdog(String why) {
         world.journal().note("the guard of " + id + " is replaced: " + why);
-        guard.end();
+        watchdog.end();
     }
 
-    /** Accounts for skipped time in which the guard would have checked the deadlines. */
+    /** Accounts for skipped time in which the watchdog process would have checked the deadlines. */
     public void leapt() {
-        if (guard.isWell()) {
-            guard.catchUp();
+        if (watchdog.isWell()) {
+            watchdog.catchUp();
         }
     }
 
@@ -293,7 +293,7 @@ public final class Machine {
         if (isAwake()) {
             world.journal().note(id + " is suspended");
             agent.suspend();
-            guard.suspend();
+            watchdog.suspend();
             sleep.begin();
         }
     }
@@ -314,7 +314,7 @@ public final class Machine {
         } else {
             clock.sleptFor(slept);
         }
-        guard.wake();
+        watchdog.wake();
         agent.wake();
     }
 
@@ -342,15 +342,15 @@ public final class Machine {
         freezesBefore.put(step, nanos);
     }
 
-    /** Makes the guard hang for this many nanoseconds between its next check of the lease and the turn-off. */
-    public void hangGuardBeforeTurnOff(long nanos) {
-        guard.hangBeforeTurnOff(nanos);
+    /** Makes the watchdog process hang for this many nanoseconds between its next check of the lease and the turn-off. */
+    public void hangWatchdogBeforeTurnOff(long nanos) {
+        watchdog.hangBeforeTurnOff(nanos);
     }
 
     /** Cancels all pending freezes. */
     public void freezeBeforeNothing() {
         freezesBefore.clear();
-        guard.hangBeforeTurnOff(0);
+        watchdog.hangBeforeTurnOff(0);
     }
 
     private long takeFreeze(Step step) {
@@ -488,7 +488,7 @@ public final class Machine {
         isUp = false;
         powerCycles++;
         agent.kill();
-        guard.end();
+        watchdog.end();
         sleep.lost();
         disk.powerLost();
         hypervisor.powerLost();

@@ -24,8 +24,8 @@ public final class SavedGuests {
         calls.callOn(vm, caller, calls.startTime(), done, () -> save(vm, GuestEvent.SAVED, calls.isLate(decidedAt)));
     }
 
-    /** Saves a paused guest through the guard's own channel, which only hypervisors with registrations have. */
-    void saveForGuard(VmId vm, Done done) {
+    /** Saves a paused guest through the watchdog process's own channel, which only hypervisors with registrations have. */
+    void saveForWatchdog(VmId vm, Done done) {
         calls.after(calls.startTime(), () -> {
             boolean isPossible = host.world.hasRegistrations()
                     && calls.serviceFailure().isEmpty()

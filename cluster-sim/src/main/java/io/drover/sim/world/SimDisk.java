@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A host's data folder, and the list of guests that its agent shares with its guard in memory. A write in progress
+ * A host's data folder, and the list of guests that its agent shares with its watchdog process in memory. A write in progress
  * during a power failure is lost, and so may be the last one that was not synced.
  */
 public final class SimDisk implements Disk {

@@ -218,7 +218,7 @@ final class SimMigration {
         copy.configuration = guest.configuration;
         SimHypervisor there = target.hypervisor();
         there.stops().continueShutdown(guest, copy);
-        // The source decided this when it began, and no agent can stop it now. The guard has to.
+        // The source decided this when it began, and no agent can stop it now. The watchdog process has to.
         boolean isLate = target.isLeaseOver();
         GuestEvent why = isBegunLate ? GuestEvent.ARRIVES_LATE : GuestEvent.ARRIVED;
         if (there.execute(copy.spec, copy, why, isLate).isPresent()) {

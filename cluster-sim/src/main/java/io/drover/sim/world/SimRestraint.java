@@ -4,9 +4,9 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.ProtectedGuests;
-import io.drover.node.guard.GuardList;
 import io.drover.node.port.AsyncRestraint;
 import io.drover.node.port.Permit;
+import io.drover.node.watchdog.WatchdogList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  */
 public final class SimRestraint implements AsyncRestraint {
     private final SimHypervisor host;
-    private final GuardList list;
+    private final WatchdogList list;
 
     /** The guests that the last listing took for each VM. */
     private Map<VmId, List<VmId>> meant = Map.of();
@@ -35,7 +35,7 @@ public final class SimRestraint implements AsyncRestraint {
     public SimRestraint(Machine machine, Consumer<Runnable> send) {
         this.send = send;
         this.host = machine.hypervisor();
-        this.list = new GuardList(machine.disk()::protectedGuests);
+        this.list = new WatchdogList(machine.disk()::protectedGuests);
     }
 
     /** Writes the list again if the host has lost it. */
@@ -96,13 +96,13 @@ public final class SimRestraint implements AsyncRestraint {
     @Override
     public CompletionStage<Void> hold(VmId vm, Permit permit) {
         return permit.holds()
-                ? onEach(vm, host.leaseStops()::pauseForGuard)
+                ? onEach(vm, host.leaseStops()::pauseForWatchdog)
                 : CompletableFuture.failedStage(new Permit.GoneException());
     }
 
     @Override
     public CompletionStage<Void> save(VmId vm) {
-        return onEach(vm, host.saved()::saveForGuard);
+        return onEach(vm, host.saved()::saveForWatchdog);
     }
 
     @Override

@@ -68,11 +68,11 @@ public interface Truth {
      *
      * @param checkedAt when the caller last checked the lease
      * @param runsSince when the guest last began to run
-     * @param pauseRequestedAt when agent or guard first asked for a pause after that
+     * @param pauseRequestedAt when agent or watchdog process first asked for a pause after that
      */
     record TurnOff(VmId vm, NodeId host, long checkedAt, long runsSince, OptionalLong pauseRequestedAt) {}
 
-    /** Called when agent or guard send such a request. The guest is still as it was. */
+    /** Called when agent or watchdog process send such a request. The guest is still as it was. */
     default void turnsOffForLease(TurnOff request) {}
 
     /** Called when Hyper-V begins to fail over to a replica. */

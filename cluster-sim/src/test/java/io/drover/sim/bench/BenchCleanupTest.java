@@ -19,7 +19,7 @@ import picocli.CommandLine;
 class BenchCleanupTest {
     private final List<ProcessHandle> started = new ArrayList<>();
 
-    /** Like a guard, it does not end with its parent. */
+    /** Like a watchdog process, it does not end with its parent. */
     static final class Service {
         private Service() {}
 

@@ -54,32 +54,32 @@ class WorldRestraintContractTest extends RestraintContract.WithIdentifiers {
 
     @Override
     protected Restraint restraint() {
-        SimRestraint guard = new SimRestraint(host, Runnable::run);
+        SimRestraint watchdog = new SimRestraint(host, Runnable::run);
         return new Restraint() {
             @Override
             public Map<VmId, CompletionStage<Boolean>> guests(ProtectedGuests listed) {
                 host.disk().keep(listed);
-                return outcome(guard.guests());
+                return outcome(watchdog.guests());
             }
 
             @Override
             public void hold(VmId vm, Runnable checkPermit) {
-                outcome(guard.hold(vm, Permit.NOT_NEEDED));
+                outcome(watchdog.hold(vm, Permit.NOT_NEEDED));
             }
 
             @Override
             public void save(VmId vm) {
-                outcome(guard.save(vm));
+                outcome(watchdog.save(vm));
             }
 
             @Override
             public boolean endProcess(VmId vm) {
-                return outcome(guard.endProcess(vm, () -> true));
+                return outcome(watchdog.endProcess(vm, () -> true));
             }
 
             @Override
             public boolean turnOff(VmId vm, boolean evenIfPaused, BooleanSupplier isWanted) {
-                return outcome(guard.turnOff(vm, evenIfPaused, isWanted::getAsBoolean));
+                return outcome(watchdog.turnOff(vm, evenIfPaused, isWanted::getAsBoolean));
             }
 
             @Override

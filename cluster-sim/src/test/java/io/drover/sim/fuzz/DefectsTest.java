@@ -48,7 +48,7 @@ class DefectsTest {
                 "TAKE_BACK_BEFORE_COMMIT",
                 "HOLD_MARK_FORGOTTEN"
             })
-    void aGuardThatIsLeftOutIsMissed(Defect defect) {
+    void aWatchdogThatIsLeftOutIsMissed(Defect defect) {
         DefectHunt hunt = new DefectHunt(defect, OptionalInt.empty(), Optional.empty());
         assertThat(hunt.search(1, SEEDS).found())
                 .as(defect + " in " + SEEDS + " histories of " + hunt.profile())

@@ -463,7 +463,7 @@ class PlantedMistakesTest {
                         500),
                 mistake(
                         "the guard turns guests off without having tried to pause them",
-                        "engine.guard.GuardWatch",
+                        "engine.guard.WatchdogRules",
                         "if (needsPause(vm, now) &&",
                         "if (needsPause(vm, now) && isAssumed &&",
                         Profile.FREEZES,

@@ -11,7 +11,7 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ProtectedGuests;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmSpec;
-import io.drover.runtime.guard.PortRestraint;
+import io.drover.runtime.watchdog.PortRestraint;
 import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.Vm;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
@@ -60,15 +60,15 @@ class AilingGuestTest extends EstateFixture {
     }
 
     @Test
-    void theGuardCountsAStalledGuestAsPausedAndDoesNotSaveIt() {
+    void theWatchdogCountsAStalledGuestAsPausedAndDoesNotSaveIt() {
         Vm vm = running();
         VmSpec spec = recorded();
         new OtherHands(hv1, vm).stallStorage();
-        PortRestraint guard = new PortRestraint(site.one, identifier -> false);
+        PortRestraint watchdog = new PortRestraint(site.one, identifier -> false);
 
-        assertThat(guard.guests(ProtectedGuests.named(spec.id())).get(spec.id()))
+        assertThat(watchdog.guests(ProtectedGuests.named(spec.id())).get(spec.id()))
                 .isCompletedWithValue(false);
-        assertThatThrownBy(() -> guard.save(spec.id())).hasMessageContaining("while its storage fails");
+        assertThatThrownBy(() -> watchdog.save(spec.id())).hasMessageContaining("while its storage fails");
         assertThat(polled(site.one).state()).isEqualTo(GuestState.PAUSED);
     }
 

@@ -4,7 +4,7 @@ import io.drover.hypervisor.Restraint;
 import io.drover.hypervisor.RestraintContract;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestStatus;
-import io.drover.runtime.guard.PortRestraint;
+import io.drover.runtime.watchdog.PortRestraint;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.EmulatedHost;
 import io.drover.sim.hyperv.host.VmTemplate;

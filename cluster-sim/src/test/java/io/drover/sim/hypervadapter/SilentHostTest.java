@@ -20,7 +20,7 @@ import io.drover.hypervisor.SendRecord;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ProtectedGuests;
-import io.drover.runtime.guard.PortRestraint;
+import io.drover.runtime.watchdog.PortRestraint;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;
@@ -109,9 +109,9 @@ class SilentHostTest {
         notKnown(() -> host.start(spec()));
     }
 
-    /** What the guard feeds the watchdog by. */
+    /** What the watchdog process feeds the watchdog by. */
     @Test
-    void guardIsNotToldThatNobodyIsThere() {
+    void watchdogIsNotToldThatNobodyIsThere() {
         Restraint restraint = new PortRestraint(host, identifier -> false);
         assertThat(restraint.guests(ProtectedGuests.named(VM))).containsOnlyKeys(VM);
         site.hosts.misbehave("HV1", Misbehaviour.SERVICE_ENDED, true);

@@ -161,7 +161,7 @@ class SingleHostRehearsalTest {
                 .isEqualTo(warns);
     }
 
-    /** Plays the guard while the agent is frozen and then the agent, with one change of state every ten seconds. */
+    /** Plays the watchdog process while the agent is frozen and then the agent, with one change of state every ten seconds. */
     @ParameterizedTest
     @CsvSource({
         "PAUSED, RUNNING, CONFIRMED, resumed with its memory",
@@ -172,15 +172,15 @@ class SingleHostRehearsalTest {
         "PAUSED, RESET, CONTRADICTED, restarted instead of resumed",
         "PAUSED, '', CONTRADICTED, does not resume"
     })
-    void theGuardsPauseCountsOnlyIfItLastsAndTheVmResumesWithItsMemory(
+    void theWatchdogsPauseCountsOnlyIfItLastsAndTheVmResumesWithItsMemory(
             String whileFrozen, String afterwards, Status expected, String detail) throws IOException {
         IdleAgent agent = new IdleAgent();
-        Deque<String> ofGuard = new ArrayDeque<>(List.of(whileFrozen.split(" ", -1)));
+        Deque<String> ofWatchdog = new ArrayDeque<>(List.of(whileFrozen.split(" ", -1)));
         Deque<String> ofAgent = new ArrayDeque<>(afterwards.isEmpty() ? List.of() : List.of(afterwards.split(" ", -1)));
         AtomicReference<Instant> last = new AtomicReference<>(Instant.EPOCH);
         stage.onTick = () -> {
             Instant now = stage.hosts.now();
-            Deque<String> steps = stage.isAgentFrozen ? ofGuard : ofAgent;
+            Deque<String> steps = stage.isAgentFrozen ? ofWatchdog : ofAgent;
             if (agent.deadlinesRead == 1
                     && now.isAfter(agent.pauseAt)
                     && now.isAfter(last.get().plusSeconds(10))
@@ -245,7 +245,7 @@ class SingleHostRehearsalTest {
     }
 
     @Test
-    void aGuardThatDoesNothingAndAnAgentThatRestartsNothingAreContradicted() throws IOException {
+    void aWatchdogThatDoesNothingAndAnAgentThatRestartsNothingAreContradicted() throws IOException {
         assertThat(stage.testAgent(new IdleAgent()).with(Status.CONTRADICTED))
                 .containsExactly(Assumption.CRASH_RESTART, Assumption.GUARD_PAUSES, Assumption.GUARD_TERMINATES);
     }
@@ -319,10 +319,10 @@ class SingleHostRehearsalTest {
         public void releaseVms() {}
 
         @Override
-        public GuardTimes fixGuardTimes() {
+        public WatchdogTimes fixWatchdogTimes() {
             deadlinesRead++;
             pauseAt = stage.hosts.now().plusSeconds(20);
-            return new GuardTimes(pauseAt, pauseAt.plusSeconds(30));
+            return new WatchdogTimes(pauseAt, pauseAt.plusSeconds(30));
         }
     }
 }

@@ -114,7 +114,7 @@ class ClosedClusterLabTest {
                 .until(() -> operator("status").code() == REFUSED);
 
         assertThat(nodes)
-                .allSatisfy(node -> assertThat(node.guardLog())
+                .allSatisfy(node -> assertThat(node.watchdogLog())
                         .containsOnlyOnce("watches the guests")
                         .doesNotContain("OutOfMemoryError"));
 

@@ -194,7 +194,7 @@ final class Clusters implements AutoCloseable {
         return closeLater(new HypervCluster(folder, environment));
     }
 
-    /** Only for isolated tests: a busy machine delays the pause of an emulated guest until the guard turns it off. */
+    /** Only for isolated tests: a busy machine delays the pause of an emulated guest until the watchdog process turns it off. */
     HypervCluster hypervWithDefaultLease(int vms, String... options) throws IOException {
         assumeTrue(!OS.WINDOWS.isCurrentOs(), "drover local up starts the emulator through a shell script");
         HypervCluster cluster = closeLater(new HypervCluster(folder));

@@ -236,7 +236,7 @@ final class HypervCluster implements AutoCloseable {
 
     /** Returns when a node's lease ends unless it is renewed. */
     Instant leaseEnd(String node) {
-        long end = GuardDeadlines.read(directory.resolve(node)).orElseThrow().killAt();
+        long end = WatchdogDeadlines.read(directory.resolve(node)).orElseThrow().killAt();
         return Instant.now().plusNanos(end - System.nanoTime());
     }
 
@@ -244,14 +244,14 @@ final class HypervCluster implements AutoCloseable {
         return Files.readString(cluster.log(node));
     }
 
-    /** Kills a node's agent. Its guard and its ZooKeeper server go on. */
+    /** Kills a node's agent. Its watchdog process and its ZooKeeper server go on. */
     void killAgent(String node) throws IOException {
         cluster.killAgent(node);
     }
 
-    /** See {@link GuardDeadlines#forbidStandIn}. */
+    /** See {@link WatchdogDeadlines#forbidStandIn}. */
     void forbidStandIn(String node) {
-        GuardDeadlines.forbidStandIn(directory.resolve(node));
+        WatchdogDeadlines.forbidStandIn(directory.resolve(node));
     }
 
     /** Freezes agents, and lets their leases run out as if their hosts were cut off. Returns their processes. */

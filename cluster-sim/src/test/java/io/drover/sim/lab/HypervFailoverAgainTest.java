@@ -89,9 +89,9 @@ class HypervFailoverAgainTest {
         switch (failure) {
             case DEAD -> cluster.crash(node);
             case CUT_OFF -> {
-                // Nobody hears its agent or its server. Its guard goes on.
+                // Nobody hears its agent or its server. Its watchdog process goes on.
                 frozen = cluster.processes(node).stream()
-                        .filter(process -> !isGuard(process))
+                        .filter(process -> !isWatchdog(process))
                         .toList();
                 Signals.send("STOP", frozen);
                 cluster.forbidStandIn(node);
@@ -109,7 +109,7 @@ class HypervFailoverAgainTest {
         }
     }
 
-    private static boolean isGuard(ProcessHandle process) {
+    private static boolean isWatchdog(ProcessHandle process) {
         return process.info().arguments().map(List::of).orElse(List.of()).contains("guard");
     }
 

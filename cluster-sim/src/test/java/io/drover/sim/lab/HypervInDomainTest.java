@@ -119,13 +119,13 @@ class HypervInDomainTest {
         awaitHealthy("the cold start");
     }
 
-    /** Without a ticket the guard can only end the worker process, and a new guard has never seen the guest. */
+    /** Without a ticket the watchdog process can only end the worker process, and a new watchdog process has never seen the guest. */
     private void isolateAHostWhoseTicketsHaveExpired() throws Exception {
         String owner = owner();
         String other = otherThan(owner);
         CompletableFuture<Instant> workerEnd = startWorker().onExit().thenApply(unused -> Instant.now());
         kdc.setSilent(true);
-        restartGuardWithoutATicket(owner);
+        restartWatchdogWithoutATicket(owner);
         HOSTS.forEach(node -> cluster.awaitStatus(node + ".*" + NO_KDC));
         awaitTick();
         assertThat(workerEnd).as("expired tickets alone stop no VM").isNotDone();
@@ -189,7 +189,7 @@ class HypervInDomainTest {
         awaitHealthy("the failover with a silent KDC");
     }
 
-    /** The agent is frozen too, so the guard has to pause the guest with its own ticket. */
+    /** The agent is frozen too, so the watchdog process has to pause the guest with its own ticket. */
     private void isolateAHostWithTickets() throws Exception {
         String owner = owner();
         // Otherwise the other host might take the VM before its owner is heard again.
@@ -237,7 +237,7 @@ class HypervInDomainTest {
         return worker;
     }
 
-    private void restartGuardWithoutATicket(String node) throws IOException {
+    private void restartWatchdogWithoutATicket(String node) throws IOException {
         Path folder = cluster.configOf(node).resolveSibling(node).resolve("guard");
         Path log = folder.resolve("server.log");
         int logged = Files.readString(log).length();

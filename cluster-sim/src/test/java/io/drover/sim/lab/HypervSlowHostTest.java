@@ -84,7 +84,7 @@ class HypervSlowHostTest {
 
     @Test
     @Timeout(1800)
-    void noVmStaysOffOrRunsTwiceHoweverAgentAndGuardStall() throws Exception {
+    void noVmStaysOffOrRunsTwiceHoweverAgentAndWatchdogStall() throws Exception {
         SplittableRandom random = new SplittableRandom(SEED);
         for (int stall = 1; stall <= STALLS; stall++) {
             String node = fullestNode();

@@ -30,7 +30,7 @@ class LeaseLabTest {
         lab = clusters.lab(LabNode::setProxied, 1024, 1024, 1024);
         lab.awaitVoters();
         lab.setLease(Lab.SHORT_LEASE);
-        // On a busy machine a guest takes longer to be held, and the guard ends those that are not held by then.
+        // On a busy machine a guest takes longer to be held, and the watchdog process ends those that are not held by then.
         lab.setSetting("lease.pauseBefore", "2s");
         lab.nodes().forEach(node -> lab.addGuest("vm" + node.number(), node.name(), 48, 16));
     }
@@ -68,7 +68,7 @@ class LeaseLabTest {
     }
 
     @Test
-    void guestsOfAnAgentThatHangsAreHeldByTheGuardAndRunElsewhere() throws InterruptedException {
+    void guestsOfAnAgentThatHangsAreHeldByTheWatchdogAndRunElsewhere() throws InterruptedException {
         String victim = lab.nodeWithGuests();
         List<String> lost = Statuses.on(lab.status(), victim);
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
@@ -76,7 +76,7 @@ class LeaseLabTest {
             lab.node(victim).forbidStandIn();
 
             awaitAllRunningElsewhere(victim);
-            assertThat(lab.node(victim).guardLog()).contains("is paused, because the node's lease");
+            assertThat(lab.node(victim).watchdogLog()).contains("is paused, because the node's lease");
             Guests.assertCounting(lab, VMS);
             lab.node(victim).thawAgent();
             lab.awaitStatus(
@@ -91,7 +91,7 @@ class LeaseLabTest {
     }
 
     @Test
-    void guestsThatTheGuardHeldGoOnWhenTheirAgentComesBackInTime() {
+    void guestsThatTheWatchdogHeldGoOnWhenTheirAgentComesBackInTime() {
         // On a busy machine, an agent needs longer to start than paused guests are kept by default.
         lab.setSetting("lease.keepPaused", "1m");
         lab.awaitStatus(
@@ -149,7 +149,7 @@ class LeaseLabTest {
     }
 
     private int heldTimes(String node) {
-        return lab.node(node).guardLog().split("is paused, because the node's lease", -1).length - 1;
+        return lab.node(node).watchdogLog().split("is paused, because the node's lease", -1).length - 1;
     }
 
     private void awaitAllRunningElsewhere(String victim) {

@@ -112,7 +112,7 @@ class LinuxGuestLabTest {
     void killedOrFrozenAgentInterruptsNothing() throws Exception {
         LabNode host = lab.cluster().node(lab.awaitRunning().getNode());
         int broken = client.tally().connectionsBroken();
-        int logged = host.guardLog().length();
+        int logged = host.watchdogLog().length();
         Duration lease = LeaseTerms.DEFAULTS.duration();
         set("lease.duration", DurationText.format(lease));
         await("the default lease").atMost(TIMEOUT).until(() -> host.leaseLeft().compareTo(lease.minusSeconds(3)) > 0);
@@ -127,7 +127,7 @@ class LinuxGuestLabTest {
             assertThat(lab.awaitRunning().getNode()).isEqualTo(host.name());
         }
 
-        assertThat(host.guardLog().substring(logged))
+        assertThat(host.watchdogLog().substring(logged))
                 .contains("the agent hangs")
                 .doesNotContain("paused");
         assertThat(client.longestSilence(began, System.nanoTime())).isLessThan(Duration.ofSeconds(5));

@@ -53,14 +53,14 @@ class UpgradeLabTest {
         int level = Math.max(FeatureLevel.FIRST, lab.status().getSettings().getFeatureLevel());
         assertThat(level).as("the level of the release").isEqualTo(Integer.getInteger("drover.released.level", level));
 
-        List<ProcessHandle> guards = guards();
+        List<ProcessHandle> watchdogs = watchdogs();
         upgrade(level);
-        assertThat(guards).as("the old guards").noneMatch(ProcessHandle::isAlive);
+        assertThat(watchdogs).as("the old guards").noneMatch(ProcessHandle::isAlive);
         assertThat(backup()).isEqualTo(stored);
         List<OperationRecord> operations = operations();
-        guards = guards();
+        watchdogs = watchdogs();
         lab.nodes().forEach(node -> restart(node, OLD));
-        assertThat(guards).as("the new guards").noneMatch(ProcessHandle::isAlive);
+        assertThat(watchdogs).as("the new guards").noneMatch(ProcessHandle::isAlive);
         assertThat(backup()).isEqualTo(stored);
         assertThat(operations()).containsAll(operations);
 
@@ -78,8 +78,8 @@ class UpgradeLabTest {
         Guests.assertUnharmed(lab, VMS);
     }
 
-    private List<ProcessHandle> guards() {
-        return lab.nodes().stream().map(node -> node.guard().orElseThrow()).toList();
+    private List<ProcessHandle> watchdogs() {
+        return lab.nodes().stream().map(node -> node.watchdog().orElseThrow()).toList();
     }
 
     private void upgrade(int level) {

@@ -98,7 +98,7 @@ class WitnessLabTest {
         NodeStatus witness = Statuses.node(lab.status(), WITNESS);
         assertThat(witness.getWitness()).isTrue();
         assertThat(witness.getVoter()).isTrue();
-        assertThat(lab.node(WITNESS).guard()).as("a guard of the witness").isEmpty();
+        assertThat(lab.node(WITNESS).watchdog()).as("a guard of the witness").isEmpty();
         assertThat(lab.node(WITNESS).zookeeper()).as("a server of the ensemble").isPresent();
         assertThat(lab.drover("node", "show", WITNESS).out()).contains("as a witness that runs no VMs");
         assertThat(lab.drover("status").out()).containsPattern(WITNESS + " +Up .*witness");

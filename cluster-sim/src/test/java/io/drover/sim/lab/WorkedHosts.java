@@ -2,7 +2,7 @@ package io.drover.sim.lab;
 
 import static org.awaitility.Awaitility.await;
 
-import io.drover.disk.GuardMemory;
+import io.drover.disk.WatchdogMemory;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ record WorkedHosts(Path folder) {
     /** Gives a node that has crashed a new boot id, although the kernel that it shares with the test runs on. */
     static void forgetBoot(Path dataFolder) throws IOException {
         Files.deleteIfExists(
-                GuardMemory.find(dataFolder.resolve("guard")).folder().resolve("boot-id"));
+                WatchdogMemory.find(dataFolder.resolve("guard")).folder().resolve("boot-id"));
     }
 
     void patch(LabNode host) throws IOException {

@@ -23,7 +23,7 @@ public interface Services {
      *
      * @param config the agent's configuration file
      */
-    int guard(Path config);
+    int watchdog(Path config);
 
     /** Runs one ZooKeeper server until it is stopped and returns the process exit code. */
     int zookeeper(Path config);

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The definition of the agent's service on Windows. Apache Commons Daemon (procrun) loads the JVM into its own process.
- * A guard needs no service: the agent starts it, and it outlives the agent.
+ * A watchdog process needs no service: the agent starts it, and it outlives the agent.
  *
  * <p>Procrun only creates the service. Its command for an update would leave the service on the earlier package's
  * program, so {@link ServiceRegistration} stores the rest, in the same way for a new service and an existing one.

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * Keeps the host's list of {@link ProtectedGuests}, by which the guard and an agent without records tell them from
+ * Keeps the host's list of {@link ProtectedGuests}, by which the watchdog process and an agent without records tell them from
  * the host's other guests.
  *
  * <p>A guest is listed before its record is first acted on, and therefore before it is started or received here. A

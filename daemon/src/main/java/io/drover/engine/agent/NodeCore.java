@@ -195,8 +195,8 @@ public final class NodeCore {
                 core.returnedLateAt = core.lastId();
             }
             core.allChanged();
-        } else if (event instanceof NodeEvent.PausedByGuard paused) {
-            core.tracked(paused.vm()).suspension.pausedByGuard();
+        } else if (event instanceof NodeEvent.PausedByWatchdog paused) {
+            core.tracked(paused.vm()).suspension.pausedByWatchdog();
         } else if (event instanceof NodeEvent.SaveWasAsked save) {
             core.tracked(save.vm()).suspension.saveRequestedAt(core.now.minus(save.ago()));
         } else if (event instanceof NodeEvent.HeldForLease paused) {

@@ -93,7 +93,7 @@ public sealed interface NodeDecision {
     record TurnOffForLease(VmId vm) implements NodeDecision {}
 
     /**
-     * Replace the host's list before later decisions run. The guard and the next agent process pause only these guests.
+     * Replace the host's list before later decisions run. The watchdog process and the next agent process pause only these guests.
      */
     record KeepProtected(ProtectedGuests guests) implements NodeDecision {}
 

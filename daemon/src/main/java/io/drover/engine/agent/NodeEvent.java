@@ -64,7 +64,7 @@ public sealed interface NodeEvent {
     /** A voter no longer grants anything to this incarnation. */
     record Revoked() implements NodeEvent {}
 
-    /** The guard has set or cleared the hold mark. */
+    /** The watchdog process has set or cleared the hold mark. */
     record HoldMarkChanged(boolean isSet) implements NodeEvent {}
 
     /** A record may have changed. */
@@ -106,7 +106,7 @@ public sealed interface NodeEvent {
     /**
      * All guests on this host, as of some time after the poll was requested.
      *
-     * @param turnedOff the VMs that agent or guard may have turned off for the lease
+     * @param turnedOff the VMs that agent or watchdog process may have turned off for the lease
      */
     record Looked(long id, List<GuestStatus> guests, Set<VmId> turnedOff) implements NodeEvent {
         public Looked {
@@ -214,11 +214,11 @@ public sealed interface NodeEvent {
     /** The VM no longer has a migration session. */
     record MigrationEnded(VmId vm) implements NodeEvent {}
 
-    /** Whether the grace of a {@link io.drover.engine.guard.LateReturn} lasts. */
+    /** Whether the grace of a {@link io.drover.engine.watchdog.LateReturn} lasts. */
     record ReturnedLate(boolean isSo) implements NodeEvent {}
 
-    /** The guard has paused a guest. Somebody may have resumed it so briefly that no poll has seen it run. */
-    record PausedByGuard(VmId vm) implements NodeEvent {}
+    /** The watchdog process has paused a guest. Somebody may have resumed it so briefly that no poll has seen it run. */
+    record PausedByWatchdog(VmId vm) implements NodeEvent {}
 
     /** If this guest is paused or saved, that was for the lease, perhaps before this agent began. Follows a poll. */
     record HeldForLease(VmId vm) implements Recurring {}

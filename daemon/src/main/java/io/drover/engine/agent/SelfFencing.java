@@ -1,6 +1,6 @@
 package io.drover.engine.agent;
 
-import io.drover.engine.guard.GuardWatch;
+import io.drover.engine.watchdog.WatchdogRules;
 import io.drover.model.TimeOrder;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
@@ -179,6 +179,6 @@ final class SelfFencing {
         }
         // An agent that has started without quorum may not have read the settings.
         Duration usual = TimeOrder.longer(core.settings.lease().pauseBefore(), core.lease.inheritedTimeToPause());
-        return TimeOrder.longer(GuardWatch.SECOND_PAUSE, usual);
+        return TimeOrder.longer(WatchdogRules.SECOND_PAUSE, usual);
     }
 }

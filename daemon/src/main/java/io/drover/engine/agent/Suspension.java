@@ -1,6 +1,6 @@
 package io.drover.engine.agent;
 
-import io.drover.engine.guard.GuardWatch;
+import io.drover.engine.watchdog.WatchdogRules;
 import io.drover.model.TimeOrder;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Suspension {
     private enum Actor {
-        /** The agent or the guard, for the lease or in a migration. */
+        /** The agent or the watchdog process, for the lease or in a migration. */
         DROVER,
         /** A person or another program. */
         OTHERS
@@ -66,8 +66,8 @@ final class Suspension {
         pausedBy.add(Actor.DROVER);
     }
 
-    /** Notes that the guard found the guest running and paused it, so that a person's earlier pause is over. */
-    void pausedByGuard() {
+    /** Notes that the watchdog process found the guest running and paused it, so that a person's earlier pause is over. */
+    void pausedByWatchdog() {
         if (!pausedBy.contains(Actor.DROVER)) {
             pausedBy.clear();
         }
@@ -131,7 +131,7 @@ final class Suspension {
 
     /** Notes whether the guest is paused and has access to its storage. */
     void observeSavable(boolean isSavable, Instant now) {
-        savableAt = isSavable ? TimeOrder.earlier(savableAt, now.plus(GuardWatch.REST_BEFORE_SAVE)) : Instant.MAX;
+        savableAt = isSavable ? TimeOrder.earlier(savableAt, now.plus(WatchdogRules.REST_BEFORE_SAVE)) : Instant.MAX;
     }
 
     void retrySaveAt(Instant time) {

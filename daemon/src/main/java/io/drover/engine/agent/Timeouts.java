@@ -10,7 +10,7 @@ public final class Timeouts {
     /** Timeout for a hypervisor call, on top of any shutdown grace period. The call then counts as failed. */
     public static final Duration CALL = Duration.ofMinutes(5);
 
-    /** How long the guard leaves the saving of paused guests to an agent that is alive. */
+    /** How long the watchdog process leaves the saving of paused guests to an agent that is alive. */
     public static final Duration SAVING = Duration.ofSeconds(20);
 
     /** No hypervisor call is known to have taken effect later than this after being abandoned. */

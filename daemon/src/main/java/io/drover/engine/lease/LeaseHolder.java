@@ -158,7 +158,7 @@ public final class LeaseHolder {
         }
     }
 
-    /** Counts a lease that the guard has obtained for this incarnation, from the present voters or later ones. */
+    /** Counts a lease that the watchdog process has obtained for this incarnation, from the present voters or later ones. */
     public void extendedTo(long end) {
         if (!hasDeadline || end - endsAt > 0) {
             hasEarlier = true;

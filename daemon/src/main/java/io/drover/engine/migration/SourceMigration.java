@@ -307,7 +307,7 @@ public final class SourceMigration extends MigrationSide {
             return;
         }
         if (terms.isAtomic() && isTargetSilent() && mayEndSoon()) {
-            // The hypervisor would switch over by itself, to a host whose guard is about to pause the guest.
+            // The hypervisor would switch over by itself, to a host whose watchdog process is about to pause the guest.
             end(targetSilent());
         }
         if (state == State.SENDING && isOverdue()) {

@@ -19,7 +19,7 @@ import java.util.Optional;
 public enum AutomaticAction {
     /** When the host boots. */
     START("AutomaticStartupAction", "start", "start if it ran", "always start"),
-    /** When the VM's worker process ends, also if the guard has ended it. */
+    /** When the VM's worker process ends, also if the watchdog process has ended it. */
     RECOVERY("AutomaticRecoveryAction", "recovery", "restart", "revert to a checkpoint");
 
     /** The value of both that starts nothing. */

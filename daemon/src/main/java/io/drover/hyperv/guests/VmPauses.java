@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Pauses VMs with one call each. When a lease ends, agent and guard both pause all of them, on a host that may serve few
+ * Pauses VMs with one call each. When a lease ends, agent and watchdog process both pause all of them, on a host that may serve few
  * calls at once. So the request comes before any read, and shared listings show its effect. Blocks; thread-safe.
  */
 public final class VmPauses {

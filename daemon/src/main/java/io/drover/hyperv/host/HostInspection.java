@@ -93,7 +93,7 @@ public final class HostInspection {
                         + "; check the domain controllers, and the keytab or ticket cache");
     }
 
-    /** Agent and guard both lose Hyper-V when WinRM's certificate expires. */
+    /** Agent and watchdog process both lose Hyper-V when WinRM's certificate expires. */
     static Optional<HostFinding> ofCertificate(Instant end, Instant now) {
         return now.plus(CERTIFICATE_NOTICE).isBefore(end)
                 ? Optional.empty()

@@ -18,11 +18,11 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Checks the installed agent and its guard, with one protected scratch VM. */
+/** Checks the installed agent and its watchdog process, with one protected scratch VM. */
 record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agent) {
     private static final Duration POLL = Duration.ofMillis(50);
 
-    /** How long after its deadline a late turn-off by the guard would show. */
+    /** How long after its deadline a late turn-off by the watchdog process would show. */
     private static final Duration STAYS_PAUSED = Duration.ofSeconds(2);
 
     /** How long Hyper-V gets to restart a terminated worker. */
@@ -37,9 +37,9 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
             if (bench.checks.check(Assumption.AGENT_PROTECTS, () -> protect(vm))) {
                 bench.checks.check(
                         Assumption.LOGON_EVENTS, new LogonEvents(bench.calls, bench.patience)::countWhileIdle);
-                bench.checks.check(Assumption.GUARD_PAUSES, () -> guardPauses(vm));
-                // A VM that is not restarted would leave the guard untested, so the crash comes last.
-                bench.checks.check(Assumption.GUARD_TERMINATES, () -> guardTerminates(vm));
+                bench.checks.check(Assumption.GUARD_PAUSES, () -> watchdogPauses(vm));
+                // A VM that is not restarted would leave the watchdog process untested, so the crash comes last.
+                bench.checks.check(Assumption.GUARD_TERMINATES, () -> watchdogTerminates(vm));
                 bench.checks.check(Assumption.CRASH_RESTART, () -> restartsAfterCrash(vm));
             }
         } finally {
@@ -108,13 +108,13 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
                 .flatMap(system -> system.instant("TimeOfLastStateChange"));
     }
 
-    /** A guard that misses its deadline turns the VM off as soon as it has paused, so seeing a pause is not enough. */
-    private String guardPauses(TrialMoves vm) {
+    /** A watchdog process that misses its deadline turns the VM off as soon as it has paused, so seeing a pause is not enough. */
+    private String watchdogPauses(TrialMoves vm) {
         MemoryWatch memory = new MemoryWatch(bench.calls, vm.guid());
         String observed;
         try {
             given(() -> machine.setAgentFrozen(true));
-            AgentUnderTest.GuardTimes times = agent.fixGuardTimes();
+            AgentUnderTest.WatchdogTimes times = agent.fixWatchdogTimes();
             observed = timeStop(times, () -> memory.look().state() == GuestState.RUNNING);
             Instant end = times.stoppedBy().plus(STAYS_PAUSED);
             do {
@@ -137,7 +137,7 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
         return vm.state() == GuestState.RUNNING && !vm.isPassing();
     }
 
-    private String guardTerminates(TrialMoves vm) {
+    private String watchdogTerminates(TrialMoves vm) {
         String observed;
         try {
             given(() -> {
@@ -146,7 +146,7 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
                 machine.setAgentFrozen(true);
                 machine.setWinRmRunning(false);
             });
-            observed = timeStop(agent.fixGuardTimes(), () -> machine.hasWorker(vm.guid()));
+            observed = timeStop(agent.fixWatchdogTimes(), () -> machine.hasWorker(vm.guid()));
             for (Instant end = now().plus(STAYS_ENDED); now().isBefore(end); rest()) {
                 expect(!machine.hasWorker(vm.guid()), "Hyper-V started a new worker process");
             }
@@ -168,7 +168,7 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
     }
 
     /** Only an observation that lies wholly on one side of the deadline decides. */
-    private String timeStop(AgentUnderTest.GuardTimes times, BooleanSupplier runs) {
+    private String timeStop(AgentUnderTest.WatchdogTimes times, BooleanSupplier runs) {
         long allowed = Duration.between(times.pauseAt(), times.stoppedBy()).toMillis();
         if (!now().isBefore(times.pauseAt())) {
             throw new Inconclusive("the lease ended before the test was ready");

@@ -13,14 +13,14 @@ public interface AgentUnderTest {
     /** Removes all VMs from the cluster, as far as the agent answers. */
     void releaseVms();
 
-    /** Keeps the guard from renewing for the frozen agent and from ending it, and returns the guard's deadlines. */
-    GuardTimes fixGuardTimes();
+    /** Keeps the watchdog process from renewing for the frozen agent and from ending it, and returns the watchdog process's deadlines. */
+    WatchdogTimes fixWatchdogTimes();
 
     /**
-     * The guard's deadlines on the self-test's clock.
+     * The watchdog process's deadlines on the self-test's clock.
      *
-     * @param pauseAt when the guard begins to pause VMs
+     * @param pauseAt when the watchdog process begins to pause VMs
      * @param stoppedBy when other hosts may assume that no VM runs here
      */
-    record GuardTimes(Instant pauseAt, Instant stoppedBy) {}
+    record WatchdogTimes(Instant pauseAt, Instant stoppedBy) {}
 }

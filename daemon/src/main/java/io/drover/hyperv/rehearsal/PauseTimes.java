@@ -19,7 +19,7 @@ public record PauseTimes(int paused, Duration pause, Duration reads, int otherVm
     /** A host that loses its lease is likely to be busier than one that is being tested. */
     private static final int RESERVE = 3;
 
-    /** Agent and guard each request the pause. */
+    /** Agent and watchdog process each request the pause. */
     private static final int CALLS_PER_VM = 2;
 
     /**

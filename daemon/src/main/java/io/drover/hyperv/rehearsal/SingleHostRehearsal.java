@@ -78,7 +78,7 @@ public final class SingleHostRehearsal implements AutoCloseable {
         share.run();
     }
 
-    /** Tests the running agent and its guard. Throws like {@link #testHost}. */
+    /** Tests the running agent and its watchdog process. Throws like {@link #testHost}. */
     public void testAgent(LocalMachine machine, AgentUnderTest agent) {
         withBench(bench -> new AgentChecks(bench, machine, agent).run());
     }

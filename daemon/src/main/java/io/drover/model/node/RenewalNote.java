@@ -12,10 +12,10 @@ import java.util.Optional;
  *     incarnation, while the records may already have the next
  * @param isLeavingEmpty whether the agent is about to stop and its host has no guests, so that no voter has to stay for
  *     it
- * @param isByGuard whether the watchdog process renews in place of the agent
+ * @param isByWatchdog whether the watchdog process renews in place of the agent
  */
 public record RenewalNote(
-        String trouble, HealthLevel health, Optional<NodeHome> joiningFrom, boolean isLeavingEmpty, boolean isByGuard) {
+        String trouble, HealthLevel health, Optional<NodeHome> joiningFrom, boolean isLeavingEmpty, boolean isByWatchdog) {
     public static final RenewalNote NONE = new RenewalNote("", HealthLevel.HEALTHY, Optional.empty());
 
     /** Creates the note of an agent that stays. */
@@ -24,10 +24,10 @@ public record RenewalNote(
     }
 
     public RenewalNote leavingEmpty(boolean is) {
-        return new RenewalNote(trouble, health, joiningFrom, is, isByGuard);
+        return new RenewalNote(trouble, health, joiningFrom, is, isByWatchdog);
     }
 
-    public RenewalNote byGuard(boolean is) {
+    public RenewalNote byWatchdog(boolean is) {
         return new RenewalNote(trouble, health, joiningFrom, isLeavingEmpty, is);
     }
 

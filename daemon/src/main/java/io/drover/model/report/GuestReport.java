@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param memory bytes in use
  * @param message what the agent is doing with the guest, or what is wrong; may be empty
  * @param move the progress of an outgoing migration
- * @param isListed whether the node's own disk lists the guest as clustered, so that the lease and guard cover it; an
+ * @param isListed whether the node's own disk lists the guest as clustered, so that the lease and watchdog process cover it; an
  *     agent too old to report this lists a guest as soon as it reads its record
  * @param isExpected whether the node was notified of the guest, so that it stays listed without a record for long
  *     enough to write one

@@ -12,7 +12,7 @@ import java.util.Map;
  * What is wrong with a host, or keeps VMs away from it.
  *
  * @param probes all probe results
- * @param closedFor why it should get no VMs now; each text follows the node's name, like "has no guard", and contains
+ * @param closedFor why it should get no VMs now; each text follows the node's name, like "has no watchdog process", and contains
  *     no numbers that change between reports
  * @param isLeaving whether its host is shutting down
  * @param clockAhead how far its clock is ahead of most voters'; negative if behind, zero if correct or unknown

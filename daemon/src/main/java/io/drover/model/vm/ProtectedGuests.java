@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The guests of one host that its lease covers. Agent and guard pause or turn off no others. A guest is known by its
+ * The guests of one host that its lease covers. Agent and watchdog process pause or turn off no others. A guest is known by its
  * hypervisor's identifier wherever there is one, because people rename VMs and give two of them one name. Immutable.
  */
 public final class ProtectedGuests {

@@ -281,7 +281,7 @@ public final class GuestKeeper {
             toldMark = isMarked;
             give(new NodeEvent.HoldMarkChanged(isMarked));
         }
-        lease.takePausedByGuard().forEach(vm -> give(new NodeEvent.PausedByGuard(vm)));
+        lease.takePausedByWatchdog().forEach(vm -> give(new NodeEvent.PausedByWatchdog(vm)));
         if (lease.isRevoked() && !toldRevoked) {
             toldRevoked = true;
             give(new NodeEvent.Revoked());
@@ -412,7 +412,7 @@ public final class GuestKeeper {
         return core.facts().guests();
     }
 
-    /** Returns whether this host's disk lists the guest as clustered, so that lease and guard cover it. */
+    /** Returns whether this host's disk lists the guest as clustered, so that lease and watchdog process cover it. */
     public boolean isListed(VmId vm) {
         return core.facts().isListed(vm);
     }

@@ -19,7 +19,7 @@ record LeaseCount(long incarnation, LeaseMoments own, LeaseMoments inherited, bo
         return new LeaseCount(incarnation, LeaseMoments.NONE, inherited, false, 0);
     }
 
-    /** Adds a lease that the guard has obtained for an incarnation. */
+    /** Adds a lease that the watchdog process has obtained for an incarnation. */
     LeaseCount extended(long of, LeaseMoments lease) {
         return of == incarnation
                 ? new LeaseCount(incarnation, own.orLater(lease), inherited, revoked, votersVersion)

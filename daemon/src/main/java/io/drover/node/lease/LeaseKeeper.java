@@ -1,7 +1,7 @@
 package io.drover.node.lease;
 
-import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.LeaseHolder;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.model.NodeId;
 import io.drover.model.node.LeaseState;
 import io.drover.model.node.NodeHome;
@@ -9,13 +9,13 @@ import io.drover.model.node.RenewalNote;
 import io.drover.model.node.VoterPath;
 import io.drover.model.node.VoterSet;
 import io.drover.model.settings.LeaseTerms;
-import io.drover.node.guard.GuardPage;
 import io.drover.node.port.Alarm;
 import io.drover.node.port.Disk;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;
 import io.drover.node.port.VoterCalls;
+import io.drover.node.watchdog.WatchdogPage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maintains this node's lease. It polls all voters, counts their promises, and always publishes the end of the lease to
- * the guard first. Public methods are thread-safe.
+ * the watchdog process first. Public methods are thread-safe.
  *
  * <p>Until the node joins, the keeper renews the previous incarnation's lease, unless the host has rebooted since. An
  * agent restart therefore causes no self-fencing, even while the coordination service is down. Between two agents, and
@@ -42,8 +42,8 @@ public final class LeaseKeeper {
     private final Loop loop;
     private final LocalVoter localVoter;
     private final VoterAccess access;
-    private final GuardPage page;
-    private final GuardNotes guard;
+    private final WatchdogPage page;
+    private final WatchdogNotes watchdog;
     private final Disk disk;
     private final Log log;
     private final DoubleSupplier chance;
@@ -84,7 +84,7 @@ public final class LeaseKeeper {
      * @param loop a loop dedicated to the lease
      * @param localVoter this node's voter
      * @param access reaches all voters, including this node's
-     * @param page where the guard reads the end of the lease
+     * @param page where the watchdog process reads the end of the lease
      * @param kept the record found on disk at startup
      * @param chance supplies random numbers in [0, 1)
      */
@@ -92,7 +92,7 @@ public final class LeaseKeeper {
             Loop loop,
             LocalVoter localVoter,
             VoterAccess access,
-            GuardPage page,
+            WatchdogPage page,
             Disk disk,
             Disk.LeaseRecord kept,
             Log log,
@@ -102,7 +102,7 @@ public final class LeaseKeeper {
         this.localVoter = localVoter;
         this.access = access;
         this.page = page;
-        this.guard = new GuardNotes(page);
+        this.watchdog = new WatchdogNotes(page);
         // Guests are polled only after the join, but those of this boot's last agent are running already.
         this.guests = kept.incarnation() == 0
                 ? 0
@@ -125,13 +125,13 @@ public final class LeaseKeeper {
         this.permit = new StandInPermit(page, loop.nanos());
         localVoter.lendVoteTo(page.standIn());
         boolean renewsLast = kept.incarnation() != 0 && !permit.isUsedUp(loop.nanos());
-        // The guard hears of a join before the voters do, and the disk may be slower than both.
-        long incarnation = renewsLast ? Math.max(kept.incarnation(), guard.incarnation()) : 0;
+        // The watchdog process hears of a join before the voters do, and the disk may be slower than both.
+        long incarnation = renewsLast ? Math.max(kept.incarnation(), watchdog.incarnation()) : 0;
         this.holder = new LeaseHolder(incarnation, kept.terms(), kept.voters());
         this.terms = kept.terms();
         this.toldHoldMark = page.isHeld();
-        guard.terms(kept.terms());
-        this.count = LeaseCount.inheriting(holder.incarnation(), guard.inherited(kept.terms()));
+        watchdog.terms(kept.terms());
+        this.count = LeaseCount.inheriting(holder.incarnation(), watchdog.inherited(kept.terms()));
         this.firstOfBoot = count.inherited().exists() ? 0 : Long.MAX_VALUE;
     }
 
@@ -185,13 +185,13 @@ public final class LeaseKeeper {
 
     /**
      * Renews the lease under which this host's guests run, for an agent that has lost its data folder and with it the
-     * incarnation. The guard still knows it. Does nothing if that is another one, or if the agent renews already.
+     * incarnation. The watchdog process still knows it. Does nothing if that is another one, or if the agent renews already.
      *
      * @param recorded the incarnation that the records have for this very host
      */
     public void resume(long recorded) {
         loop.execute(() -> {
-            if (holder.incarnation() == 0 && guard.incarnation() == recorded) {
+            if (holder.incarnation() == 0 && watchdog.incarnation() == recorded) {
                 // The next agent may start while the records cannot be read.
                 keep(kept.joined(recorded));
                 renewAs(recorded);
@@ -255,7 +255,7 @@ public final class LeaseKeeper {
             if (!next.equals(before)) {
                 holder.termsAre(next);
                 keep(kept.with(next));
-                guard.terms(next);
+                watchdog.terms(next);
                 updateLength();
                 if (!next.renewEvery().equals(before.renewEvery()) && renewing != null) {
                     renewAgainAndAgain();
@@ -379,13 +379,13 @@ public final class LeaseKeeper {
         return page.isHeld();
     }
 
-    /** See {@link GuardPage#checkLateReturn}. */
+    /** See {@link WatchdogPage#checkLateReturn}. */
     boolean checkLateReturn() {
         return page.read().map(told -> page.checkLateReturn(told, loop)).orElse(false);
     }
 
-    /** Returns the memory shared with the guard, for notes about guests. Only this class writes the lease to it. */
-    public GuardPage page() {
+    /** Returns the memory shared with the watchdog process, for notes about guests. Only this class writes the lease to it. */
+    public WatchdogPage page() {
         return page;
     }
 
@@ -399,7 +399,7 @@ public final class LeaseKeeper {
         // Timers stop while the host is suspended, but the lease keeps running out.
         check();
         learn(localVoter.voters());
-        // This also writes the deadlines, by which the guard knows that the agent runs.
+        // This also writes the deadlines, by which the watchdog process knows that the agent runs.
         updateLength();
         vote.judge(holder, loop.nanos());
         if (holder.incarnation() > 0 && !holder.isRevoked()) {
@@ -453,7 +453,7 @@ public final class LeaseKeeper {
         }
     }
 
-    /** Recomputes the end of the lease. The guard is notified first, because it acts if this process does not. */
+    /** Recomputes the end of the lease. The watchdog process is notified first, because it acts if this process does not. */
     private void counted() {
         adoptExtension();
         permit.renew(holder.voters(), loop.nanos());
@@ -465,7 +465,7 @@ public final class LeaseKeeper {
         }
         LeaseMoments inherited = isEarlierOver ? own : count.inherited();
         LeaseMoments before = count.own();
-        if (!guard.end(holder, own.orLater(inherited), loop::nanos)) {
+        if (!watchdog.end(holder, own.orLater(inherited), loop::nanos)) {
             counted();
             return;
         }
@@ -482,7 +482,7 @@ public final class LeaseKeeper {
         long now = loop.nanos();
         LeaseState state = count.own().state(now);
         if (state != told) {
-            if (!guard.end(holder, count.own().orLater(count.inherited()), loop::nanos)) {
+            if (!watchdog.end(holder, count.own().orLater(count.inherited()), loop::nanos)) {
                 check();
                 return;
             }
@@ -493,7 +493,7 @@ public final class LeaseKeeper {
     }
 
     /**
-     * After a hang, other threads may ask before the lease's loop has seen what the guard has obtained. For a state, read
+     * After a hang, other threads may ask before the lease's loop has seen what the watchdog process has obtained. For a state, read
      * the clock first, or a hang between the two would show a renewed lease as expired.
      */
     private LeaseCount currentCount() {
@@ -507,7 +507,7 @@ public final class LeaseKeeper {
 
     /** Must precede each write of the deadlines. */
     private void adoptExtension() {
-        guard.takeExtension().ifPresent(extended -> {
+        watchdog.takeExtension().ifPresent(extended -> {
             count = countWith(extended);
             permit.wasUsed(loop.nanos());
             if (extended.incarnation() == holder.incarnation()) {
@@ -546,7 +546,7 @@ public final class LeaseKeeper {
         renewals.setLeavingEmpty(isLeaving);
     }
 
-    /** Keeps the guard from renewing after this agent, whose end the cluster expects. */
+    /** Keeps the watchdog process from renewing after this agent, whose end the cluster expects. */
     public void needsNoStandIn() {
         permit.withdraw();
     }

@@ -1,7 +1,7 @@
 package io.drover.node.lease;
 
-import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.LeaseHolder;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.model.node.LeaseState;
 import io.drover.model.settings.LeaseTerms;
 import java.util.OptionalLong;
@@ -23,7 +23,7 @@ record LeaseMoments(boolean exists, long pausesAt, long endsAt, long givesUpAt) 
                 : NONE;
     }
 
-    /** Recovers a lease from the guard's deadlines; the inverse of {@link GuardNotes#deadlines}. */
+    /** Recovers a lease from the watchdog process's deadlines; the inverse of {@link WatchdogNotes#deadlines}. */
     static LeaseMoments of(Deadlines told, LeaseTerms terms) {
         long grace = terms.watchdogDelay().toNanos();
         return new LeaseMoments(true, told.holdAt() - grace, told.killAt(), told.clearAt() - 2 * grace);

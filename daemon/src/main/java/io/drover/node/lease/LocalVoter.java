@@ -10,9 +10,9 @@ import io.drover.model.node.RenewalNote;
 import io.drover.model.node.RenewalSeen;
 import io.drover.model.node.VoterSet;
 import io.drover.model.settings.LeaseTerms;
-import io.drover.node.guard.StandInPage;
 import io.drover.node.port.Disk;
 import io.drover.node.port.VoterCalls;
+import io.drover.node.watchdog.StandInPage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ public final class LocalVoter {
 
     private Instant recordsSince = Instant.EPOCH;
 
-    /** Where the guard casts this voter's vote for its own node while the agent is absent. */
+    /** Where the watchdog process casts this voter's vote for its own node while the agent is absent. */
     private Optional<StandInPage> standIn = Optional.empty();
 
     /** The incarnation that this voter's own node last asked for; 0 if none. */
@@ -106,7 +106,7 @@ public final class LocalVoter {
         this.isBlank = kept.longestPromise().isZero();
     }
 
-    /** Lets the guard promise to this node in this voter's place, and answers for those promises from now on. */
+    /** Lets the watchdog process promise to this node in this voter's place, and answers for those promises from now on. */
     synchronized void lendVoteTo(StandInPage page) {
         standIn = Optional.of(page);
     }

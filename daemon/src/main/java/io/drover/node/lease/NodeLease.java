@@ -62,8 +62,8 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
         return keeper.checkLateReturn();
     }
 
-    /** Returns the protected guests that the guard has paused, if it has paused one since the last call. */
-    public List<VmId> takePausedByGuard() {
+    /** Returns the protected guests that the watchdog process has paused, if it has paused one since the last call. */
+    public List<VmId> takePausedByWatchdog() {
         return keeper.page()
                 .takePaused()
                 .map(isPaused ->
@@ -115,7 +115,7 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
         return disk.protectedGuests().orElseThrow();
     }
 
-    /** Persists the list of covered guests. Once this returns, the guard and later processes use it. */
+    /** Persists the list of covered guests. Once this returns, the watchdog process and later processes use it. */
     public void keep(ProtectedGuests guests) {
         disk.keep(guests);
         keeper.page().listChanged();

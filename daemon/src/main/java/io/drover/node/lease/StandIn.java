@@ -1,20 +1,20 @@
 package io.drover.node.lease;
 
-import io.drover.engine.guard.Deadlines;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
-import io.drover.node.guard.GuardPage;
 import io.drover.node.port.AgentHost;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
+import io.drover.node.watchdog.WatchdogPage;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The guard's care for an agent that has crashed or hangs: it renews the lease for as long as {@link
- * io.drover.engine.guard.AgentGrace} allows, and ends an agent that stays hung. Runs on a loop of its own, so that it
+ * The watchdog process's care for an agent that has crashed or hangs: it renews the lease for as long as {@link
+ * io.drover.engine.watchdog.AgentGrace} allows, and ends an agent that stays hung. Runs on a loop of its own, so that it
  * never delays a pause.
  *
  * <p>Modelled by {@code io.drover.sim.model.LeaseRules}.
@@ -31,7 +31,7 @@ public final class StandIn {
 
     private final NodeId self;
     private final Loop loop;
-    private final GuardPage page;
+    private final WatchdogPage page;
     private final AgentHost host;
     private final Log log;
 
@@ -43,7 +43,7 @@ public final class StandIn {
     private Optional<StandInLease> lease = Optional.empty();
 
     /** Creates a stand-in that acts only when it is polled. */
-    public StandIn(NodeId self, Loop loop, GuardPage page, AgentHost host, Log log) {
+    public StandIn(NodeId self, Loop loop, WatchdogPage page, AgentHost host, Log log) {
         this.self = self;
         this.loop = loop;
         this.page = page;

@@ -1,26 +1,26 @@
 package io.drover.node.lease;
 
-import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.LeaseHolder;
 import io.drover.engine.lease.LongPromise;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.RenewalNote;
 import io.drover.model.node.VoterSet;
-import io.drover.node.guard.GuardPage;
 import io.drover.node.port.AgentHost;
 import io.drover.node.port.Disk;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;
 import io.drover.node.port.VoterCalls;
+import io.drover.node.watchdog.WatchdogPage;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The guard's renewals during one absence of its agent. For an agent that has ended, they ask for the long promise of a
+ * The watchdog process's renewals during one absence of its agent. For an agent that has ended, they ask for the long promise of a
  * {@link PlannedAbsence}, which the next agent inherits and gives back when it has joined. A hung agent may continue
  * without joining, so it gets the usual promises: a long one would delay the failover after a later power cut. Runs on
  * the loop of {@link StandIn}.
@@ -30,10 +30,10 @@ final class StandInLease {
                     "its agent has ended or hangs, and its watchdog process keeps the VMs running for up to a minute",
                     HealthLevel.HEALTHY,
                     Optional.empty())
-            .byGuard(true);
+            .byWatchdog(true);
 
     private final Loop loop;
-    private final GuardPage page;
+    private final WatchdogPage page;
     private final long write;
     private final Deadlines last;
     private final AgentHost.VoterContact contact;
@@ -41,11 +41,11 @@ final class StandInLease {
     private final RenewalCalls renewals;
     private Optional<Loop.Repeated> renewing = Optional.empty();
 
-    /** Continues from the agent's last deadlines, and the value of {@link GuardPage#writes} before they were read. */
+    /** Continues from the agent's last deadlines, and the value of {@link WatchdogPage#writes} before they were read. */
     StandInLease(
             NodeId self,
             Loop loop,
-            GuardPage page,
+            WatchdogPage page,
             long write,
             Deadlines last,
             AgentHost.VoterContact contact,

@@ -1,17 +1,17 @@
 package io.drover.node.lease;
 
-import io.drover.engine.guard.AgentGrace;
+import io.drover.engine.watchdog.AgentGrace;
 import io.drover.model.node.VoterSet;
-import io.drover.node.guard.GuardPage;
-import io.drover.node.guard.StandInPage;
+import io.drover.node.watchdog.StandInPage;
+import io.drover.node.watchdog.WatchdogPage;
 
-/** The agent's side of {@link StandIn}: tells the guard until when it may renew. Runs on the lease's loop. */
+/** The agent's side of {@link StandIn}: tells the watchdog process until when it may renew. Runs on the lease's loop. */
 final class StandInPermit {
     private final StandInPage page;
     private AgentGrace grace;
     private boolean isWithdrawn;
 
-    StandInPermit(GuardPage shared, long now) {
+    StandInPermit(WatchdogPage shared, long now) {
         this.page = shared.standIn();
         this.grace = AgentGrace.atStart(page.steadyAt(), shared.read(), now);
     }
@@ -21,7 +21,7 @@ final class StandInPermit {
         return grace.isUsedUp(now);
     }
 
-    /** Notes that the guard has stood in until now. */
+    /** Notes that the watchdog process has stood in until now. */
     void wasUsed(long now) {
         grace = grace.returned(now);
     }

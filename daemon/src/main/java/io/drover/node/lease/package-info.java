@@ -9,7 +9,7 @@
  *
  * <ul>
  *   <li>Who renews for an absent agent, and ends a hung one? {@link StandIn} in the watchdog process, for as long as
- *       {@link io.drover.engine.guard.AgentGrace AgentGrace} allows.
+ *       {@link io.drover.engine.watchdog.AgentGrace AgentGrace} allows.
  * </ul>
  */
 @NullMarked

@@ -2,7 +2,7 @@ package io.drover.node.port;
 
 import java.util.Optional;
 
-/** What a guard needs of its host while the agent is silent. Called on a loop of its own, which may block. */
+/** What a watchdog process needs of its host while the agent is silent. Called on a loop of its own, which may block. */
 public interface AgentHost {
     /** Returns whether the agent's process is known to have ended. */
     boolean hasAgentEnded();

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The guard's own access to guests, which a hung agent cannot block. The rules of {@code hypervisor.Restraint} apply.
+ * The watchdog process's own access to guests, which a hung agent cannot block. The rules of {@code hypervisor.Restraint} apply.
  * Each stage completes or fails with its call, and no call waits for another.
  */
 public interface AsyncRestraint extends ForcedStops {

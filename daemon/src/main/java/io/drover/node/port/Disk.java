@@ -26,7 +26,7 @@ public interface Disk {
     /** Returns the list from the last {@link #keep(ProtectedGuests)}, or empty if the host has none. */
     Optional<ProtectedGuests> protectedGuests();
 
-    /** Replaces the list of protected guests. Once this returns, the guard and the next process use it. */
+    /** Replaces the list of protected guests. Once this returns, the watchdog process and the next process use it. */
     void keep(ProtectedGuests guests);
 
     /** Returns a reason to refuse new guests while that list cannot be written. Does not block. */

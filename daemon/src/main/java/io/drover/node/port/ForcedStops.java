@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What agent and guard need to turn guests off for the lease. The rules of {@code hypervisor.Restraint} apply. No call
+ * What agent and watchdog process need to turn guests off for the lease. The rules of {@code hypervisor.Restraint} apply. No call
  * waits for another. A permit is checked immediately before the request, and nothing is sent without it.
  */
 public interface ForcedStops {

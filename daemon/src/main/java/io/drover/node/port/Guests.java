@@ -65,7 +65,7 @@ public interface Guests {
     void learn(ProtectedGuests listed);
 
     /**
-     * Starts a guest from its disks. If they are locked, this also asks for them where the guard of their holder can read
+     * Starts a guest from its disks. If they are locked, this also asks for them where the watchdog process of their holder can read
      * it, so only the VM's owner may call this.
      *
      * @param saver who made the saved state that the VM's files may contain

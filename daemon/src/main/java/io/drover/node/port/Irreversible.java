@@ -71,7 +71,7 @@ public final class Irreversible implements ScratchRemovals {
      * Turns a guest off for the lease, and returns whether a request was sent. Its process is ended if possible, because
      * Hyper-V refuses a turn-off while a VM is pausing, and may be what hangs.
      *
-     * @param host empty in the guard, whose own log gets the act
+     * @param host empty in the watchdog process, whose own log gets the act
      * @param isRepeated whether the grounds have been told
      */
     public CompletionStage<Boolean> kill(

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * spec.json        what it is made of; while this is there, the guest belongs to this host
  * qmp, pid         socket of its QEMU for the agent, and its process number
- * guard            socket of its QEMU for the guard: an agent that hangs keeps its own
+ * guard            socket of its QEMU for the watchdog process: an agent that hangs keeps its own
  * tty, agent       sockets of its serial port and of its guest agent's channel
  * moved            the disks that have moved on this host since it started, each with its new path
  * serial-N.log     what it said on its serial port, one file for each process; outlives {@link #forget}
@@ -83,8 +83,8 @@ public final class GuestFolder {
         return new GuestFolder(root, vm, AGENTS_SOCKET);
     }
 
-    /** Returns the guard's view of the folder. */
-    public static GuestFolder ofGuard(Path root, VmId vm) {
+    /** Returns the watchdog process's view of the folder. */
+    public static GuestFolder ofWatchdog(Path root, VmId vm) {
         return new GuestFolder(root, vm, GUARDS_SOCKET);
     }
 
@@ -139,7 +139,7 @@ public final class GuestFolder {
                 : folder;
     }
 
-    /** Returns the QMP socket for this view, the agent's or the guard's. */
+    /** Returns the QMP socket for this view, the agent's or the watchdog process's. */
     public Path socket() {
         return path.resolve(socket);
     }

@@ -26,7 +26,7 @@ public final class LeasePause {
     /** How long a response is awaited before other evidence is considered. */
     private static final Duration RESPONSE_TIME = Duration.ofMillis(50);
 
-    /** With the default lease, the guard has half a second to pause a guest. */
+    /** With the default lease, the watchdog process has half a second to pause a guest. */
     private static final Duration FREEZE_AFTER = Duration.ofMillis(300);
 
     private static final long POLL_MILLIS = 10;

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Controls this machine's QEMU guests through the monitor that each reserves for the guard. Their folders may be on a
+ * Controls this machine's QEMU guests through the monitor that each reserves for the watchdog process. Their folders may be on a
  * disk that has failed, so it finds them among the processes, by their plain names, and keeps its connections open.
  */
 public final class QemuRestraint implements Restraint {
@@ -95,7 +95,7 @@ public final class QemuRestraint implements Restraint {
         LeasePause.pause(guest(vm));
     }
 
-    /** Saved memory lies in a guest's folder, which the guard must not depend on. */
+    /** Saved memory lies in a guest's folder, which the watchdog process must not depend on. */
     @Override
     public void save(VmId vm) {
         LeasePause.freezeIfFlushHangs(guest(vm));
@@ -123,7 +123,7 @@ public final class QemuRestraint implements Restraint {
 
     private QemuGuest guest(VmId vm) {
         return guests.computeIfAbsent(
-                vm.plain(), name -> new QemuGuest(name, GuestFolder.ofGuard(root, name), () -> processesOf(name)));
+                vm.plain(), name -> new QemuGuest(name, GuestFolder.ofWatchdog(root, name), () -> processesOf(name)));
     }
 
     @Override

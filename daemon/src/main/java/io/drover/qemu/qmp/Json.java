@@ -20,7 +20,7 @@ public final class Json {
 
     private Json() {}
 
-    /** Lets the mapper set itself up, which takes longer than a guard may spend on a guest. */
+    /** Lets the mapper set itself up, which takes longer than a watchdog process may spend on a guest. */
     public static void prepare() {
         try {
             read(text(object()).getBytes(StandardCharsets.UTF_8));

@@ -7,13 +7,13 @@ import io.drover.client.AgentList;
 import io.drover.config.ConfigFile;
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
-import io.drover.disk.GuardMemory;
-import io.drover.engine.guard.Deadlines;
+import io.drover.disk.WatchdogMemory;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.hyperv.rehearsal.AgentUnderTest;
 import io.drover.hyperv.rehearsal.RehearsalFailure;
-import io.drover.node.guard.GuardPage;
-import io.drover.runtime.guard.GuardProcess;
+import io.drover.node.watchdog.WatchdogPage;
 import io.drover.runtime.host.HostTime;
+import io.drover.runtime.watchdog.WatchdogProcess;
 import io.drover.shell.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -82,15 +82,15 @@ record SelfTestAgent(Path configFile) implements AgentUnderTest {
     }
 
     @Override
-    public GuardTimes fixGuardTimes() {
+    public WatchdogTimes fixWatchdogTimes() {
         try {
-            Path folder = GuardProcess.folder(ConfigFile.read(configFile).dataDirectory());
-            GuardPage page = DeadlineFile.existing(GuardMemory.find(folder).deadlines(), BootMark.ofKernel());
+            Path folder = WatchdogProcess.folder(ConfigFile.read(configFile).dataDirectory());
+            WatchdogPage page = DeadlineFile.existing(WatchdogMemory.find(folder).deadlines(), BootMark.ofKernel());
             page.standIn().forbid();
             Deadlines deadlines = page.read().orElseThrow(() -> new IOException("the agent has published none"));
             long nanos = new HostTime().getAsLong();
             Instant now = InstantSource.system().instant();
-            return new GuardTimes(
+            return new WatchdogTimes(
                     now.plusNanos(deadlines.holdAt() - nanos),
                     now.plusNanos(deadlines.killAt() - nanos).plus(page.killTime()));
         } catch (IOException e) {

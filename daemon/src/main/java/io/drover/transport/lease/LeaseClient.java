@@ -63,7 +63,7 @@ public final class LeaseClient implements VoterCalls, AutoCloseable {
                 .setCluster(cluster)
                 .setTrouble(asked.note().trouble())
                 .setLeavingEmpty(asked.note().isLeavingEmpty())
-                .setByGuard(asked.note().isByGuard())
+                .setByGuard(asked.note().isByWatchdog())
                 .setHealth(PolicyCodec.healthOf(asked.note()));
         asked.note().joiningFrom().map(NodeCodec::toProto).ifPresent(request::setJoiningFrom);
         asked.longest().map(Times::toProto).ifPresent(request::setLongest);

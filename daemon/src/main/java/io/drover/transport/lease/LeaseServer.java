@@ -68,7 +68,7 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
                         request.getEarlierOver(),
                         request.hasLongest() ? Optional.of(Times.fromProto(request.getLongest())) : Optional.empty(),
                         PolicyCodec.note(request.getTrouble(), request.getHealth(), request.getJoiningFrom())
-                                .byGuard(request.getByGuard())
+                                .byWatchdog(request.getByGuard())
                                 .leavingEmpty(request.getLeavingEmpty()))))));
     }
 

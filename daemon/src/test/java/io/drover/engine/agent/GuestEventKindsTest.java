@@ -2,7 +2,7 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.guard.GuardWatch;
+import io.drover.engine.watchdog.WatchdogRules;
 import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.node.LeaseState;
@@ -64,7 +64,7 @@ class GuestEventKindsTest {
     @Test
     void aLongLossEndsWithARestore() {
         leaseIs(LeaseState.ENDING, LeaseState.NONE);
-        world.pass(GuardWatch.REST_BEFORE_SAVE);
+        world.pass(WatchdogRules.REST_BEFORE_SAVE);
         leaseIs(LeaseState.GIVEN_UP, LeaseState.HELD);
         assertThat(kinds()).containsExactly(EventKind.VM_PAUSED_FOR_LEASE, EventKind.VM_RESTORED);
     }

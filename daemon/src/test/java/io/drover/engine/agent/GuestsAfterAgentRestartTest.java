@@ -24,7 +24,7 @@ class GuestsAfterAgentRestartTest extends NodeCoreFixture {
 
     /** The host was cut off before it could report the move, so the record says only that the VM is missing. */
     @Test
-    void aGuestThatWasMovedHereAndThenSavedByTheGuardIsReportedAsFound() {
+    void aGuestThatWasMovedHereAndThenSavedByTheWatchdogIsReportedAsFound() {
         world.write(
                 placedElsewhere().stopped(NodeWorld.OTHER).withOutsideAct(OutsideAct.Kind.TAKEN_AWAY, NodeWorld.OTHER));
         world.guests.put(VM, GuestState.SAVED);
@@ -39,9 +39,9 @@ class GuestsAfterAgentRestartTest extends NodeCoreFixture {
         assertThat(world.core.facts().strays()).containsOnlyKeys(VM);
     }
 
-    /** While no agent runs, the backup starts the guest again and the guard saves it. No poll shows a change. */
+    /** While no agent runs, the backup starts the guest again and the watchdog process saves it. No poll shows a change. */
     @Test
-    void aGuestThatTheGuardSavedIsRestoredAlthoughItsRecordBlamesABackup() {
+    void aGuestThatTheWatchdogSavedIsRestoredAlthoughItsRecordBlamesABackup() {
         isRunningHere();
         world.guests.put(VM, GuestState.SAVED);
         world.pass(SEVERAL_POLLS);

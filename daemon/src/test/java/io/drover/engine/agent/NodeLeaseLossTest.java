@@ -4,7 +4,7 @@ import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.guard.GuardWatch;
+import io.drover.engine.watchdog.WatchdogRules;
 import io.drover.model.VmId;
 import io.drover.model.node.LeaseState;
 import io.drover.model.vm.DesiredState;
@@ -170,7 +170,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
         world.become(LeaseState.ENDING);
         world.settle();
         world.become(LeaseState.NONE);
-        world.pass(GuardWatch.REST_BEFORE_SAVE);
+        world.pass(WatchdogRules.REST_BEFORE_SAVE);
         assertThat(world.guest(VM)).contains(GuestState.PAUSED);
     }
 
@@ -291,7 +291,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
     }
 
     @Test
-    void aGuestThatTheGuardKilledIsStartedAgainAndThatIsNoFailureOfTheVm() {
+    void aGuestThatTheWatchdogKilledIsStartedAgainAndThatIsNoFailureOfTheVm() {
         isRunningHere();
         world.become(LeaseState.NONE);
         world.asked.clear();

@@ -111,7 +111,7 @@ class PromptReactionsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aGuestThatTheGuardTurnedOffStartsAgainAndHasNotFailed(boolean wasPaused) {
+    void aGuestThatTheWatchdogTurnedOffStartsAgainAndHasNotFailed(boolean wasPaused) {
         world.runsHere(VM);
         if (wasPaused) {
             world.become(LeaseState.ENDING);
@@ -153,7 +153,7 @@ class PromptReactionsTest {
     }
 
     @Test
-    void aGuestLeavesTheGuardsListWithItsRecord() {
+    void aGuestLeavesTheWatchdogsListWithItsRecord() {
         world.runsHere(VM);
         world.removed(VM);
         world.settle();

@@ -2,7 +2,7 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.guard.GuardWatch;
+import io.drover.engine.watchdog.WatchdogRules;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -81,10 +81,10 @@ class SuspensionTest {
     void theWaitBeforeASaveRestartsWhenTheStorageReturns() {
         suspension.observeSavable(true, NOW);
         suspension.observeSavable(true, NOW.plusSeconds(1));
-        assertThat(suspension.nextSaveAt()).isEqualTo(NOW.plus(GuardWatch.REST_BEFORE_SAVE));
+        assertThat(suspension.nextSaveAt()).isEqualTo(NOW.plus(WatchdogRules.REST_BEFORE_SAVE));
 
         suspension.observeSavable(false, NOW.plusSeconds(2));
         suspension.observeSavable(true, NOW.plusSeconds(3));
-        assertThat(suspension.nextSaveAt()).isEqualTo(NOW.plusSeconds(3).plus(GuardWatch.REST_BEFORE_SAVE));
+        assertThat(suspension.nextSaveAt()).isEqualTo(NOW.plusSeconds(3).plus(WatchdogRules.REST_BEFORE_SAVE));
     }
 }

@@ -84,7 +84,7 @@ class TakingOverTest {
     }
 
     @Test
-    void guestThatTheGuardEndedWhileThereWasNoAgentHasNotFailed() {
+    void guestThatTheWatchdogEndedWhileThereWasNoAgentHasNotFailed() {
         world.runsHere(VM);
         world.become(LeaseState.ENDING);
         world.settle();

@@ -14,15 +14,15 @@ import io.drover.model.vm.StopRequest;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What is never answered is asked for again, and what the guard has done in the meantime is taken up. */
+/** What is never answered is asked for again, and what the watchdog process has done in the meantime is taken up. */
 class UnansweredCallsTest {
     private static final VmId VM = NodeWorld.vm(1);
 
     private final NodeWorld world = new NodeWorld();
 
-    /** The agent stood still for so long that the guard held the guest; then the lease lived again. */
+    /** The agent stood still for so long that the watchdog process held the guest; then the lease lived again. */
     @Test
-    void guestThatTheGuardHasPausedGoesOnAndOneThatAPersonPausedDoesNot() {
+    void guestThatTheWatchdogHasPausedGoesOnAndOneThatAPersonPausedDoesNot() {
         VmId other = NodeWorld.vm(2);
         world.runsHere(VM);
         world.change(world.added(other).assignedTo(SELF));
@@ -117,7 +117,7 @@ class UnansweredCallsTest {
         assertThat(world.isMarked).isFalse();
     }
 
-    /** The guard may pause it at the very moment at which the agent resumes it. */
+    /** The watchdog process may pause it at the very moment at which the agent resumes it. */
     @Test
     void guestThatIsPausedAgainBeforeItIsSeenToGoOnIsResumedOnceMore() {
         world.runsHere(VM);

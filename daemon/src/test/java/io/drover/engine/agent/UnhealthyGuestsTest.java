@@ -2,7 +2,7 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.guard.GuardWatch;
+import io.drover.engine.watchdog.WatchdogRules;
 import io.drover.model.node.LeaseState;
 import io.drover.model.settings.ReadySign;
 import io.drover.model.vm.GuestControl;
@@ -72,9 +72,9 @@ class UnhealthyGuestsTest extends NodeCoreFixture {
         world.pass(Duration.ofMinutes(1));
 
         world.vitals = Vitals.UNKNOWN;
-        world.pass(GuardWatch.REST_BEFORE_SAVE.minusMillis(1));
+        world.pass(WatchdogRules.REST_BEFORE_SAVE.minusMillis(1));
         assertThat(world.guest(VM)).contains(GuestState.PAUSED);
-        world.pass(GuardWatch.REST_BEFORE_SAVE);
+        world.pass(WatchdogRules.REST_BEFORE_SAVE);
         assertThat(world.guest(VM)).contains(GuestState.SAVED);
     }
 
@@ -92,7 +92,7 @@ class UnhealthyGuestsTest extends NodeCoreFixture {
         world.give(new NodeEvent.Tick());
         world.give(world.act(world.next(NodeDecision.Poll.class)));
         NodeDecision.Call slowPause = world.next(GuestCall.Kind.PAUSE_FOR_LEASE);
-        world.pass(GuardWatch.SECOND_PAUSE.minusMillis(100));
+        world.pass(WatchdogRules.SECOND_PAUSE.minusMillis(100));
         world.give(world.act(slowPause));
 
         assertThat(world.guest(VM)).contains(GuestState.PAUSED);

@@ -134,7 +134,7 @@ public final class FakeHost {
         return isCut;
     }
 
-    /** Its processes stand still, but its guests do not, until the guard acts in the agent's place. */
+    /** Its processes stand still, but its guests do not, until the watchdog process acts in the agent's place. */
     public FakeHost frozen(boolean isFrozen) {
         this.isFrozen = isFrozen;
         return this;

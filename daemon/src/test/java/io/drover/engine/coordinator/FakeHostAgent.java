@@ -81,7 +81,7 @@ final class FakeHostAgent {
         concerned.forEach(this::attend);
     }
 
-    /** What the agent does, or the guard where the agent stands still. */
+    /** What the agent does, or the watchdog process where the agent stands still. */
     private void obeyLease() {
         boolean isFenced = host.inContact() && cluster.nodes().get(id).fencing() != FencingState.CLEAR;
         if (host.inContact() && (isFenced || host.lease().isRevoked())) {

@@ -125,7 +125,7 @@ class MigrationExplorerTest {
     /**
      * Rules with one guard missing. Not among them: that a source resumes a held guest only once it has won, and by no
      * stale reading. A target without HandOver writes nothing for itself, so in this world nobody could win against
-     * that source; the guard is for other writers of the record, and has its tests with the source and the recovery.
+     * that source; the watchdog process is for other writers of the record, and has its tests with the source and the recovery.
      */
     enum Mutant implements MigrationWorld.Rules {
         SOURCE_DOES_NOT_HEED_THE_LOSS_OF_ITS_LEASE {

@@ -2,7 +2,7 @@ package io.drover.node.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.guard.Deadlines;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.model.node.LeaseState;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An agent can hang in the middle of a task. When it continues, it must keep the lease that its guard has renewed. */
+/** An agent can hang in the middle of a task. When it continues, it must keep the lease that its watchdog process has renewed. */
 class HungKeeperTest extends LeaseKeeperFixture {
     private static final Duration HANG = Duration.ofSeconds(20);
 
@@ -33,7 +33,7 @@ class HungKeeperTest extends LeaseKeeperFixture {
     @MethodSource("readings")
     void hangDuringARenewalKeepsTheLease(int reading) {
         long before = loop.nanos();
-        loop.hangAtReading(reading, HANG, this::guardRenews);
+        loop.hangAtReading(reading, HANG, this::watchdogRenews);
         loop.pass(Duration.ofMillis(500));
 
         assertThat(loop.nanos() - before).isGreaterThan(HANG.toNanos());
@@ -43,13 +43,13 @@ class HungKeeperTest extends LeaseKeeperFixture {
 
     @Test
     void hangDuringAQueryDoesNotShowAnExpiredLease() {
-        loop.hangAtReading(1, HANG, this::guardRenews);
+        loop.hangAtReading(1, HANG, this::watchdogRenews);
 
         assertThat(keeper.state(1)).isEqualTo(LeaseState.HELD);
     }
 
     /** The other voters then fall silent, so that no new promise hides a lost extension. */
-    private void guardRenews() {
+    private void watchdogRenews() {
         file.standIn().extend(file.writes(), loop.nanos() + TERMS.duration().toNanos());
         silent.addAll(List.of(B, C));
     }

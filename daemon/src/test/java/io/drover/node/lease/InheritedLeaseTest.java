@@ -6,7 +6,7 @@ import io.drover.engine.lease.LeaseHolder;
 import io.drover.model.node.LeaseState;
 import io.drover.model.node.VoterSet;
 import io.drover.model.settings.LeaseTerms;
-import io.drover.node.guard.GuardPage;
+import io.drover.node.watchdog.WatchdogPage;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
@@ -63,10 +63,10 @@ class InheritedLeaseTest {
     }
 
     @Test
-    void nextProcessReadsTheMomentsOfTheLeaseFromWhatTheGuardWasTold() {
-        GuardPage page = new GuardPage();
+    void nextProcessReadsTheMomentsOfTheLeaseFromWhatTheWatchdogWasTold() {
+        WatchdogPage page = new WatchdogPage();
         LeaseMoments moments = endingIn(Duration.ofSeconds(3));
-        new GuardNotes(page).end(new LeaseHolder(4, TERMS, VoterSet.NONE), moments, () -> NOW);
+        new WatchdogNotes(page).end(new LeaseHolder(4, TERMS, VoterSet.NONE), moments, () -> NOW);
 
         assertThat(LeaseMoments.of(page.read().orElseThrow(), TERMS)).isEqualTo(moments);
     }
@@ -87,9 +87,9 @@ class InheritedLeaseTest {
 
     @ParameterizedTest
     @CsvSource({"2, true", "4, false"})
-    void theGuardLearnsOfASuccessionOnlyIfThePreviousLeaseHadNotEnded(int secondsLater, boolean isSuccession) {
-        GuardPage page = new GuardPage();
-        GuardNotes notes = new GuardNotes(page);
+    void theWatchdogLearnsOfASuccessionOnlyIfThePreviousLeaseHadNotEnded(int secondsLater, boolean isSuccession) {
+        WatchdogPage page = new WatchdogPage();
+        WatchdogNotes notes = new WatchdogNotes(page);
         notes.end(new LeaseHolder(4, TERMS, VoterSet.NONE), endingIn(Duration.ofSeconds(3)), () -> NOW);
 
         notes.end(

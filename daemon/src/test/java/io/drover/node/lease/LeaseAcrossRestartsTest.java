@@ -3,7 +3,7 @@ package io.drover.node.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.disk.BootMark;
-import io.drover.engine.guard.Deadlines;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.LeaseState;
@@ -66,7 +66,7 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
     }
 
     @Test
-    void agentRenewsAsTheIncarnationThatTheGuardKnowsIfItsDiskWasSlower() throws Exception {
+    void agentRenewsAsTheIncarnationThatTheWatchdogKnowsIfItsDiskWasSlower() throws Exception {
         held(4);
         restart(BOOT);
         Disk.LeaseRecord before = disk.lease();
@@ -101,7 +101,7 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
     }
 
     @Test
-    void agentWithANewFolderResumesOnlyTheLeaseThatTheGuardGoesBy() throws Exception {
+    void agentWithANewFolderResumesOnlyTheLeaseThatTheWatchdogGoesBy() throws Exception {
         held(4);
         disk.keep(Disk.LeaseRecord.NOTHING);
         restart(BOOT);
@@ -126,7 +126,7 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
         assertThat(leadAfterRestart()).isGreaterThan(Duration.ofSeconds(3));
     }
 
-    /** Returns how long before the end of the lease the guard would pause guests, under an agent that cannot join. */
+    /** Returns how long before the end of the lease the watchdog process would pause guests, under an agent that cannot join. */
     private Duration leadAfterRestart() throws IOException {
         restart(BOOT);
         keeper();

@@ -6,7 +6,7 @@ import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
 import io.drover.disk.NodeDisk;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.engine.guard.Deadlines;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.model.NodeId;
 import io.drover.model.node.LeaseState;
 import io.drover.model.node.NodeHome;
@@ -16,10 +16,10 @@ import io.drover.model.settings.LeaseTerms;
 import io.drover.node.TestDisk;
 import io.drover.node.TestLog;
 import io.drover.node.TestLoop;
-import io.drover.node.guard.GuardPage;
 import io.drover.node.port.Disk;
 import io.drover.node.port.NodeObserver;
 import io.drover.node.port.VoterCalls;
+import io.drover.node.watchdog.WatchdogPage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +66,7 @@ abstract class LeaseKeeperFixture {
     private Path folder;
 
     VoterSet voters = VoterSet.NONE;
-    GuardPage file;
+    WatchdogPage file;
     NodeDisk disk;
 
     @BeforeEach

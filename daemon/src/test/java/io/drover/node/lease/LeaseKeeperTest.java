@@ -3,8 +3,8 @@ package io.drover.node.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.agent.Timeouts;
-import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.Drift;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.model.NodeId;
 import io.drover.model.node.LeaseState;
 import io.drover.model.node.VoterSet;
@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** How a lease is acquired, renewed and lost, and what the guard is told. */
+/** How a lease is acquired, renewed and lost, and what the watchdog process is told. */
 class LeaseKeeperTest extends LeaseKeeperFixture {
 
     /** What a promise is worth to a node whose clock may be wrong. */
     private static final Duration LENGTH = new Drift(TERMS.driftPpm()).shortest(TERMS.duration());
 
     @Test
-    void leaseIsHeldOnceAMajorityPromisesAndTheGuardIsToldItsEnd() {
+    void leaseIsHeldOnceAMajorityPromisesAndTheWatchdogIsToldItsEnd() {
         silent.addAll(List.of(B, C));
         LeaseKeeper keeper = keeper();
         keeper.joined(1);
@@ -103,7 +103,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     }
 
     @Test
-    void holdMarkOfTheGuardIsToldOnce() {
+    void holdMarkOfTheWatchdogIsToldOnce() {
         LeaseKeeper keeper = held(1);
         int before = told.marks.size();
 
@@ -136,7 +136,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     }
 
     @Test
-    void guardIsToldHowLongAWatchdogMayBeFed() {
+    void watchdogIsToldHowLongAWatchdogMayBeFed() {
         held(1);
 
         assertThat(file.killTime()).isEqualTo(TERMS.killTime());
@@ -170,7 +170,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
     }
 
     @Test
-    void theGuardLeavesTimeToSaveGuestsOnceTheLeaseIsGivenUp() {
+    void theWatchdogLeavesTimeToSaveGuestsOnceTheLeaseIsGivenUp() {
         announce(voters.without(A));
         LeaseKeeper keeper = held(1);
         List<LeaseState> heard = new ArrayList<>();

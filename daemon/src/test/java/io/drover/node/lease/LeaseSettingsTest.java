@@ -14,9 +14,9 @@ import io.drover.node.Alone;
 import io.drover.node.TestDisk;
 import io.drover.node.TestLog;
 import io.drover.node.TestLoop;
-import io.drover.node.guard.GuardPage;
 import io.drover.node.port.Disk;
 import io.drover.node.port.NodeObserver;
+import io.drover.node.watchdog.WatchdogPage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -40,7 +40,7 @@ class LeaseSettingsTest {
             TERMS.driftPpm());
 
     private final TestLoop loop = new TestLoop();
-    private final GuardPage page = new GuardPage();
+    private final WatchdogPage page = new WatchdogPage();
     private final TestDisk voterDisk = new TestDisk();
     private final LocalVoter localVoter = new LocalVoter(SELF, TERMS, voterDisk.voter(), voterDisk, loop::nanos);
 
@@ -83,7 +83,7 @@ class LeaseSettingsTest {
     }
 
     @Test
-    void guardKeepsItsDeadlineUntilRenewalsOfAShorterLeaseOvertakeIt() {
+    void watchdogKeepsItsDeadlineUntilRenewalsOfAShorterLeaseOvertakeIt() {
         LeaseTerms shorter = UsualTerms.lasting(Duration.ofSeconds(2));
         long promised = page.read().orElseThrow().killAt();
         keeper.termsAre(shorter, shorter);
@@ -124,7 +124,7 @@ class LeaseSettingsTest {
     }
 
     @Test
-    void agentThatStartsTellsTheGuardItsTermsAndThatItIsBack() {
+    void agentThatStartsTellsTheWatchdogItsTermsAndThatItIsBack() {
         page.setStopped(true);
         LeaseTerms slow = UsualTerms.killing(Duration.ofSeconds(9));
 

@@ -2,8 +2,8 @@ package io.drover.node.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.LeaseHolder;
+import io.drover.engine.watchdog.Deadlines;
 import io.drover.model.node.RenewalNote;
 import io.drover.node.port.AgentHost;
 import io.drover.node.port.Disk;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The agent's last write is played by hand, so that nothing but the guard renews. */
+/** The agent's last write is played by hand, so that nothing but the watchdog process renews. */
 class StandInTest extends LeaseKeeperFixture {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -29,7 +29,7 @@ class StandInTest extends LeaseKeeperFixture {
     void agentFallsSilent() {
         LeaseHolder holder = new LeaseHolder(1, TERMS, voters);
         voters.members().forEach(voter -> holder.granted(voter, loop.nanos()));
-        GuardNotes notes = new GuardNotes(file);
+        WatchdogNotes notes = new WatchdogNotes(file);
         notes.terms(TERMS);
         notes.end(holder, LeaseMoments.of(holder), loop::nanos);
         new StandInPermit(file, loop.nanos()).renew(voters, loop.nanos());

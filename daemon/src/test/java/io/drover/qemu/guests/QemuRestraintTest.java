@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The guard's own way to guests, on real ones, beside an agent that has its own. */
+/** The watchdog process's own way to guests, on real ones, beside an agent that has its own. */
 @Tag("integration")
 @Tag("extended")
 class QemuRestraintTest {
@@ -48,7 +48,7 @@ class QemuRestraintTest {
     private Path folder;
 
     private QemuHypervisor agent;
-    private QemuRestraint guard;
+    private QemuRestraint watchdog;
 
     @BeforeEach
     void begin() throws IOException {
@@ -60,13 +60,13 @@ class QemuRestraintTest {
                 "qemu-system-x86_64", folder.resolve("a"), "tcg", "127.0.0.1", Optional.of(1L << 30));
         agent = new QemuHypervisor(
                 config, new NodeId("a"), InstantSource.system(), Optional.empty(), Testimony.DISPOSER);
-        guard = new QemuRestraint(config);
+        watchdog = new QemuRestraint(config);
     }
 
     @AfterEach
     void end() {
-        guard.guests(LISTED).keySet().forEach(guard::endProcess);
-        guard.close();
+        watchdog.guests(LISTED).keySet().forEach(watchdog::endProcess);
+        watchdog.close();
         agent.close();
     }
 
@@ -105,7 +105,7 @@ class QemuRestraintTest {
     }
 
     private boolean executes() {
-        return guard.guests(LISTED).get(VM).toCompletableFuture().join();
+        return watchdog.guests(LISTED).get(VM).toCompletableFuture().join();
     }
 
     private ProcessHandle process() {
@@ -116,16 +116,16 @@ class QemuRestraintTest {
     @Test
     void guestThatIsHeldStandsStillUntilTheAgentLetsItGo() throws Exception {
         start();
-        assertThat(guard.guests(LISTED)).containsOnlyKeys(VM);
+        assertThat(watchdog.guests(LISTED)).containsOnlyKeys(VM);
         assertThat(executes()).isTrue();
 
-        guard.hold(VM, () -> {});
+        watchdog.hold(VM, () -> {});
 
         assertThat(executes()).isFalse();
         long held = counter();
         TimeUnit.MILLISECONDS.sleep(50L * 1000 / HZ);
         assertThat(counter()).as("fifty ticks later").isEqualTo(held);
-        assertThat(guard.guests(LISTED)).as("its memory is in place").containsOnlyKeys(VM);
+        assertThat(watchdog.guests(LISTED)).as("its memory is in place").containsOnlyKeys(VM);
 
         agent.control(VM, GuestControl.RESUME);
         assertThat(executes()).isTrue();
@@ -137,12 +137,12 @@ class QemuRestraintTest {
         start();
         ProcessHandle process = process();
 
-        guard.endProcess(VM);
+        watchdog.endProcess(VM);
 
         await("its process has ended").atMost(LIMIT).until(() -> !process.isAlive());
-        assertThat(guard.guests(LISTED)).isEmpty();
+        assertThat(watchdog.guests(LISTED)).isEmpty();
         agent.start(vm());
-        assertThat(guard.guests(LISTED)).containsOnlyKeys(VM);
+        assertThat(watchdog.guests(LISTED)).containsOnlyKeys(VM);
         assertThat(executes()).isTrue();
     }
 
@@ -156,37 +156,37 @@ class QemuRestraintTest {
         assertThatThrownBy(() -> executes())
                 .hasCauseInstanceOf(HypervisorException.class)
                 .hasMessageContaining("does not report whether it is running");
-        assertThat(guard.guests(LISTED)).containsOnlyKeys(VM);
-        guard.endProcess(VM);
+        assertThat(watchdog.guests(LISTED)).containsOnlyKeys(VM);
+        watchdog.endProcess(VM);
 
         await("its process has ended").atMost(LIMIT).until(() -> !process.isAlive());
-        assertThat(guard.guests(LISTED)).isEmpty();
+        assertThat(watchdog.guests(LISTED)).isEmpty();
     }
 
     @Test
     void anIncomingGuestCountsAsRunningAndStaysPausedOnceHeld() {
         LiveMigration.Incoming incoming = agent.migration().receive(vm());
-        assertThat(guard.guests(LISTED)).containsOnlyKeys(VM);
+        assertThat(watchdog.guests(LISTED)).containsOnlyKeys(VM);
         assertThat(executes()).isTrue();
 
-        guard.hold(VM, () -> {});
+        watchdog.hold(VM, () -> {});
         incoming.discard();
 
         await("nothing is left of it")
                 .atMost(LIMIT)
-                .until(() -> guard.guests(LISTED).isEmpty());
+                .until(() -> watchdog.guests(LISTED).isEmpty());
     }
 
     @Test
-    void guardThatBeginsLaterFindsGuestsByItself() {
+    void watchdogThatBeginsLaterFindsGuestsByItself() {
         start();
         agent.close();
-        guard.close();
-        guard = new QemuRestraint(new HypervisorConfig.Qemu(
+        watchdog.close();
+        watchdog = new QemuRestraint(new HypervisorConfig.Qemu(
                 "qemu-system-x86_64", folder.resolve("a"), "tcg", "127.0.0.1", Optional.of(1L << 30)));
 
-        assertThat(guard.guests(LISTED)).containsOnlyKeys(VM);
-        guard.hold(VM, () -> {});
+        assertThat(watchdog.guests(LISTED)).containsOnlyKeys(VM);
+        watchdog.hold(VM, () -> {});
         assertThat(executes()).isFalse();
     }
 
@@ -202,10 +202,10 @@ class QemuRestraintTest {
         assertThat(executes()).isTrue();
         Files.move(folder.resolve("a"), folder.resolve("gone"));
 
-        guard.hold(VM, () -> {});
+        watchdog.hold(VM, () -> {});
         assertThat(executes()).isFalse();
 
-        guard.endProcess(VM);
-        await("its process ends").atMost(LIMIT).until(() -> guard.guests(LISTED).isEmpty());
+        watchdog.endProcess(VM);
+        await("its process ends").atMost(LIMIT).until(() -> watchdog.guests(LISTED).isEmpty());
     }
 }

@@ -51,7 +51,7 @@ class QemuStorageOutageTest {
     private Process server;
     private DiskSpec disk;
     private QemuHypervisor agent;
-    private QemuRestraint guard;
+    private QemuRestraint watchdog;
     private ProcessHandle qemu;
 
     @BeforeAll
@@ -81,15 +81,15 @@ class QemuStorageOutageTest {
     @AfterEach
     void stopGuest() throws InterruptedException {
         signalServer("CONT");
-        guard.endProcess(VM);
-        guard.close();
+        watchdog.endProcess(VM);
+        watchdog.close();
         agent.close();
         server.destroy();
         server.waitFor();
     }
 
     @Test
-    void stopEventProvesThePauseToAgentAndGuard() {
+    void stopEventProvesThePauseToAgentAndWatchdog() {
         hang();
 
         agent.control(VM, GuestControl.PAUSE);
@@ -101,13 +101,13 @@ class QemuStorageOutageTest {
     }
 
     @Test
-    void pauseByTheGuardOutlastsRestartsOfAgentAndGuard() {
+    void pauseByTheWatchdogOutlastsRestartsOfAgentAndWatchdog() {
         agent.close();
         hang();
 
-        guard.hold(VM, () -> {});
+        watchdog.hold(VM, () -> {});
         await("its pending writes are stopped").atMost(LIMIT).until(() -> ProcessFreezer.isFrozen(qemu));
-        guard.close();
+        watchdog.close();
         connect();
 
         assertThat(executes()).isFalse();
@@ -119,14 +119,14 @@ class QemuStorageOutageTest {
     @Test
     void guestWhoseMonitorIsAlreadyBlockedIsFrozen() {
         agent.close();
-        guard.close();
+        watchdog.close();
         hang();
         connect();
         // A new agent asks for the sizes of the disks, which blocks QEMU's main thread in the kernel.
         assertThat(status().message()).contains("does not answer");
         assertThatThrownBy(this::executes).hasMessageContaining("does not report whether it is running");
 
-        guard.hold(VM, () -> {});
+        watchdog.hold(VM, () -> {});
 
         assertThat(ProcessFreezer.isFrozen(qemu)).isTrue();
         assertThat(executes()).isFalse();
@@ -157,7 +157,7 @@ class QemuStorageOutageTest {
                 "qemu-system-x86_64", folder.resolve("a"), "tcg", "127.0.0.1", Optional.of(1L << 30));
         agent = new QemuHypervisor(
                 config, new NodeId("a"), InstantSource.system(), Optional.empty(), Testimony.DISPOSER);
-        guard = new QemuRestraint(config);
+        watchdog = new QemuRestraint(config);
     }
 
     private void hang() {
@@ -195,7 +195,7 @@ class QemuStorageOutageTest {
     }
 
     private boolean executes() {
-        return guard.guests(LISTED).get(VM).toCompletableFuture().join();
+        return watchdog.guests(LISTED).get(VM).toCompletableFuture().join();
     }
 
     private void signalServer(String name) {

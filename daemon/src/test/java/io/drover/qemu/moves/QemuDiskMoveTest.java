@@ -263,8 +263,8 @@ class QemuDiskMoveTest {
     void nextAgentEndsASwitchTheWayTheNoteSays(boolean hasNoted) throws Exception {
         start("qcow2");
         freezeAndDie(hasNoted);
-        try (QemuRestraint guard = new QemuRestraint(hosts.config("a"))) {
-            guard.hold(VM, () -> {});
+        try (QemuRestraint watchdog = new QemuRestraint(hosts.config("a"))) {
+            watchdog.hold(VM, () -> {});
         }
         assertThat(hosts.host("a").leftovers()).hasSize(1);
         hosts.host("a").control(VM, GuestControl.RESUME);

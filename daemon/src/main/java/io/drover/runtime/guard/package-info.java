@@ -1,5 +1,0 @@
-/** The guard: a small process that enforces the lease deadline on an agent's guests if the agent does not. It knows nothing about the cluster and acts only on the deadlines it is given. */
-@NullMarked
-package io.drover.runtime.guard;
-
-import org.jspecify.annotations.NullMarked;
