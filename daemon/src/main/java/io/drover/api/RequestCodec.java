@@ -294,7 +294,7 @@ public final class RequestCodec {
     }
 
     private static Request arm(ArmRequest message) {
-        return new Request.Arm(context(message.getContext()));
+        return new Request.ResumeFailover(context(message.getContext()));
     }
 
     private static Request commitUpgrade(CommitUpgradeRequest message) {
@@ -302,7 +302,7 @@ public final class RequestCodec {
     }
 
     private static Request disarm(DisarmRequest message) {
-        return new Request.Disarm(
+        return new Request.SuspendFailover(
                 context(message.getContext()),
                 message.hasLength() ? Optional.of(Times.fromProto(message.getLength())) : Optional.empty(),
                 message.hasToleratedInterruption()

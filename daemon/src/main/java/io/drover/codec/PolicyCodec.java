@@ -50,16 +50,16 @@ public final class PolicyCodec {
     /** Encodes the failover policy with every field present. */
     public static io.drover.proto.v1.FailoverPolicy toProto(FailoverPolicy policy) {
         io.drover.proto.v1.FailoverPolicy.Builder message = io.drover.proto.v1.FailoverPolicy.newBuilder()
-                .setDisarmed(!policy.armed())
-                .setDisarmReason(policy.disarmReason())
+                .setDisarmed(!policy.enabled())
+                .setDisarmReason(policy.suspensionReason())
                 .setAcceptedEpoch(policy.acceptedEpoch())
                 .setSkippedEras(policy.skippedEras());
-        if (!policy.armed()) {
+        if (!policy.enabled()) {
             message.getDisarmingBuilder()
                     .setSafeMode(policy.mode() == FailoverPolicy.Mode.SAFE_MODE)
-                    .setReason(policy.disarmReason());
+                    .setReason(policy.suspensionReason());
         }
-        policy.armedAgainAt().map(Times::toProto).ifPresent(message::setArmedAgainAt);
+        policy.resumesAt().map(Times::toProto).ifPresent(message::setArmedAgainAt);
         policy.raisedLease()
                 .ifPresent(lease -> message.getRaisedLeaseBuilder()
                         .setUsual(Times.toProto(lease.usual()))
@@ -71,11 +71,11 @@ public final class PolicyCodec {
         return FailoverPolicyBuilder.builder(
                         FailoverPolicy.SETTINGS.with(FailoverPolicy.UNSTORED, FAILOVER.read(message)))
                 .mode(mode(message))
-                .armedAgainAt(
+                .resumesAt(
                         message.hasArmedAgainAt()
                                 ? Optional.of(Times.fromProto(message.getArmedAgainAt()))
                                 : Optional.empty())
-                .disarmReason(message.getDisarmReason())
+                .suspensionReason(message.getDisarmReason())
                 .acceptedEpoch(message.getAcceptedEpoch())
                 .skippedEras(message.getSkippedEras())
                 .raisedLease(Optional.of(message.getRaisedLease())

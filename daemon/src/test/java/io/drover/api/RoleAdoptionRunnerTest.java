@@ -324,8 +324,8 @@ class RoleAdoptionRunnerTest {
     }
 
     @Test
-    void aRoleStaysWhileTheClusterIsDisarmed() {
-        model.settings(model.settings().withFailover(FailoverPolicy.DEFAULTS.disarmed(Optional.empty(), "")));
+    void aRoleStaysWhileTheClusterIsSuspended() {
+        model.settings(model.settings().withFailover(FailoverPolicy.DEFAULTS.suspended(Optional.empty(), "")));
         assertRefused("automatic failover is suspended");
     }
 

@@ -136,7 +136,7 @@ class AdministrationTest {
     }
 
     @Test
-    void whereTheClusterIsDisarmedFencingSaysThatVmsWait() {
+    void whereTheClusterIsSuspendedFencingSaysThatVmsWait() {
         cluster.status(Samples.status().toBuilder()
                 .setSettings(ClusterSettingsRecord.newBuilder()
                         .setFailover(FailoverPolicy.newBuilder().setDisarmed(true)))
@@ -187,7 +187,7 @@ class AdministrationTest {
     }
 
     @Test
-    void disarmingNeedsAReasonAndMayEndByItself() {
+    void suspendingNeedsAReasonAndMayEndByItself() {
         assertThat(drover("disarm --for 2h").exit()).isEqualTo(2);
         assertThat(contexts()).isEmpty();
         Run.Result result = at("y").drover("disarm", "--for", "2h", "--reason", "switches");

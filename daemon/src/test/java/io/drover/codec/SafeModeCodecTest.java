@@ -12,7 +12,7 @@ class SafeModeCodecTest {
     private static final String OLDER_REASON = "safe mode: the records are older than what hv1 remembers";
     private static final FailoverPolicy SAFE = FailoverPolicy.DEFAULTS.inSafeMode("records are lost");
     private static final FailoverPolicy PLANNED =
-            FailoverPolicy.DEFAULTS.disarmed(Optional.empty(), OLDER_REASON + " soon");
+            FailoverPolicy.DEFAULTS.suspended(Optional.empty(), OLDER_REASON + " soon");
 
     @Test
     void theModeIsStoredWhateverTheReasonSays() {
@@ -30,9 +30,9 @@ class SafeModeCodecTest {
         }
     }
 
-    private static Mode rewritten(FailoverPolicy before, boolean isDisarmed, String reason) {
+    private static Mode rewritten(FailoverPolicy before, boolean isSuspended, String reason) {
         return PolicyCodec.fromProto(PolicyCodec.toProto(before).toBuilder()
-                        .setDisarmed(isDisarmed)
+                        .setDisarmed(isSuspended)
                         .setDisarmReason(reason)
                         .build())
                 .mode();

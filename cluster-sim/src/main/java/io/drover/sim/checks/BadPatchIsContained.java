@@ -89,7 +89,7 @@ final class BadPatchIsContained extends Invariant {
                         && cluster.world()
                                 .ensemble()
                                 .truth(RecordKey.CONFIG)
-                                .filter(settings -> settings.failover().armed())
+                                .filter(settings -> settings.failover().enabled())
                                 .isPresent());
     }
 

@@ -114,7 +114,7 @@ final class RolesAreEvacuated extends Invariant {
                 && cluster.isRenewing(node)
                 && cluster.coordinator()
                         .flatMap(SimAgent::lastView)
-                        .filter(view -> view.settings().failover().armed()
+                        .filter(view -> view.settings().failover().enabled()
                                 && view.clusterStop().isEmpty())
                         .isPresent();
     }

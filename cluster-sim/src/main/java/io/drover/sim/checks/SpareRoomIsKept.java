@@ -63,7 +63,7 @@ final class SpareRoomIsKept extends Invariant {
         Ensemble records = cluster.world().ensemble();
         return records.truth(RecordKey.CONFIG)
                         .filter(settings -> settings.placement().spareHosts() > 0
-                                && settings.failover().armed())
+                                && settings.failover().enabled())
                         .isPresent()
                 && records.truth(RecordKind.NODES).stream()
                         .allMatch(node -> node.mode() == NodeMode.ACTIVE && cluster.isRenewing(node.id()))

@@ -27,7 +27,7 @@ final class UpdatesAreSafe extends Invariant {
     private static final long UNREPORTED = 3 * IN_FLIGHT;
 
     private final Executions executions;
-    private long disarmedAt;
+    private long suspendedAt;
     private OptionalLong stoppedAt = OptionalLong.empty();
 
     UpdatesAreSafe(SimCluster cluster, Executions executions, Judgements judgements) {
@@ -41,10 +41,10 @@ final class UpdatesAreSafe extends Invariant {
         long now = cluster.world().kernel().now();
         for (Ensemble.Changed change : changed) {
             if (change.before() instanceof ClusterSettings before
-                    && before.failover().armed()
+                    && before.failover().enabled()
                     && change.after() instanceof ClusterSettings after
-                    && !after.failover().armed()) {
-                disarmedAt = now;
+                    && !after.failover().enabled()) {
+                suspendedAt = now;
             } else if (change.after() instanceof Operation stop && stop.purpose() == Purpose.CLUSTER_STOP) {
                 stoppedAt = stop.state().isFinal() ? OptionalLong.empty() : OptionalLong.of(stoppedAt.orElse(now));
             }
@@ -62,7 +62,7 @@ final class UpdatesAreSafe extends Invariant {
                 .ensemble()
                 .truth(RecordKey.CONFIG)
                 .orElse(cluster.plan().settings());
-        if (!settings.failover().isArmed(cluster.machine(host).clock().instant()) && now - disarmedAt > IN_FLIGHT) {
+        if (!settings.failover().isEnabled(cluster.machine(host).clock().instant()) && now - suspendedAt > IN_FLIGHT) {
             return Optional.of("the cluster is disarmed");
         } else if (now - stoppedAt.orElse(now) > IN_FLIGHT) {
             return Optional.of("the cluster is stopped");

@@ -178,12 +178,12 @@ final class Acts {
 
     private List<Scenario.Moment> stopMany(long at) {
         List<Scenario.Moment> all = new ArrayList<>();
-        boolean isDisarmed = dice.chance(0.5);
-        if (isDisarmed) {
+        boolean isSuspended = dice.chance(0.5);
+        if (isSuspended) {
             all.add(at(at, new Act.Disarm(Optional.empty(), "upgrade")));
         }
         long spread = dice.chance(0.5) ? 0 : dice.between(0, 10 * SECOND);
-        long length = dice.between(5 * SECOND, (isDisarmed ? 150 : 40) * SECOND);
+        long length = dice.between(5 * SECOND, (isSuspended ? 150 : 40) * SECOND);
         for (NodeId node : nodes) {
             long stop = at + SECOND + dice.between(0, spread);
             if (dice.chance(0.8)) {

@@ -90,7 +90,7 @@ final class Refusals {
         if (scenario.plan().windows().isPresent()) {
             add(1, "windowsCluster", "the laboratory forms none; " + VIRTUAL);
         }
-        if (!scenario.plan().settings().failover().armed()) {
+        if (!scenario.plan().settings().failover().enabled()) {
             add(1, "settings", "armed: false (expected: 'disarm' in the timeline)");
         }
     }

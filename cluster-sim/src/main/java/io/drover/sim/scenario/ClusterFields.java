@@ -145,14 +145,14 @@ final class ClusterFields {
         return new Field<>(
                 section -> {
                     Optional<Section> failover = section.section("failover");
-                    boolean isArmed = ofFailover(section, failover, "armed", ValueKind.TRUTH)
+                    boolean isEnabled = ofFailover(section, failover, "armed", ValueKind.TRUTH)
                             .orElse(true);
                     String why = ofFailover(section, failover, "disarmReason", ValueKind.TEXT)
                             .orElse("");
                     ClusterSettings settings = completed.apply(clusterSettings(section, failover));
-                    return isArmed
+                    return isEnabled
                             ? settings
-                            : settings.withFailover(settings.failover().disarmed(Optional.empty(), why));
+                            : settings.withFailover(settings.failover().suspended(Optional.empty(), why));
                 },
                 (settings, out) -> {
                     ClusterSettings usual = completed.apply(Map.of());
@@ -167,7 +167,7 @@ final class ClusterFields {
                                 DurationText.format(settings.lease().pauseBefore()));
                     }
                     Field.optional("armed", ValueKind.TRUTH, true)
-                            .write(settings.failover().armed(), out);
+                            .write(settings.failover().enabled(), out);
                 });
     }
 

@@ -24,7 +24,7 @@ final class DeviceObligations {
     /** The VMs that have been protected ever since a lease last covered them. */
     private final Set<VmId> protectedThroughout = new HashSet<>();
 
-    private boolean wasDisarmedOrForced;
+    private boolean wasSuspendedOrForced;
 
     DeviceObligations(SimCluster cluster) {
         this.cluster = cluster;
@@ -41,7 +41,7 @@ final class DeviceObligations {
                 turnedOffByPerson.add(node.id());
             }
         } else if (change.after() instanceof ClusterSettings settings) {
-            wasDisarmedOrForced |= settings.failover().mode() == FailoverPolicy.Mode.DISARMED
+            wasSuspendedOrForced |= settings.failover().mode() == FailoverPolicy.Mode.DISARMED
                     || settings.forcedQuorum().isPresent();
         } else if (change.before() instanceof VmRecord before) {
             if (!(change.after() instanceof VmRecord after && after.spec().isProtected())) {
@@ -66,6 +66,6 @@ final class DeviceObligations {
         return host.baseboard().hasSwitchedOff()
                 && !host.baseboard().hasFailed()
                 && !turnedOffByPerson.contains(host.id())
-                && !wasDisarmedOrForced;
+                && !wasSuspendedOrForced;
     }
 }

@@ -126,7 +126,7 @@ final class Unaided {
                         stop.purpose() == Purpose.CLUSTER_STOP && !stop.state().isFinal());
         if (isStopped) {
             return Optional.of(Excuse.STOPPED_BY_A_PERSON);
-        } else if (settings.failover().mode() == FailoverPolicy.Mode.DISARMED && !goesOnWhileDisarmed(vm)) {
+        } else if (settings.failover().mode() == FailoverPolicy.Mode.DISARMED && !goesOnWhileSuspended(vm)) {
             return Optional.of(Excuse.DISARMED);
         } else if (settings.failover().mode() == FailoverPolicy.Mode.SAFE_MODE
                 && cluster.world().eras().hasForked()
@@ -136,7 +136,7 @@ final class Unaided {
         return Optional.of(Excuse.VOTERS_LOST).filter(unused -> areVotersLost());
     }
 
-    private boolean goesOnWhileDisarmed(VmRecord vm) {
+    private boolean goesOnWhileSuspended(VmRecord vm) {
         return hasItsMemory(vm) || isOwedByItsHost(vm);
     }
 

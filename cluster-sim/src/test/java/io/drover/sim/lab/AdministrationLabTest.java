@@ -67,12 +67,12 @@ class AdministrationLabTest {
         } finally {
             dead.startAgent();
             silent.startAgent();
-            awaitAgentsAndArm(before, List.of(dead.name(), silent.name()));
+            awaitAgentsAndResume(before, List.of(dead.name(), silent.name()));
         }
     }
 
     /** For a moment after an agent has gone, the status still shows it as it was: what counts is that it joined anew. */
-    private static void awaitAgentsAndArm(GetStatusResponse before, List<String> restarted) {
+    private static void awaitAgentsAndResume(GetStatusResponse before, List<String> restarted) {
         GetStatusResponse back = lab.awaitStatus(
                 "all agents report again",
                 status -> status.getNodesList().stream()
@@ -90,7 +90,7 @@ class AdministrationLabTest {
     }
 
     @Test
-    void disarmingIsShownAndEndsWhenAskedOrByItself() {
+    void suspendingIsShownAndEndsWhenAskedOrByItself() {
         assertEnds(USAGE, "needs a reason", "disarm");
         assertThat(done("disarm", "--reason", "switches"))
                 .contains("has suspended automatic failover: automatic fencing")

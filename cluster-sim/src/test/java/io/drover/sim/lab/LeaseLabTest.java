@@ -118,9 +118,9 @@ class LeaseLabTest {
             assertThat(watch.faults()).isEmpty();
         } finally {
             lab.setSetting("lease.keepPaused", "");
-            var armed = lab.ask(stub -> stub.arm(
+            var enabled = lab.ask(stub -> stub.arm(
                     ArmRequest.newBuilder().setContext(LabCluster.context()).build()));
-            assertThat(armed.isInitialized()).isTrue();
+            assertThat(enabled.isInitialized()).isTrue();
         }
     }
 

@@ -165,7 +165,7 @@ final class FencingCommands {
                 .map(VmStatus::getName)
                 .collect(Collectors.toSet());
         return listed(
-                        "these VMs start on other hosts " + when + unlessDisarmed(status),
+                        "these VMs start on other hosts " + when + unlessSuspended(status),
                         node.getVmsList().stream()
                                 .filter(vm -> !manual.contains(vm))
                                 .toList())
@@ -199,7 +199,7 @@ final class FencingCommands {
                 + ")";
     }
 
-    private static String unlessDisarmed(GetStatusResponse status) {
+    private static String unlessSuspended(GetStatusResponse status) {
         return status.getSettings().getFailover().getDisarmed()
                 ? " (only after 'drover failover resume', because automatic failover is suspended)"
                 : "";

@@ -310,7 +310,7 @@ public final class StatusView {
 
     private String health() {
         ClusterHealth health = status.getHealth();
-        String quorum = (status.getQuorate() ? ", quorate" : ", no quorum") + disarmed();
+        String quorum = (status.getQuorate() ? ", quorate" : ", no quorum") + suspended();
         return switch (health) {
             case CLUSTER_HEALTH_HEALTHY -> Colour.GREEN.paint("Healthy", colours) + quorum;
             case CLUSTER_HEALTH_DEGRADED -> Colour.YELLOW.paint("Degraded", colours) + quorum;
@@ -320,7 +320,7 @@ public final class StatusView {
         };
     }
 
-    private String disarmed() {
+    private String suspended() {
         FailoverPolicy policy = status.getSettings().getFailover();
         boolean over = policy.hasArmedAgainAt()
                 && !Quantities.instant(policy.getArmedAgainAt()).isAfter(at);

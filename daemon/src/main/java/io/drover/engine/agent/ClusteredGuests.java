@@ -70,7 +70,7 @@ final class ClusteredGuests {
     }
 
     void agentStops() {
-        standsDown = !core.settings.failover().isArmed(core.now);
+        standsDown = !core.settings.failover().isEnabled(core.now);
         core.allChanged();
     }
 

@@ -214,8 +214,8 @@ public final class Duties {
                     hasRegistrations ? off.withOutsideAct(OutsideAct.Kind.SHUT_DOWN, self, now) : off,
                     "was shut down from inside the guest or on its host, and stays off"));
         }
-        boolean startsWithHost = guest.isLostWithHost() && record.startsWhileDisarmed(settings.failover());
-        if (!settings.failover().isArmed(now) && !startsWithHost) {
+        boolean startsWithHost = guest.isLostWithHost() && record.startsWhileSuspended(settings.failover());
+        if (!settings.failover().isEnabled(now) && !startsWithHost) {
             // The operator who disarmed the cluster may have turned the guest off manually.
             return Optional.empty();
         }

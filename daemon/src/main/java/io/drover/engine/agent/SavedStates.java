@@ -37,7 +37,7 @@ final class SavedStates implements VmRule {
         }
         boolean isUnusable =
                 vm.is(GuestState.SAVED) && vm.ownership().startRetry.isRefused(record, core.self);
-        return isUnusable && known.isByDrover() && Duties.isToRun(record) && isArmed()
+        return isUnusable && known.isByDrover() && Duties.isToRun(record) && isEnabled()
                 ? Answer.of(GuestCall.of(GuestCall.Kind.DISCARD_SAVED_STATE, Grounds.SAVED_STATE_UNUSABLE))
                 : Answer.NONE;
     }
@@ -46,7 +46,7 @@ final class SavedStates implements VmRule {
     Duty.Store refused(TrackedVm vm, VmRecord record, String why) {
         SavedState known = vm.suspension.isSavedForLease() ? record.savedState().byDrover() : record.savedState();
         VmRecord noted = record.withSavedState(known.withRefusal(core.self));
-        boolean mayLeave = core.hasRegistrations && record.spec().failsOver() && Duties.isToRun(record) && isArmed();
+        boolean mayLeave = core.hasRegistrations && record.spec().failsOver() && Duties.isToRun(record) && isEnabled();
         if (mayLeave && known.isByDrover() && !known.refusedBy().contains(core.self)) {
             // It must not wait for this host, as a VM does that a drain has shut down.
             return core.duties.heldUp(
@@ -56,7 +56,7 @@ final class SavedStates implements VmRule {
                 noted.withFailure(new VmFailure(core.now, core.self, why, record.generation(), true)), why);
     }
 
-    private boolean isArmed() {
-        return core.settings.failover().isArmed(core.now);
+    private boolean isEnabled() {
+        return core.settings.failover().isEnabled(core.now);
     }
 }

@@ -12,7 +12,7 @@ import io.drover.engine.coordinator.failover.UnmanagedGuestNotes;
 import io.drover.engine.coordinator.failover.VoterSpread;
 import io.drover.engine.coordinator.failover.Voters;
 import io.drover.engine.coordinator.health.HostFaults;
-import io.drover.engine.coordinator.requests.Arming;
+import io.drover.engine.coordinator.requests.FailoverSuspension;
 import io.drover.engine.coordinator.requests.HostTurns;
 import io.drover.engine.coordinator.requests.MissedUpdates;
 import io.drover.engine.coordinator.requests.ProtectionUpgrades;
@@ -109,7 +109,7 @@ public final class Coordinator {
         AntiAffinityRepair.advance(round);
         BalancePlanner.advance(round);
         HostTurns.advance(round);
-        Arming.advance(round);
+        FailoverSuspension.advance(round);
         LeaseChanges.advance(round);
 
         QuorumForcing.advance(round);

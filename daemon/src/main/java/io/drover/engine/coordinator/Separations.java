@@ -25,7 +25,7 @@ public final class Separations {
     private List<VmRecord> shared = List.of();
 
     public void poll(ClusterView view) {
-        boolean isAllowed = view.settings().failover().isArmed(view.now());
+        boolean isAllowed = view.settings().failover().isEnabled(view.now());
         shared = isAllowed
                 ? view.nodes().values().stream()
                         .filter(node -> node.report()

@@ -27,7 +27,7 @@ public sealed interface ClusterSnapshot {
      */
     record Seen(
             boolean hasCoordinator,
-            boolean isArmed,
+            boolean isEnabled,
             boolean isStopped,
             Maintenance run,
             Quorum quorum,

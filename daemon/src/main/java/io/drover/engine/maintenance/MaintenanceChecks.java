@@ -26,7 +26,7 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
 
     /** Returns why the host must not be drained, updated or rebooted now. */
     Optional<Holdup> holdup() {
-        if (cluster.isStopped() || !cluster.isArmed()) {
+        if (cluster.isStopped() || !cluster.isEnabled()) {
             return Optional.of(new Holdup(
                     Kind.ADMINISTRATOR,
                     cluster.isStopped() ? "the cluster is stopped" : "automatic failover is suspended"));

@@ -391,7 +391,7 @@ public final class NextStep {
 
     private MaintenanceStep resume() {
         return new Resume(
-                node(), cluster().isArmed() && !host().hasCriticalProbe() ? FailbackMode.IMMEDIATE : FailbackMode.NONE);
+                node(), cluster().isEnabled() && !host().hasCriticalProbe() ? FailbackMode.IMMEDIATE : FailbackMode.NONE);
     }
 
     private Optional<MaintenanceStep> awaitFailback() {

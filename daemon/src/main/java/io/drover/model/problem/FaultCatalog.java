@@ -159,11 +159,11 @@ public final class FaultCatalog {
         return Fault.of(FaultKind.CLUSTER_STOPPED, "", text).because(Cause.REQUESTED);
     }
 
-    public static Fault disarmed(FailoverPolicy policy) {
-        String until = policy.armedAgainAt()
+    public static Fault suspended(FailoverPolicy policy) {
+        String until = policy.resumesAt()
                 .map(at -> " until " + at.truncatedTo(ChronoUnit.SECONDS))
                 .orElse("");
-        String text = "the cluster is disarmed" + until + bracketed(policy.disarmReason())
+        String text = "the cluster is disarmed" + until + bracketed(policy.suspensionReason())
                 + ": automatic failover is suspended, so automatic fencing, starts and moves are off";
         Fault fault = Fault.of(FaultKind.DISARMED, "", text);
         return policy.mode() == FailoverPolicy.Mode.SAFE_MODE

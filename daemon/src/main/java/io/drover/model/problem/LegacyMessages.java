@@ -133,8 +133,8 @@ public final class LegacyMessages {
     }
 
     /** Returns whether the cluster gave this reason when it disarmed itself. */
-    public static boolean isSafeMode(String disarmReason) {
-        return disarmReason.startsWith(SAFE_MODE);
+    public static boolean isSafeMode(String suspensionReason) {
+        return suspensionReason.startsWith(SAFE_MODE);
     }
 
     /** Returns what a text in the record of a maintenance run means. That record still has the format of those releases. */

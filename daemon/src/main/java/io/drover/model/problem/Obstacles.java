@@ -567,7 +567,7 @@ public final class Obstacles {
                 .holding(vm);
     }
 
-    public static Obstacle disarmed() {
+    public static Obstacle suspended() {
         return of(ObstacleKind.DISARMED, "", "automatic failover is suspended", Remedy.of(ActionKind.RESUME_FAILOVER));
     }
 

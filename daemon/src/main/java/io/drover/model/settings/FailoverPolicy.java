@@ -9,8 +9,8 @@ import java.util.Optional;
 /**
  * The cluster's automatic actions and their limits.
  *
- * @param armedAgainAt when a disarmed cluster rearms itself; if empty, only on request
- * @param disarmReason why it was disarmed; empty while armed
+ * @param resumesAt when a disarmed cluster rearms itself; if empty, only on request
+ * @param suspensionReason why it was disarmed; empty while armed
  * @param failback applies to VMs that are set to {@link FailbackMode#POLICY}. {@code IMMEDIATE} returns them at once,
  *     the others only when a node is resumed
  * @param acceptedEpoch records older than this epoch have been explicitly accepted; 0 if never needed
@@ -20,8 +20,8 @@ import java.util.Optional;
 @RecordBuilder
 public record FailoverPolicy(
         Mode mode,
-        Optional<Instant> armedAgainAt,
-        String disarmReason,
+        Optional<Instant> resumesAt,
+        String suspensionReason,
 
         @Setting(label = "Failback", byDefault = "policy", help = "whether VMs return to a node that they prefer")
         FailbackMode failback,
@@ -110,23 +110,23 @@ public record FailoverPolicy(
     /** The policy where none is stored, as before {@link #closeHandles} existed. */
     public static final FailoverPolicy UNSTORED = SETTINGS.with(DEFAULTS, Map.of("failover.closeHandles", false));
 
-    /** Returns whether the record says armed. {@link #isArmed} also knows when a disarming has run out. */
-    public boolean armed() {
+    /** Returns whether the record says armed. {@link #isEnabled} also knows when a disarming has run out. */
+    public boolean enabled() {
         return mode == Mode.ARMED;
     }
 
     /** Returns whether automatic actions are enabled at the given time. */
-    public boolean isArmed(Instant now) {
-        return armed() || armedAgainAt.filter(at -> !now.isBefore(at)).isPresent();
+    public boolean isEnabled(Instant now) {
+        return enabled() || resumesAt.filter(at -> !now.isBefore(at)).isPresent();
     }
 
     /** Returns an armed copy. */
-    public FailoverPolicy rearmed() {
+    public FailoverPolicy resumed() {
         return with(Mode.ARMED, Optional.empty(), "");
     }
 
     /** Returns a copy that is disarmed until the given time or until rearmed. */
-    public FailoverPolicy disarmed(Optional<Instant> until, String reason) {
+    public FailoverPolicy suspended(Optional<Instant> until, String reason) {
         return with(Mode.DISARMED, until, reason);
     }
 
@@ -153,8 +153,8 @@ public record FailoverPolicy(
     private FailoverPolicy with(Mode mode, Optional<Instant> until, String reason) {
         return FailoverPolicyBuilder.builder(this)
                 .mode(mode)
-                .armedAgainAt(until)
-                .disarmReason(reason)
+                .resumesAt(until)
+                .suspensionReason(reason)
                 .build();
     }
 }

@@ -368,7 +368,7 @@ public record VmRecord(
     }
 
     /** Returns whether it starts on its own host although the cluster is disarmed. In safe mode the records may have missed its failover. */
-    public boolean startsWhileDisarmed(FailoverPolicy policy) {
+    public boolean startsWhileSuspended(FailoverPolicy policy) {
         return policy.mode() == FailoverPolicy.Mode.DISARMED && isStartedForHyperv();
     }
 

@@ -57,11 +57,11 @@ public final class ClusterSnapshots {
     public static ClusterSnapshot.Seen of(GetStatusResponse status) {
         Set<String> withoutRoom = movesWithoutRoom(status);
         var failover = status.getSettings().getFailover();
-        boolean isArmedAgain = failover.hasArmedAgainAt()
+        boolean isEnabledAgain = failover.hasArmedAgainAt()
                 && !Times.fromProto(failover.getArmedAgainAt()).isAfter(Times.fromProto(status.getAt()));
         return new ClusterSnapshot.Seen(
                 !status.getCoordinator().isEmpty(),
-                !failover.getDisarmed() || isArmedAgain,
+                !failover.getDisarmed() || isEnabledAgain,
                 running(status).anyMatch(operation -> operation.getPurpose() == Purpose.PURPOSE_CLUSTER_STOP),
                 MaintenanceCodec.fromProto(status.getSettings().getMaintenance()),
                 quorum(status.getQuorum()),

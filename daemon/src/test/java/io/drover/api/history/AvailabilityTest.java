@@ -252,7 +252,7 @@ class AvailabilityTest {
 
     @Test
     void aVmOfASilentHostIsDownUntilTheHostReportsThatItRan() {
-        cluster.ask(new Request.Disarm(Requests.ADMIN, Optional.empty()));
+        cluster.ask(new Request.SuspendFailover(Requests.ADMIN, Optional.empty()));
         pass(Duration.ofSeconds(10));
         cluster.host("hv2").cut(true);
         for (int second = 0; second < 90; second++) {

@@ -177,9 +177,9 @@ class ReplicaNewsTest {
     }
 
     @Test
-    void aSlowRecoveryInADisarmedClusterIsStillOneMessage() {
+    void aSlowRecoveryInASuspendedClusterIsStillOneMessage() {
         loseHostAndConfirm();
-        cluster.ask(new Request.Disarm(Requests.ADMIN, Optional.empty()));
+        cluster.ask(new Request.SuspendFailover(Requests.ADMIN, Optional.empty()));
         pass(30);
         pair.failOver("app", "db");
 

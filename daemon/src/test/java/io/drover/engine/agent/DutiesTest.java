@@ -128,13 +128,13 @@ class DutiesTest extends DutiesFixture {
         "true, true, OFF, true, false",
         "true, true, SAVED, true, false"
     })
-    void aPreparedVmStartsWithItsHostInADisarmedClusterButNotInSafeMode(
+    void aPreparedVmStartsWithItsHostInASuspendedClusterButNotInSafeMode(
             boolean isPrepared, boolean hasBooted, GuestState state, boolean isSafeMode, boolean acts) {
         VmRecord vm =
                 ADDED.withSpec(ADDED.spec().withProtectionLevel(ProtectionLevel.MOVED).withPrepareReplica(isPrepared));
-        FailoverPolicy armed = UsualSettings.NEWEST.failover();
+        FailoverPolicy enabled = UsualSettings.NEWEST.failover();
         ClusterSettings settings = UsualSettings.NEWEST.withFailover(
-                isSafeMode ? armed.inSafeMode("test") : armed.disarmed(Optional.empty(), "test"));
+                isSafeMode ? enabled.inSafeMode("test") : enabled.suspended(Optional.empty(), "test"));
 
         Optional<Duty> duty =
                 DUTIES.next(record(vm, phase("placed")), guest(state).lostWithHost(hasBooted), settings, NOW);

@@ -338,9 +338,9 @@ class NodeCoreTest extends NodeCoreFixture {
     }
 
     @Test
-    void aGuestThatEndedWhileDisarmedStartsWhenThatTimeIsOver() {
+    void aGuestThatEndedWhileSuspendedStartsWhenThatTimeIsOver() {
         world.settings = world.settings.withFailover(
-                FailoverPolicy.DEFAULTS.disarmed(Optional.of(world.now.plusSeconds(15)), ""));
+                FailoverPolicy.DEFAULTS.suspended(Optional.of(world.now.plusSeconds(15)), ""));
         isRunningHere();
         world.guests.put(VM, GuestState.OFF);
         world.pass(Duration.ofSeconds(14));

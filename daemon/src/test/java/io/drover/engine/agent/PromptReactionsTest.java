@@ -95,7 +95,7 @@ class PromptReactionsTest {
 
     @Test
     void armingTheClusterRestartsAGuestThatEndedMeanwhile() {
-        world.settings = world.settings.withFailover(FailoverPolicy.DEFAULTS.disarmed(Optional.empty(), ""));
+        world.settings = world.settings.withFailover(FailoverPolicy.DEFAULTS.suspended(Optional.empty(), ""));
         world.runsHere(VM);
         sees(GuestState.OFF);
         assertThat(world.guest(VM)).contains(GuestState.OFF);

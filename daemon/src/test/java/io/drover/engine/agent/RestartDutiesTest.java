@@ -79,13 +79,13 @@ class RestartDutiesTest extends DutiesFixture {
     }
 
     @Test
-    void nothingIsStartedAgainUnaskedInADisarmedCluster() {
-        ClusterSettings disarmed = UsualSettings.NEWEST.withFailover(
-                UsualSettings.NEWEST.failover().disarmed(Optional.empty(), "network work"));
+    void nothingIsStartedAgainUnaskedInASuspendedCluster() {
+        ClusterSettings suspended = UsualSettings.NEWEST.withFailover(
+                UsualSettings.NEWEST.failover().suspended(Optional.empty(), "network work"));
         VmRecord record = record(phase("placed"));
 
-        assertThat(DUTIES.next(record, guest(GuestState.OFF), disarmed, NOW)).isEmpty();
-        assertThat(DUTIES.next(record, guest(GuestState.OFF).withStartable(true), disarmed, NOW))
+        assertThat(DUTIES.next(record, guest(GuestState.OFF), suspended, NOW)).isEmpty();
+        assertThat(DUTIES.next(record, guest(GuestState.OFF).withStartable(true), suspended, NOW))
                 .contains(GuestCall.of(GuestCall.Kind.START));
     }
 

@@ -63,7 +63,7 @@ class NextStepTest {
     private boolean ownsPause = true;
     private long incarnation = 1;
     private boolean isSeen = true;
-    private boolean isArmed = true;
+    private boolean isEnabled = true;
     private boolean isLate;
     private List<NodeId> suspects = List.of();
     private long now;
@@ -108,7 +108,7 @@ class NextStepTest {
         return isSeen
                 ? new ClusterSnapshot.Seen(
                         true,
-                        isArmed,
+                        isEnabled,
                         false,
                         stored,
                         quorum,
@@ -344,13 +344,13 @@ class NextStepTest {
     }
 
     @Test
-    void aDisarmedClusterGetsItsHostBackOnceTheCommandHasEnded() {
+    void aSuspendedClusterGetsItsHostBackOnceTheCommandHasEnded() {
         runCommand(Reboots.ON_REQUEST);
-        isArmed = false;
+        isEnabled = false;
         assertThat(after(new StepResult.Running())).isEqualTo(new Execute(HV1, MaintenanceTask.COMMAND, false));
         assertThat(after(exit(194))).isEqualTo(new Resume(HV1, FailbackMode.NONE));
         assertThat(poll()).isEqualTo(new Wait());
-        isArmed = true;
+        isEnabled = true;
         assertThat(poll()).isEqualTo(new TryDrain(HV1, DrainPolicy.DEFAULT));
     }
 

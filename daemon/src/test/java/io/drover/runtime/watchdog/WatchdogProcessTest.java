@@ -86,7 +86,7 @@ class WatchdogProcessTest {
     }
 
     @Test
-    void theWatchdogIsFedDuringTheLeaseAndDisarmedOnACleanStop() throws Exception {
+    void theWatchdogIsFedDuringTheLeaseAndSuspendedOnACleanStop() throws Exception {
         awaitFed();
 
         watchdog.destroy();

@@ -48,7 +48,7 @@ public final class Failover {
 
     public static void release(Round round) {
         ClusterView view = round.view();
-        if (!round.isArmed()) {
+        if (!round.isEnabled()) {
             return;
         }
         Map<NodeId, SilentHost> gone = new HashMap<>();

@@ -34,10 +34,10 @@ public final class LeaseChanges {
         ClusterSettings settings = round.view().settings();
         LeaseTerms longest = settings.longestLease();
         // Arming writes the settings in such a round.
-        boolean isArming = round.isArmed()
-                && (!settings.failover().armed()
+        boolean isResuming = round.isEnabled()
+                && (!settings.failover().enabled()
                         || settings.failover().raisedLease().isPresent());
-        if (longest.equals(settings.lease()) || isArming) {
+        if (longest.equals(settings.lease()) || isResuming) {
             return;
         }
         Duration rest =

@@ -93,7 +93,7 @@ final class LostMajority {
     private static boolean applies(ClusterView view) {
         return !view.voters().members().isEmpty()
                 && SignsOfLife.heardVoters(view).size() < view.voters().majority()
-                && view.settings().failover().isArmed(view.now())
+                && view.settings().failover().isEnabled(view.now())
                 && view.clusterStop().isEmpty()
                 && !view.hasUnreadableNode()
                 && view.nodes().values().stream()

@@ -112,7 +112,7 @@ public final class PowerCycles {
                         .isPresent()
                 && isFencedAndOff(node, view)
                 && !isTurnedOffByPerson(node, view)
-                && view.settings().failover().isArmed(view.now())
+                && view.settings().failover().isEnabled(view.now())
                 && view.clusterStop().isEmpty()
                 // Hosts that a forced quorum has left out could revive the old cluster.
                 && view.settings().forcedQuorum().isEmpty();

@@ -53,7 +53,7 @@ public final class Quarantine {
                 && record.quarantinedUntil().isEmpty()
                 && policy.quarantineAfter() > 0
                 && recent(record, view) >= policy.quarantineAfter()
-                && policy.isArmed(view.now())
+                && policy.isEnabled(view.now())
                 && NodeStates.isHeard(node, view.now());
     }
 

@@ -29,7 +29,7 @@ public final class SafeMode {
         ClusterView view = round.view();
         ClusterSettings settings = view.settings();
         FailoverPolicy policy = settings.failover();
-        if (policy.armed() && missedEras(view) > 0) {
+        if (policy.enabled() && missedEras(view) > 0) {
             enter(
                     round,
                     settings,
@@ -41,7 +41,7 @@ public final class SafeMode {
         Optional<NodeReport> newer = witness(view)
                 .filter(report -> policy.acceptedEpoch() == 0
                         || report.lease().highestEpoch() > Math.max(view.epoch(), policy.acceptedEpoch()));
-        if (!policy.armed() || newer.isEmpty()) {
+        if (!policy.enabled() || newer.isEmpty()) {
             return false;
         }
         String why = "safe mode: the records are older than what " + newer.get().node()

@@ -129,7 +129,7 @@ public final class SilentHost {
      */
     private boolean locksOutAVm() {
         return node.record().fencing() == FencingState.FENCED
-                && view.settings().failover().isArmed(view.now())
+                && view.settings().failover().isEnabled(view.now())
                 && ruling(DiskUse.OPEN, Benefit.IF_DISKS_ARE_OPEN).mayPowerOff()
                 && view.vms().unsettledOrAbsent().stream().anyMatch(vm -> isLockedOut(vm) && wasLastHere(vm));
     }
@@ -220,7 +220,7 @@ public final class SilentHost {
         boolean isPartnerSilent = migrationPartner(vm)
                 .filter(other -> !NodeStates.isHeard(other, view.now()))
                 .isPresent();
-        if (!view.settings().failover().isArmed(view.now())
+        if (!view.settings().failover().isEnabled(view.now())
                 || isPartnerSilent
                 || isWaitedFor(vm)
                 || Failover.staysWithOwner(view, node.record(), vm)

@@ -31,7 +31,7 @@ public final class VoterSpread {
         Racks racks = view.settings().placement().racks();
         VoterSet voters = view.voters();
         long least = racks.crowding(voters.members());
-        if (least == 0 || !round.isArmed() || !isSettled(view)) {
+        if (least == 0 || !round.isEnabled() || !isSettled(view)) {
             return;
         }
         List<NodeRecord> free = view.nodes().values().stream()

@@ -32,7 +32,7 @@ public final class ActionRequests {
 
     private static @Nullable Request ofCluster(Action action) {
         return switch (action.kind()) {
-            case RESUME_FAILOVER -> new Request.Arm(CONTEXT);
+            case RESUME_FAILOVER -> new Request.ResumeFailover(CONTEXT);
 
             case RESUME_UPDATE -> new Request.ResumeMaintenance(CONTEXT, false);
             case STOP_CLUSTER -> new Request.StopCluster(CONTEXT, Optional.empty());

@@ -144,7 +144,7 @@ public final class HostTurns {
     static Optional<String> objectionToReboot(ClusterView view, Maintenance next) {
         return hostToReboot(view, next).flatMap(updated -> {
             NodeRecord node = updated.host().record();
-            if (view.clusterStop().isPresent() || !view.settings().failover().isArmed(view.now())) {
+            if (view.clusterStop().isPresent() || !view.settings().failover().isEnabled(view.now())) {
                 return Optional.of("the cluster is stopped, or automatic failover is suspended");
             } else if (node.mode() != NodeMode.PAUSED) {
                 return Optional.of(node.id() + " is in service");

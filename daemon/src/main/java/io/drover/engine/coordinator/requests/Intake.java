@@ -66,10 +66,10 @@ public final class Intake {
             return MaintenanceOrders.start(view, start);
         } else if (request instanceof Request.ResumeMaintenance resume) {
             return MaintenanceOrders.resume(view, resume);
-        } else if (request instanceof Request.Arm arm) {
-            return Arming.arm(view, arm);
-        } else if (request instanceof Request.Disarm disarm) {
-            return Arming.disarm(view, disarm);
+        } else if (request instanceof Request.ResumeFailover arm) {
+            return FailoverSuspension.arm(view, arm);
+        } else if (request instanceof Request.SuspendFailover disarm) {
+            return FailoverSuspension.disarm(view, disarm);
         } else if (request instanceof Request.CancelVm cancel) {
             return RoleRequests.cancel(view, cancel).orElseGet(() -> CancelRequests.vm(view, cancel));
         } else if (request instanceof Request.CancelOperation cancel) {

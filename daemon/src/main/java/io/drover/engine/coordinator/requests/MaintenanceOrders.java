@@ -192,7 +192,7 @@ public final class MaintenanceOrders {
     }
 
     private static Optional<Verdict> unlessAble(ClusterView view, String what, List<NodeId> hosts) {
-        if (!view.settings().failover().isArmed(view.now())) {
+        if (!view.settings().failover().isEnabled(view.now())) {
             return Optional.of(
                     Verdicts.refused(what, "automatic failover is suspended", Remedy.of(ActionKind.RESUME_FAILOVER)));
         }

@@ -107,7 +107,7 @@ final class MembershipRequests {
             steps.add(Remedy.of(
                     "make sure that the host is off and stays off, then", ActionKind.CONFIRM_DEAD, node.id()));
         }
-        if (!view.settings().failover().isArmed(view.now())) {
+        if (!view.settings().failover().isEnabled(view.now())) {
             steps.add(Remedy.of(
                     "no VMs are released while automatic failover is suspended; resume it",
                     ActionKind.RESUME_FAILOVER));

@@ -241,7 +241,7 @@ final class NodeRequests {
                 .flatMap(drain -> round.operation(drain.id()))
                 .filter(drain -> !drain.state().isFinal() && !drain.isForShutdown())
                 .ifPresent(drain -> round.put(drain.cancelling()));
-        FailbackMode failback = round.isArmed() ? FailbackMode.IMMEDIATE : FailbackMode.NONE;
+        FailbackMode failback = round.isEnabled() ? FailbackMode.IMMEDIATE : FailbackMode.NONE;
         Operation operation = Operation.begun(
                         round.nextOperation(),
                         OperationKind.RESUME,

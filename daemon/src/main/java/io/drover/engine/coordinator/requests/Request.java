@@ -231,13 +231,13 @@ public sealed interface Request {
     record CommitUpgrade(Context context) implements Request {}
 
     /** Turn automatic action back on. */
-    record Arm(Context context) implements Request {}
+    record ResumeFailover(Context context) implements Request {}
 
     /** Turn automatic action off until the cluster is armed, or for the given time. */
-    record Disarm(Context context, Optional<Duration> length, Optional<Duration> toleratedInterruption)
+    record SuspendFailover(Context context, Optional<Duration> length, Optional<Duration> toleratedInterruption)
             implements Request {
         /** Leaves the lease as it is. */
-        public Disarm(Context context, Optional<Duration> length) {
+        public SuspendFailover(Context context, Optional<Duration> length) {
             this(context, length, Optional.empty());
         }
     }

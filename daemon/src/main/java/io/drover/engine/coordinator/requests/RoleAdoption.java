@@ -89,8 +89,8 @@ public final class RoleAdoption {
     }
 
     private static Optional<String> noFailovers(ClusterView view, NodeId host, boolean keepsQuorum) {
-        if (!new Round(view).isArmed()) {
-            return Optional.of(Obstacles.disarmed().why());
+        if (!new Round(view).isEnabled()) {
+            return Optional.of(Obstacles.suspended().why());
         }
         return keepsQuorum
                 ? Optional.empty()

@@ -26,7 +26,7 @@ final class RuleChecks {
         List<AffinityRule> added =
                 rules.stream().filter(rule -> !known.contains(rule)).toList();
         // Earlier versions stored contradictions, and their backups must still restore. That happens while disarmed.
-        if (added.isEmpty() || !view.settings().failover().isArmed(view.now())) {
+        if (added.isEmpty() || !view.settings().failover().isEnabled(view.now())) {
             return Optional.empty();
         }
         Set<Affinity.Contradiction> old = Set.copyOf(Affinity.contradictions(known));

@@ -113,8 +113,8 @@ public final class Round {
     }
 
     /** Returns whether automatic action is enabled. */
-    public boolean isArmed() {
-        return view.settings().failover().isArmed(view.now());
+    public boolean isEnabled() {
+        return view.settings().failover().isEnabled(view.now());
     }
 
     /** Returns a snapshot of the VMs that includes the round's decisions so far. */

@@ -43,8 +43,8 @@ final class ClusterProblems {
         view.clusterStop().map(FaultCatalog::clusterStopped).ifPresent(problems::add);
         List<NodeId> suspects =
                 Suspicion.all(view).stream().map(Suspicion::node).toList();
-        if (!view.settings().failover().isArmed(view.now())) {
-            problems.add(FaultCatalog.disarmed(view.settings().failover()));
+        if (!view.settings().failover().isEnabled(view.now())) {
+            problems.add(FaultCatalog.suspended(view.settings().failover()));
         } else if (!suspects.isEmpty()) {
             suspects.stream()
                     .flatMap(node -> Suspicion.hindrance(view.node(node).orElseThrow(), view).stream())

@@ -79,7 +79,7 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
             sentences.add("at " + failure.at().truncatedTo(ChronoUnit.SECONDS) + " on " + failure.node() + ": "
                     + failure.reason());
         }
-        if (!view.settings().failover().isArmed(view.now())) {
+        if (!view.settings().failover().isEnabled(view.now())) {
             sentences.add("automatic failover is suspended: automatic starts and moves are off");
         }
         view.operations().values().stream()

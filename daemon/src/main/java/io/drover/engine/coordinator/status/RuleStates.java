@@ -43,7 +43,7 @@ public final class RuleStates {
         if (!rule.enforced()) {
             return "it is not enforced: it guides placement, but moves no VM";
         }
-        if (!round.isArmed()) {
+        if (!round.isEnabled()) {
             return "automatic failover is suspended";
         }
         Optional<String> contradiction = Affinity.contradictions(

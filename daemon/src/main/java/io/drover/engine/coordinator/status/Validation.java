@@ -241,8 +241,8 @@ public record Validation(
     }
 
     private static Optional<Outlook> obstacleOfHost(Round round, NodeId node) {
-        if (!round.isArmed()) {
-            return Optional.of(Outlook.forbidden(Obstacles.disarmed()));
+        if (!round.isEnabled()) {
+            return Optional.of(Outlook.forbidden(Obstacles.suspended()));
         }
         return QuorumView.survives(round.view(), Set.of(node))
                 ? Optional.empty()

@@ -285,7 +285,7 @@ public final class VmStates {
     /** In a disarmed cluster, a VM that stopped on its own is not restarted automatically. */
     private Found starting(boolean isReported, Supplier<String> message) {
         boolean isLeftAlone = isReported
-                && !view.settings().failover().isArmed(view.now())
+                && !view.settings().failover().isEnabled(view.now())
                 && message.get().isEmpty();
         return isLeftAlone
                 ? Found.waiting(
@@ -375,7 +375,7 @@ public final class VmStates {
         if (StorageStay.applies(view, owner.record(), vm)) {
             return "it fails over when another host reaches its storage";
         }
-        return view.settings().failover().isArmed(view.now())
+        return view.settings().failover().isEnabled(view.now())
                 ? Suspicion.recovery(owner, view).orElse("it is about to be assigned to another node")
                 : "automatic failover is suspended, so it is not assigned to another node";
     }

@@ -114,7 +114,7 @@ public final class FailureHistory {
                 && vm.savedState().refusedBy().contains(placed.owner())
                 && vm.desired() == DesiredState.RUNNING
                 && vm.stopRequest().isEmpty()
-                && !(vm.savedState().isByDrover() && view.settings().failover().isArmed(view.now()))
+                && !(vm.savedState().isByDrover() && view.settings().failover().isEnabled(view.now()))
                 && Reports.savedOn(view, vm).isPresent();
     }
 }

@@ -96,9 +96,9 @@ public record Suspicion(NodeId node, String why, boolean isDue) {
     /** Returns why a node may not be fenced now, or empty if fencing may proceed. */
     public static Optional<String> hindrance(NodeView node, ClusterView view) {
         FailoverPolicy policy = view.settings().failover();
-        if (!policy.isArmed(view.now())) {
+        if (!policy.isEnabled(view.now())) {
             return Optional.of("automatic failover is suspended"
-                    + (policy.disarmReason().isEmpty() ? "" : " (" + policy.disarmReason() + ")"));
+                    + (policy.suspensionReason().isEmpty() ? "" : " (" + policy.suspensionReason() + ")"));
         }
         int heard = SignsOfLife.heardVoters(view).size();
         if (view.voters().members().isEmpty() || heard < view.voters().majority()) {

@@ -192,10 +192,10 @@ class FailoverTest extends FailoverFixture {
     }
 
     @Test
-    void disarmedTheyStayAndSaySo() {
+    void suspendedTheyStayAndSaySo() {
         ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv3", 4).ticks(1);
         ClusterSettings settings = cluster.settings();
-        cluster.settings(settings.withFailover(settings.failover().disarmed(Optional.empty(), "")));
+        cluster.settings(settings.withFailover(settings.failover().suspended(Optional.empty(), "")));
         cluster.host("hv3").powerOff();
         prove(cluster, "hv3");
         cluster.ticks(3);
@@ -209,11 +209,11 @@ class FailoverTest extends FailoverFixture {
     }
 
     @Test
-    void disarmedWhatIsNobodysStartsOnlyWhenAnOperatorAsks() {
+    void suspendedWhatIsNobodysStartsOnlyWhenAnOperatorAsks() {
         ClusterModel cluster = ClusterModel.of(2).ticks(1);
         cluster.put(VmRecord.added(Specs.of("vm1", 1), DesiredState.RUNNING));
         ClusterSettings settings = cluster.settings();
-        cluster.settings(settings.withFailover(settings.failover().disarmed(Optional.empty(), "")));
+        cluster.settings(settings.withFailover(settings.failover().suspended(Optional.empty(), "")));
         cluster.ticks(3);
         assertThat(cluster.vm("vm1").phase()).isInstanceOf(Phase.Stopped.class);
         cluster.ask(Requests.start("vm1"));

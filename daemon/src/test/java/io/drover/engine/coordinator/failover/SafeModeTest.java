@@ -29,15 +29,15 @@ class SafeModeTest {
         cluster.ticks(2);
         cluster.put(VmRecord.added(Specs.of("vm1", 4), DesiredState.RUNNING)).ticks(5);
 
-        assertThat(policy(cluster).armed()).isFalse();
-        assertThat(policy(cluster).disarmReason())
+        assertThat(policy(cluster).enabled()).isFalse();
+        assertThat(policy(cluster).suspensionReason())
                 .startsWith("safe mode: the records are older than what hv2 remembers");
         assertThat(cluster.vm("vm1").phase()).isInstanceOf(Phase.Stopped.class);
 
-        cluster.ask(new Request.Arm(Requests.ADMIN));
+        cluster.ask(new Request.ResumeFailover(Requests.ADMIN));
         cluster.ticks(5);
 
-        assertThat(policy(cluster).armed()).isTrue();
+        assertThat(policy(cluster).enabled()).isTrue();
         assertThat(cluster.vm("vm1").phase()).isInstanceOf(Phase.Placed.class);
     }
 
@@ -48,9 +48,9 @@ class SafeModeTest {
         cluster.ticks(2);
         assertThat(policy(cluster).mode()).isEqualTo(FailoverPolicy.Mode.SAFE_MODE);
 
-        cluster.ask(new Request.Arm(Requests.ADMIN));
+        cluster.ask(new Request.ResumeFailover(Requests.ADMIN));
         cluster.ticks(2);
-        assertThat(policy(cluster).armed()).isTrue();
+        assertThat(policy(cluster).enabled()).isTrue();
         assertThat(policy(cluster).skippedEras()).isOne();
 
         cluster.host("hv2").findsEra(2);
@@ -80,16 +80,16 @@ class SafeModeTest {
     }
 
     @Test
-    void disarmingNeitherBeginsNorEndsSafeMode() {
+    void suspendingNeitherBeginsNorEndsSafeMode() {
         ClusterModel cluster = ClusterModel.of(2).ticks(1);
         Request.Context work = new Request.Context("admin", "safe mode for the switch firmware", false, "");
-        cluster.ask(new Request.Disarm(work, Optional.empty()));
+        cluster.ask(new Request.SuspendFailover(work, Optional.empty()));
         assertThat(policy(cluster).mode()).isEqualTo(FailoverPolicy.Mode.DISARMED);
 
-        cluster.ask(new Request.Arm(Requests.ADMIN));
+        cluster.ask(new Request.ResumeFailover(Requests.ADMIN));
         cluster.host("hv2").remembersOtherRecords();
         FailoverPolicy safe = policy(cluster.ticks(2));
-        cluster.ask(new Request.Disarm(work, Optional.of(Duration.ofHours(1))));
+        cluster.ask(new Request.SuspendFailover(work, Optional.of(Duration.ofHours(1))));
 
         assertThat(safe.mode()).isEqualTo(FailoverPolicy.Mode.SAFE_MODE);
         assertThat(policy(cluster)).isEqualTo(safe);
@@ -100,16 +100,16 @@ class SafeModeTest {
         ClusterModel cluster = ClusterModel.of(2).ticks(1);
         cluster.host("hv2").remembersOtherRecords();
         cluster.ticks(2);
-        assertThat(policy(cluster).disarmReason())
+        assertThat(policy(cluster).suspensionReason())
                 .startsWith("safe mode: the records are older than what hv2 remembers");
 
-        cluster.ask(new Request.Arm(Requests.ADMIN));
+        cluster.ask(new Request.ResumeFailover(Requests.ADMIN));
         cluster.ticks(5);
-        assertThat(policy(cluster).armed()).isTrue();
+        assertThat(policy(cluster).enabled()).isTrue();
 
         cluster.host("hv1").remembersOtherRecords();
         cluster.ticks(5);
-        assertThat(policy(cluster).armed())
+        assertThat(policy(cluster).enabled())
                 .as("one that was away meanwhile remembers no more than was accepted")
                 .isTrue();
     }
@@ -120,19 +120,19 @@ class SafeModeTest {
         cluster.host("hv1").hasSeenEpoch(cluster.view().epoch());
         cluster.ticks(3);
 
-        assertThat(policy(cluster).armed()).isTrue();
+        assertThat(policy(cluster).enabled()).isTrue();
     }
 
     @Test
     void acceptedRecordsStayAcceptedUnderLaterCoordinators() {
         ClusterModel cluster = ClusterModel.of(2).ticks(1);
         cluster.host("hv2").remembersOtherRecords();
-        cluster.ticks(2).ask(new Request.Arm(Requests.ADMIN));
+        cluster.ticks(2).ask(new Request.ResumeFailover(Requests.ADMIN));
 
         cluster.newCoordinator();
         cluster.host("hv2").hasSeenEpoch(cluster.view().epoch());
         cluster.ticks(5);
 
-        assertThat(policy(cluster).armed()).isTrue();
+        assertThat(policy(cluster).enabled()).isTrue();
     }
 }

@@ -66,8 +66,8 @@ class ShorterLeasesTest {
     }
 
     @Test
-    void theShorterOnesComeToCountInADisarmedClusterToo() {
-        cluster.settings(cluster.settings().withFailover(FailoverPolicy.DEFAULTS.disarmed(Optional.empty(), "")));
+    void theShorterOnesComeToCountInASuspendedClusterToo() {
+        cluster.settings(cluster.settings().withFailover(FailoverPolicy.DEFAULTS.suspended(Optional.empty(), "")));
         cluster.ticks(25);
         assertThat(longest()).isEqualTo(LeaseTerms.UNSTORED.duration());
     }

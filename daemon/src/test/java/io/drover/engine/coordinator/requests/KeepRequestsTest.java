@@ -74,7 +74,7 @@ class KeepRequestsTest {
     void aHostThatReportsLongAfterItHasJoinedGetsTimeToFindItsCopy() {
         reports(HV2, GuestState.OFF, ReplicationRole.PROMOTED);
         cluster.settings(
-                cluster.settings().withFailover(cluster.settings().failover().disarmed(Optional.empty(), "")));
+                cluster.settings().withFailover(cluster.settings().failover().suspended(Optional.empty(), "")));
         cluster.host(HV2).offers(HostAbilities.UNKNOWN).inContact(false).restartAgent();
         cluster.ticks(30);
 

@@ -125,12 +125,12 @@ class PolicyRequestsTest {
     }
 
     @Test
-    void aDisarmedClusterStartsAndEmptiesNothingUnasked() {
+    void aSuspendedClusterStartsAndEmptiesNothingUnasked() {
         ClusterModel cluster = ClusterModel.of(2)
                 .running("vm1", "hv1", 4)
                 .put(VmRecord.added(Specs.of("vm2", 4), DesiredState.RUNNING))
                 .off(Specs.of("vm3", 4));
-        cluster.ask(new Request.Disarm(new Request.Context("ann", "network work", false, ""), Optional.empty()));
+        cluster.ask(new Request.SuspendFailover(new Request.Context("ann", "network work", false, ""), Optional.empty()));
         cluster.host("hv1").health(HealthLevel.CRITICAL);
         cluster.ticks(60);
 
@@ -147,32 +147,32 @@ class PolicyRequestsTest {
         assertThat(cluster.end(cluster.begin(Requests.migrateTo("vm1", "hv2"))).state())
                 .isEqualTo(OperationState.COMPLETED);
 
-        cluster.ask(new Request.Arm(Requests.ADMIN));
+        cluster.ask(new Request.ResumeFailover(Requests.ADMIN));
         cluster.quiet();
         assertThat(cluster.host("hv2").guest("vm2")).contains(GuestState.RUNNING);
     }
 
     @Test
-    void aClusterThatIsDisarmedForAWhileArmsItself() {
+    void aClusterThatIsSuspendedForAWhileArmsItself() {
         ClusterModel cluster = ClusterModel.of(1).put(VmRecord.added(Specs.of("vm1", 4), DesiredState.RUNNING));
-        cluster.ask(new Request.Disarm(Requests.ADMIN, Optional.of(Duration.ofSeconds(30))));
+        cluster.ask(new Request.SuspendFailover(Requests.ADMIN, Optional.of(Duration.ofSeconds(30))));
         cluster.ticks(29);
-        assertThat(cluster.settings().failover().armed()).isFalse();
+        assertThat(cluster.settings().failover().enabled()).isFalse();
         cluster.ticks(3);
 
-        assertThat(cluster.settings().failover().armed()).isTrue();
-        assertThat(cluster.settings().failover().armedAgainAt()).isEmpty();
+        assertThat(cluster.settings().failover().enabled()).isTrue();
+        assertThat(cluster.settings().failover().resumesAt()).isEmpty();
         assertThat(cluster.host("hv1").guest("vm1")).contains(GuestState.RUNNING);
         assertThat(cluster.told()).contains("cluster has resumed automatic failover: the suspension has expired");
     }
 
     @Test
-    void armingWhatIsArmedAndDisarmingForNoTimeAreRefused() {
+    void armingWhatIsArmedAndSuspendingForNoTimeAreRefused() {
         ClusterModel cluster = ClusterModel.of(1);
 
-        assertThat(cluster.refused(new Request.Arm(Requests.ADMIN)).why())
+        assertThat(cluster.refused(new Request.ResumeFailover(Requests.ADMIN)).why())
                 .isEqualTo("automatic failover is already enabled");
-        assertThat(cluster.refused(new Request.Disarm(Requests.ADMIN, Optional.of(Duration.ZERO)))
+        assertThat(cluster.refused(new Request.SuspendFailover(Requests.ADMIN, Optional.of(Duration.ZERO)))
                         .why())
                 .isEqualTo("for: the duration is too short (expected: more than 0s)");
     }
@@ -183,11 +183,11 @@ class PolicyRequestsTest {
         VmRecord before = cluster.vm("vm1");
 
         List.of(
-                        new Request.Disarm(Requests.DRY_RUN, Optional.empty()),
+                        new Request.SuspendFailover(Requests.DRY_RUN, Optional.empty()),
                         new Request.SetVm(Requests.DRY_RUN, new VmId("vm1"), new TreeMap<>(Map.of("maxRestarts", "7"))),
                         new Request.MigrateVm(Requests.DRY_RUN, new VmId("vm1"), Optional.empty(), MoveKind.RESTART))
                 .forEach(request -> assertThat(cluster.ask(request)).isInstanceOf(Verdict.Planned.class));
         assertThat(cluster.vm("vm1")).isEqualTo(before);
-        assertThat(cluster.settings().failover().armed()).isTrue();
+        assertThat(cluster.settings().failover().enabled()).isTrue();
     }
 }

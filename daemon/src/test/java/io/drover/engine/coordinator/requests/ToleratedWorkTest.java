@@ -19,7 +19,7 @@ class ToleratedWorkTest {
     }
 
     private static Request suspend(Duration interruption) {
-        return new Request.Disarm(Requests.ADMIN, Optional.of(Duration.ofSeconds(30)), Optional.of(interruption));
+        return new Request.SuspendFailover(Requests.ADMIN, Optional.of(Duration.ofSeconds(30)), Optional.of(interruption));
     }
 
     @Test
@@ -42,7 +42,7 @@ class ToleratedWorkTest {
         cluster.ask(suspend(Duration.ofMinutes(5)));
         cluster.host("hv3").inContact(false);
         cluster.ticks(10);
-        cluster.ask(new Request.Arm(Requests.ADMIN));
+        cluster.ask(new Request.ResumeFailover(Requests.ADMIN));
         cluster.ticks(30);
         assertThat(tolerated()).hasMinutes(5);
 
@@ -67,6 +67,6 @@ class ToleratedWorkTest {
     @Test
     void moreThanTheSettingAllowsIsRefused() {
         assertThat(cluster.refused(suspend(Duration.ofHours(2))).why()).contains("2h is out of range", "50m");
-        assertThat(cluster.settings().failover().armed()).isTrue();
+        assertThat(cluster.settings().failover().enabled()).isTrue();
     }
 }

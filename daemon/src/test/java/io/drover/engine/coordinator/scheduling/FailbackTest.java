@@ -169,13 +169,13 @@ class FailbackTest extends AffinityRulesFixture {
     }
 
     @Test
-    void aDisarmedClusterReturnsNothing() {
+    void aSuspendedClusterReturnsNothing() {
         ClusterModel cluster = immediate(2).running(VM, "hv2");
-        cluster.ask(new Request.Disarm(Requests.ADMIN, java.util.Optional.empty()));
+        cluster.ask(new Request.SuspendFailover(Requests.ADMIN, java.util.Optional.empty()));
         cluster.quiet();
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv2");
 
-        cluster.ask(new Request.Arm(Requests.ADMIN));
+        cluster.ask(new Request.ResumeFailover(Requests.ADMIN));
         cluster.quiet();
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv1");
     }

@@ -164,7 +164,7 @@ class ForcedDrainTest {
                 .running(Specs.fixed(Specs.of("vm1", 4)), "hv1")
                 .deaf("vm1")
                 .unstoppable("vm1", true);
-        cluster.settings(cluster.settings().withFailover(FailoverPolicy.DEFAULTS.disarmed(Optional.empty(), "")));
+        cluster.settings(cluster.settings().withFailover(FailoverPolicy.DEFAULTS.suspended(Optional.empty(), "")));
         OperationId drain = cluster.begin(Requests.forcedDrain("hv1"));
         cluster.tick();
         cluster.host("hv1").inContact(inContact);

@@ -129,9 +129,9 @@ class JointPlanTest extends AffinityRulesFixture {
     }
 
     @Test
-    void disarmedClusterMovesNothingAside() {
+    void suspendedClusterMovesNothingAside() {
         ClusterModel cluster = fragmented();
-        cluster.ask(new Request.Disarm(Requests.ADMIN, Optional.empty()));
+        cluster.ask(new Request.SuspendFailover(Requests.ADMIN, Optional.empty()));
 
         assertThat(cluster.end(cluster.begin(Requests.drain("hv3"))).state()).isEqualTo(OperationState.FAILED);
         assertThat(cluster.movesBegun()).isZero();

@@ -111,7 +111,7 @@ class RackRulesTest extends AffinityRulesFixture {
         ClusterModel cluster = with(racked(), together("a", "b"), apart("a", "b"));
         assertThat(cluster.ask(add(apart("c", "d")))).isInstanceOf(Verdict.Accepted.class);
 
-        cluster.ask(new Request.Disarm(Requests.ADMIN, Optional.empty()));
+        cluster.ask(new Request.SuspendFailover(Requests.ADMIN, Optional.empty()));
         assertThat(cluster.ask(add(together("c", "d")))).isInstanceOf(Verdict.Accepted.class);
     }
 

@@ -242,10 +242,10 @@ class ShutdownDrainTest {
     }
 
     @Test
-    void aDisarmedClusterEmptiesAHostThatShutsDownToo() {
+    void aSuspendedClusterEmptiesAHostThatShutsDownToo() {
         ClusterModel cluster =
                 ClusterModel.of(2).running("vm1", "hv1", 4).running(Specs.fixed(Specs.of("vm2", 4)), "hv1");
-        cluster.ask(new Request.Disarm(Requests.ADMIN, java.util.Optional.empty()));
+        cluster.ask(new Request.SuspendFailover(Requests.ADMIN, java.util.Optional.empty()));
         shutDown(cluster, "hv1");
         cluster.quiet();
         assertThat(runs(cluster, "vm1") && runs(cluster, "vm2")).isTrue();
@@ -253,7 +253,7 @@ class ShutdownDrainTest {
         cluster.host("hv1").back();
         cluster.quiet();
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv2");
-        cluster.ask(new Request.Arm(Requests.ADMIN));
+        cluster.ask(new Request.ResumeFailover(Requests.ADMIN));
         cluster.quiet();
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv1");
     }

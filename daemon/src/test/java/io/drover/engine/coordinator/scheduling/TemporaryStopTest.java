@@ -85,7 +85,7 @@ class TemporaryStopTest {
             case RESTART_LIMIT -> cluster.put(app.withFailed(true));
             case DISARMED ->
                 cluster.settings(cluster.settings()
-                        .withFailover(cluster.settings().failover().disarmed(Optional.empty(), "work")));
+                        .withFailover(cluster.settings().failover().suspended(Optional.empty(), "work")));
             case NO_AUTO_START -> cluster.put(app.withSpec(app.spec().withPriority(Priority.NO_AUTO_START)));
             case DEPENDENCY -> cluster.waiting(Specs.of("db", 1000));
         };

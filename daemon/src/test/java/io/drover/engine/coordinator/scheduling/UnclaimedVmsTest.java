@@ -73,15 +73,15 @@ class UnclaimedVmsTest {
     }
 
     @Test
-    void ownerThatHasNotClaimedAVmKeepsItWhileTheClusterIsDisarmed() {
-        ClusterSettings armed = cluster.settings();
-        cluster.settings(armed.withFailover(armed.failover().disarmed(Optional.empty(), "")));
+    void ownerThatHasNotClaimedAVmKeepsItWhileTheClusterIsSuspended() {
+        ClusterSettings enabled = cluster.settings();
+        cluster.settings(enabled.withFailover(enabled.failover().suspended(Optional.empty(), "")));
         cluster.put(added().assignedTo(SILENT));
         cluster.host(SILENT).powerOff();
         cluster.ticks(20);
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv3");
 
-        cluster.settings(armed);
+        cluster.settings(enabled);
         cluster.until(() -> !cluster.nodeOf("vm1").equals("hv3"), MINUTE);
     }
 }

@@ -80,10 +80,10 @@ class SuspicionTest {
     }
 
     @Test
-    void disarmedNobodyIsFenced() {
+    void suspendedNobodyIsFenced() {
         ClusterModel cluster = ClusterModel.of(3).ticks(1);
         ClusterSettings settings = cluster.settings();
-        cluster.settings(settings.withFailover(settings.failover().disarmed(Optional.empty(), "planned work")));
+        cluster.settings(settings.withFailover(settings.failover().suspended(Optional.empty(), "planned work")));
         cluster.host("hv3").powerOff();
         cluster.ticks(30);
         assertThat(fencing(cluster, "hv3")).isEqualTo(FencingState.CLEAR);
@@ -137,7 +137,7 @@ class SuspicionTest {
     void aSuspectedNodeIsGivenNothing() {
         ClusterModel cluster = ClusterModel.of(3).ticks(3);
         ClusterSettings settings = cluster.settings();
-        cluster.settings(settings.withFailover(settings.failover().disarmed(Optional.empty(), "")));
+        cluster.settings(settings.withFailover(settings.failover().suspended(Optional.empty(), "")));
         cluster.host("hv3").cut(true);
         cluster.ticks(3);
         ClusterView view = cluster.view();

@@ -57,7 +57,7 @@ public final class AntiAffinityRepair {
 
     /** The VMs of one rule move one at a time, so that they do not meet again. */
     private static boolean mayMove(Round round, AffinityRule rule, VmRecord vm) {
-        return round.isArmed()
+        return round.isEnabled()
                 && !NodeStates.isGathering(round.view())
                 && !round.affinity().isGrouped(vm.id())
                 && AutoMoves.isSteady(round, vm)

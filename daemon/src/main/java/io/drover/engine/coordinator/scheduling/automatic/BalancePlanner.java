@@ -55,7 +55,7 @@ public final class BalancePlanner {
         ClusterView view = round.view();
         Instant quietSince = view.now().minus(QUIET);
         boolean isDue = isLooking(view)
-                && round.isArmed()
+                && round.isEnabled()
                 && view.since().isBefore(quietSince)
                 && round.vms().unsettled().stream().allMatch(vm -> vm.phase() instanceof Phase.Stopped)
                 && round.operations().stream()

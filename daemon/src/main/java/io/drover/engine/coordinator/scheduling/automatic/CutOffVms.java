@@ -47,7 +47,7 @@ public final class CutOffVms {
 
     public static void advance(Round round) {
         ClusterView view = round.view();
-        if (!round.isArmed() || NodeStates.isSettling(view)) {
+        if (!round.isEnabled() || NodeStates.isSettling(view)) {
             return;
         }
         List.copyOf(round.running()).stream()

@@ -59,7 +59,7 @@ public final class Evacuations {
 
     public static void advance(Round round) {
         ClusterView view = round.view();
-        if (!round.isArmed() || NodeStates.isSettling(view)) {
+        if (!round.isEnabled() || NodeStates.isSettling(view)) {
             return;
         }
         for (NodeView node : view.nodes().values()) {

@@ -41,7 +41,7 @@ public final class Failback {
 
     /** Starts as many moves as the free slots allow. */
     public static void advance(Round round) {
-        if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
+        if (NodeStates.isSettling(round.view()) || !round.isEnabled()) {
             return;
         }
         Set<VmId> seen = new HashSet<>();

@@ -29,7 +29,7 @@ public final class FailedVmRetries {
     private FailedVmRetries() {}
 
     public static void advance(Round round) {
-        if (!round.isArmed() || round.isStopped()) {
+        if (!round.isEnabled() || round.isStopped()) {
             return;
         }
         for (VmRecord vm : round.vms().unsettled()) {

@@ -35,7 +35,7 @@ public final class GuestShutdowns {
                 .isPresent();
         if (host.isEmpty()) {
             round.put(vm.withoutOutsideAct());
-        } else if (hasWaited && isDown(host.get()) && vm.spec().failsOver() && round.isArmed()) {
+        } else if (hasWaited && isDown(host.get()) && vm.spec().failsOver() && round.isEnabled()) {
             round.put(
                     vm.wentDownWith(shutdown.node()),
                     Reason.of(

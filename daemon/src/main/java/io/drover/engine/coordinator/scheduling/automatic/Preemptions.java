@@ -124,7 +124,7 @@ final class Preemptions {
     }
 
     private static boolean isAllowed(Round round) {
-        return round.view().settings().placement().preempt() && round.isArmed();
+        return round.view().settings().placement().preempt() && round.isEnabled();
     }
 
     /** Whether a VM has shut down as it was asked to, and only its record still holds its room. */

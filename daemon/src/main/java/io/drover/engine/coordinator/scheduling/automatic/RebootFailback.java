@@ -29,7 +29,7 @@ public final class RebootFailback {
 
     /** Moves VMs back to nodes that have returned to service. */
     public static void advance(Round round) {
-        if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
+        if (NodeStates.isSettling(round.view()) || !round.isEnabled()) {
             return;
         }
         for (NodeView node : round.view().nodes().values()) {

@@ -31,7 +31,7 @@ public final class RoomMaking {
         Set<VmId> resting = new HashSet<>(AutoMoves.recentlyHandled(round));
         demands.forEach(demand -> resting.add(demand.first().id()));
         Function<NodeId, List<VmSpec>> movable = node -> round.vms().placedOn(node).stream()
-                .filter(vm -> round.isArmed() && !resting.contains(vm.id()) && AutoMoves.isSteady(round, vm))
+                .filter(vm -> round.isEnabled() && !resting.contains(vm.id()) && AutoMoves.isSteady(round, vm))
                 .map(VmRecord::spec)
                 .toList();
         return new Planner(hosts, round.affinity(), movable, EFFORT).plan(demands);

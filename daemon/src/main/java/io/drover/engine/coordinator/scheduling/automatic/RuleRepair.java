@@ -49,7 +49,7 @@ public final class RuleRepair {
 
     /** Begins the next moves. */
     public static void advance(Round round) {
-        if (NodeStates.isGathering(round.view()) || !round.isArmed()) {
+        if (NodeStates.isGathering(round.view()) || !round.isEnabled()) {
             return;
         }
         Set<VmId> concerned = concerned(round);
@@ -288,7 +288,7 @@ public final class RuleRepair {
         Round round = new Round(view);
         // This start was explicitly requested, so ignore the VM's priority.
         round.put(vm.withSpec(vm.spec().withPriority(Priority.MEDIUM)));
-        return round.isArmed() && !NodeStates.isSettling(view) && hasAnswer(round, round.hosts(), Set.of(vm.id()));
+        return round.isEnabled() && !NodeStates.isSettling(view) && hasAnswer(round, round.hosts(), Set.of(vm.id()));
     }
 
     /** Returns whether a waiting VM's group is moving, or will move to where it fits as a whole. */

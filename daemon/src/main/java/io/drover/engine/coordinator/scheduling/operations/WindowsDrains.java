@@ -142,7 +142,7 @@ public final class WindowsDrains {
                                 last.kind() == OperationKind.EVACUATE && last.state() == OperationState.COMPLETED)
                         .isPresent()
                 && HostHealth.isCritical(node, view)
-                && view.settings().failover().isArmed(view.now())
+                && view.settings().failover().isEnabled(view.now())
                 && new WindowsClusters(view).hasOtherNodeUp(node);
     }
 

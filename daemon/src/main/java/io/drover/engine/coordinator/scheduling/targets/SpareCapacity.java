@@ -135,7 +135,7 @@ public final class SpareCapacity {
     /** A disarmed cluster fails nothing over, so it keeps no room. */
     private static Optional<FailureImpact> shortage(Round round, List<PlanChecker.Move> moves) {
         int spare = round.view().settings().placement().spareHosts();
-        if (spare == 0 || !round.isArmed()) {
+        if (spare == 0 || !round.isEnabled()) {
             return Optional.empty();
         }
         return capacity(round, moves, QUICK).worstUpTo(spare).stream()

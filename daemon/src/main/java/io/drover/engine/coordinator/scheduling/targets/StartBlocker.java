@@ -48,10 +48,10 @@ public enum StartBlocker {
                         () -> Obstacles.restartsUsedUp(vm.id()));
             case DISARMED ->
                 when(
-                        !round.isArmed()
-                                && !vm.startsWhileDisarmed(
+                        !round.isEnabled()
+                                && !vm.startsWhileSuspended(
                                         round.view().settings().failover()),
-                        () -> Obstacles.disarmed().holding(vm.id()));
+                        () -> Obstacles.suspended().holding(vm.id()));
             case NO_AUTO_START ->
                 when(vm.spec().priority() == Priority.NO_AUTO_START, () -> Obstacles.noAutoStart(vm.id()));
             // That follows from the blockers of other VMs.

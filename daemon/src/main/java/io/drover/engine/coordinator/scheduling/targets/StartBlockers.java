@@ -34,7 +34,7 @@ final class StartBlockers {
         if (blocker != StartBlocker.DEPENDENCY && blocker.obstacle(round, vm).isEmpty()) {
             return Optional.empty();
         }
-        String reason = round.view().settings().failover().disarmReason();
+        String reason = round.view().settings().failover().suspensionReason();
         return switch (blocker) {
             case CONFLICTING_COPY -> waits(Cause.CONFLICTING_COPY, WaitReasons.forChoice(vm));
             case LOST_CONFIGURATION -> waits(Cause.HELD_UP, "waiting for its configuration to be restored");

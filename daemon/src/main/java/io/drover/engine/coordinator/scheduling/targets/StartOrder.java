@@ -114,7 +114,7 @@ public final class StartOrder {
     /** Whether a VM without an owner may start, and a host can take it. */
     private static boolean hasHost(Round round, VmRecord vm) {
         Optional<NodeId> only = StartPolicy.onlyHost(round, vm);
-        return (round.isArmed() || StartPolicy.isAskedFor(round, vm.id()))
+        return (round.isEnabled() || StartPolicy.isAskedFor(round, vm.id()))
                 && ShutdownRules.awaited(round, vm).isEmpty()
                 && !Whereabouts.of(round.view(), vm.spec(), vm.phase().node()).isUnsure()
                 && (round.memoryKept(vm.id()).isPresent()
@@ -171,7 +171,7 @@ public final class StartOrder {
     /** In a disarmed cluster an agent may be away for any time, while its VMs run. */
     private static boolean isAboutToLoseItsVms(NodeView node, ClusterView view) {
         return node.record().fencing() != FencingState.CLEAR
-                || (view.settings().failover().isArmed(view.now())
+                || (view.settings().failover().isEnabled(view.now())
                         && Suspicion.of(node, view).isPresent());
     }
 

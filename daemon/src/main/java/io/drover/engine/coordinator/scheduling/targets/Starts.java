@@ -192,7 +192,7 @@ public final class Starts {
         return vm.phase() instanceof Phase.Stopped
                 && vm.spec().isProtected()
                 && StartPolicy.startsByItself(round, vm)
-                && (round.isArmed() || StartPolicy.isAskedFor(round, vm.id()))
+                && (round.isEnabled() || StartPolicy.isAskedFor(round, vm.id()))
                 && round.memoryKept(vm.id()).isEmpty();
     }
 
@@ -326,7 +326,7 @@ public final class Starts {
      * owner yet, so no proof is needed.
      */
     public static void reassignUnclaimed(Round round) {
-        if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
+        if (NodeStates.isSettling(round.view()) || !round.isEnabled()) {
             return;
         }
         for (VmRecord vm : round.vms().unsettled()) {

@@ -27,23 +27,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Turns automatic action off for planned work, and back on by request or after a set time. */
-public final class Arming {
+public final class FailoverSuspension {
 
-    private Arming() {}
+    private FailoverSuspension() {}
 
     /** Records that the suspension has ended, and then shortens a lease that was raised for it. */
     public static void advance(Round round) {
         FailoverPolicy policy = round.view().settings().failover();
-        if (!policy.armed() && policy.isArmed(round.view().now())) {
+        if (!policy.enabled() && policy.isEnabled(round.view().now())) {
             round.put(
-                    round.view().settings().withFailover(policy.rearmed()),
+                    round.view().settings().withFailover(policy.resumed()),
                     Reason.of(
                                     Severity.INFO,
                                     EventKind.ARMED,
                                     Reason.CLUSTER,
                                     "has resumed automatic failover: the suspension has expired")
                             .by(Operation.SELF));
-        } else if (policy.armed()) {
+        } else if (policy.enabled()) {
             policy.raisedLease().ifPresent(raised -> restoreLease(round, raised));
         }
     }
@@ -87,7 +87,7 @@ public final class Arming {
                 + DurationText.format(settings.lease().toleratedInterruption());
     }
 
-    static Verdict disarm(ClusterView view, Request.Disarm request) {
+    static Verdict disarm(ClusterView view, Request.SuspendFailover request) {
         Optional<Duration> length = request.length();
         if (length.filter(wait -> wait.isNegative() || wait.isZero()).isPresent()) {
             return new Verdict.Refused(RequestError.of(
@@ -116,14 +116,14 @@ public final class Arming {
                             + Verdicts.because(request.context()));
         }
         Optional<Instant> until = length.map(view.now()::plus);
-        FailoverPolicy next = policy.disarmed(until, request.context().reason());
+        FailoverPolicy next = policy.suspended(until, request.context().reason());
         String reason = request.context().reason();
         return changed(
                 settings,
                 request.context(),
                 next,
                 Severity.WARNING,
-                "has suspended automatic failover" + until.map(Arming::until).orElse("")
+                "has suspended automatic failover" + until.map(FailoverSuspension::until).orElse("")
                         + ": automatic fencing, starts and moves are off"
                         + (request.toleratedInterruption().isPresent() ? ", and it " + tolerance(settings) : "")
                         + (reason.isEmpty() ? "" : " (" + reason + ")"));
@@ -133,8 +133,8 @@ public final class Arming {
         return " until " + at.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    static Verdict arm(ClusterView view, Request.Arm request) {
-        if (view.settings().failover().armed()) {
+    static Verdict arm(ClusterView view, Request.ResumeFailover request) {
+        if (view.settings().failover().enabled()) {
             return Verdicts.refused(
                     RefusalCode.ALREADY_ARMED,
                     "nothing is changed",
@@ -143,7 +143,7 @@ public final class Arming {
         }
         FailoverPolicy next = view.settings()
                 .failover()
-                .rearmed()
+                .resumed()
                 .accepting(SafeMode.accepted(view))
                 .skipping(SafeMode.acceptedEras(view));
         return changed(view.settings(), request.context(), next, Severity.INFO, "has resumed automatic failover");
