@@ -142,7 +142,7 @@ public final class ClusterServiceServer implements BindableService {
                         : cluster.config().thenApply(ConfigResponses::withoutSecrets));
         query(ClusterServiceGrpc.getExplainVmMethod(), request -> cluster.explain(request.getVm()));
 
-        queryAnyNode(ClusterServiceGrpc.getGetAvailabilityMethod(), history::availability);
+        queryAnyNode(ClusterServiceGrpc.getGetAvailabilityMethod(), history::uptime);
         query(ClusterServiceGrpc.getGetLoadMethod(), history::load);
         query(ClusterServiceGrpc.getGetBackupMethod(), request -> backup());
         coordinate(ClusterServiceGrpc.getGetQuorumMethod(), request -> quorum());

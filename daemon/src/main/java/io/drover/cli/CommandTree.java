@@ -25,12 +25,12 @@ import io.drover.cli.service.ServiceCommand;
 import io.drover.cli.service.WatchdogCommand;
 import io.drover.cli.service.WitnessCommand;
 import io.drover.cli.service.ZooKeeperCommand;
-import io.drover.cli.status.AvailabilityCommand;
 import io.drover.cli.status.EventsCommand;
 import io.drover.cli.status.IncidentCommand;
 import io.drover.cli.status.NotifyCommand;
 import io.drover.cli.status.StatusCommand;
 import io.drover.cli.status.SupportBundleCommand;
+import io.drover.cli.status.UptimeCommand;
 import io.drover.cli.status.ValidateCommand;
 import io.drover.cli.vm.ReplicaCommand;
 import io.drover.cli.vm.VmCommand;
@@ -152,7 +152,7 @@ final class CommandTree {
 
         commands.put("events", EventsCommand::new);
         commands.put("incident", IncidentCommand::new);
-        commands.put("uptime", AvailabilityCommand::new);
+        commands.put("uptime", UptimeCommand::new);
         commands.put("support-bundle", SupportBundleCommand::new);
         commands.put("integration", IntegrationCommand::new);
         commands.put("notify", NotifyCommand::new);

@@ -133,7 +133,7 @@ public final class Checks implements Truth, Ensemble.Observer {
     }
 
     /** What {@code drover uptime} says. All times are virtual, in nanoseconds. */
-    public interface Availability {
+    public interface UptimeFigures {
         /** Lets the agents update their histories. */
         void update(long now);
 
@@ -176,10 +176,10 @@ public final class Checks implements Truth, Ensemble.Observer {
     }
 
     /** Also checks the availability report, in {@link #conclude}. */
-    public void compare(Availability availability) {
-        invariants.add(new UptimeIsTrue(cluster, availability, judgements));
-        invariants.add(new OutagesAreTrue(cluster, availability, judgements));
-        invariants.add(new GoodUpdateIsPlanned(cluster, availability, judgements));
+    public void compare(UptimeFigures uptime) {
+        invariants.add(new UptimeIsTrue(cluster, uptime, judgements));
+        invariants.add(new OutagesAreTrue(cluster, uptime, judgements));
+        invariants.add(new GoodUpdateIsPlanned(cluster, uptime, judgements));
     }
 
     /** Runs the checks that need the whole history so far, and returns all violations. */

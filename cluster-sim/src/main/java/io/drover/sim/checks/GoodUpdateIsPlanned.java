@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** The availability report counts no unplanned downtime for a rolling update in which nothing has gone wrong. */
 final class GoodUpdateIsPlanned extends Invariant {
-    private final Checks.Availability availability;
+    private final Checks.UptimeFigures uptime;
     private long begunAt;
 
     /** The periods from the beginning of an update to the end of each of its successful turns. */
@@ -21,9 +21,9 @@ final class GoodUpdateIsPlanned extends Invariant {
 
     private record Period(long from, long to) {}
 
-    GoodUpdateIsPlanned(SimCluster cluster, Checks.Availability availability, Judgements judgements) {
+    GoodUpdateIsPlanned(SimCluster cluster, Checks.UptimeFigures uptime, Judgements judgements) {
         super("a good update is planned", cluster, judgements);
-        this.availability = availability;
+        this.uptime = uptime;
     }
 
     @Override
@@ -46,11 +46,11 @@ final class GoodUpdateIsPlanned extends Invariant {
                         < cluster.updates().firstFaultAt())
                 .toList();
         if (!good.isEmpty()) {
-            availability.report().ifPresent(report -> good.forEach(period -> compare(period, report)));
+            uptime.report().ifPresent(report -> good.forEach(period -> compare(period, report)));
         }
     }
 
-    private void compare(Period period, Checks.Availability.Report report) {
+    private void compare(Period period, Checks.UptimeFigures.Report report) {
         judges();
         for (VmRecord vm : cluster.world().ensemble().truth(RecordKind.VMS)) {
             Duration unplanned = report.unplanned(vm.id(), period.from, period.to);

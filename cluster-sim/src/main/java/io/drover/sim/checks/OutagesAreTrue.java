@@ -41,12 +41,12 @@ final class OutagesAreTrue extends Invariant {
     private static final long LOOK_EVERY = 950_000_000L;
     private static final long ASK_EVERY = Duration.ofSeconds(20).toNanos();
 
-    private final Checks.Availability availability;
+    private final Checks.UptimeFigures uptime;
 
     /** By the moments at which they have changed. */
     private final Map<VmId, NavigableMap<Long, Work>> works = new TreeMap<>();
 
-    private final Set<Checks.Availability.Outage> told = new LinkedHashSet<>();
+    private final Set<Checks.UptimeFigures.Outage> told = new LinkedHashSet<>();
 
     /** The ends of the skipped times, by their beginnings. */
     private final NavigableMap<Long, Long> skips = new TreeMap<>();
@@ -57,9 +57,9 @@ final class OutagesAreTrue extends Invariant {
     /** Whether a guest works, where it executes, and the host whose agent sees it. */
     private record Work(boolean isWorking, Set<NodeId> hosts, Optional<NodeId> witness) {}
 
-    OutagesAreTrue(SimCluster cluster, Checks.Availability availability, Judgements judgements) {
+    OutagesAreTrue(SimCluster cluster, Checks.UptimeFigures uptime, Judgements judgements) {
         super("outages are true and final", cluster, judgements);
-        this.availability = availability;
+        this.uptime = uptime;
     }
 
     @Override
@@ -79,14 +79,14 @@ final class OutagesAreTrue extends Invariant {
         }
         if (now - askedAt >= ASK_EVERY) {
             askedAt = now;
-            availability.report().ifPresent(this::compareWithEarlier);
+            uptime.report().ifPresent(this::compareWithEarlier);
         }
     }
 
     private void note(VmId vm, long now) {
         NavigableMap<Long, Work> changes = works.computeIfAbsent(vm, unused -> new TreeMap<>());
         Optional<NodeId> witness = cluster.ledger().account(vm).hosts().stream()
-                .filter(availability::isPolling)
+                .filter(uptime::isPolling)
                 .findFirst();
         Work work = new Work(
                 cluster.isWorking(vm), Set.copyOf(cluster.ledger().account(vm).hosts()), witness);
@@ -95,9 +95,9 @@ final class OutagesAreTrue extends Invariant {
         }
     }
 
-    private void compareWithEarlier(Checks.Availability.Report report) {
-        List<Checks.Availability.Outage> outages = report.outages();
-        for (Checks.Availability.Outage earlier : List.copyOf(told)) {
+    private void compareWithEarlier(Checks.UptimeFigures.Report report) {
+        List<Checks.UptimeFigures.Outage> outages = report.outages();
+        for (Checks.UptimeFigures.Outage earlier : List.copyOf(told)) {
             judges();
             if (outages.stream().noneMatch(later -> isSame(earlier, later))) {
                 told.remove(earlier);
@@ -114,7 +114,7 @@ final class OutagesAreTrue extends Invariant {
                 .forEach(told::add);
     }
 
-    private static boolean isSame(Checks.Availability.Outage earlier, Checks.Availability.Outage later) {
+    private static boolean isSame(Checks.UptimeFigures.Outage earlier, Checks.UptimeFigures.Outage later) {
         return earlier.vm().equals(later.vm())
                 && earlier.cause().equals(later.cause())
                 && earlier.host().equals(later.host())
@@ -123,20 +123,20 @@ final class OutagesAreTrue extends Invariant {
     }
 
     /** Beside unknown time, a host's log may still show that the guest was down for longer. */
-    private boolean isWhole(Checks.Availability.Outage outage, Checks.Availability.Report report) {
+    private boolean isWhole(Checks.UptimeFigures.Outage outage, Checks.UptimeFigures.Report report) {
         return Stream.of(outage.from() - MOMENT, outage.to())
                 .allMatch(from -> workingTime(outage.vm(), from, from + MOMENT) > 0
                         && !report.uptime(outage.vm(), from, from + MOMENT).isZero());
     }
 
     /** After several failovers without a coordinator, only the first host's log shows where the outage began. */
-    private boolean namesItsHost(Checks.Availability.Outage outage) {
+    private boolean namesItsHost(Checks.UptimeFigures.Outage outage) {
         Predicate<Work> isThere =
                 work -> work.hosts.stream().anyMatch(host -> host.value().equals(outage.host()));
         return workingTime(outage.vm(), outage.from() - MOMENT, outage.from(), isThere) > 0;
     }
 
-    private boolean isOverstated(Checks.Availability.Outage outage) {
+    private boolean isOverstated(Checks.UptimeFigures.Outage outage) {
         long skipped = skips.headMap(outage.to()).entrySet().stream()
                 .mapToLong(skip -> workingTime(
                         outage.vm(), Math.max(outage.from(), skip.getKey()), Math.min(outage.to(), skip.getValue())))
@@ -162,20 +162,20 @@ final class OutagesAreTrue extends Invariant {
 
     @Override
     void conclude() {
-        availability.report().ifPresent(report -> {
+        uptime.report().ifPresent(report -> {
             compareWithEarlier(report);
             report.outages().forEach(this::compareWithTruth);
         });
     }
 
-    private void compareWithTruth(Checks.Availability.Outage outage) {
+    private void compareWithTruth(Checks.UptimeFigures.Outage outage) {
         judges();
         long knowable = workingTime(
                 outage.vm(),
                 outage.from(),
                 outage.to(),
                 work -> work.witness
-                        .filter(host -> availability.heardUntil(host) >= outage.to())
+                        .filter(host -> uptime.heardUntil(host) >= outage.to())
                         .isPresent());
         if (isOverstated(outage) && !excuses(Excuse.RAN_UNSEEN, knowable <= TOLERANCE)) {
             broken(outage + " is reported, but the guest worked for "

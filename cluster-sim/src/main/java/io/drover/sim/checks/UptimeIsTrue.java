@@ -22,7 +22,7 @@ final class UptimeIsTrue extends Invariant {
 
     private static final long LOOK_EVERY = 950_000_000L;
 
-    private final Checks.Availability availability;
+    private final Checks.UptimeFigures uptime;
     private final Map<VmId, Long> downSince = new TreeMap<>();
     private final List<TrueOutage> outages = new ArrayList<>();
 
@@ -33,9 +33,9 @@ final class UptimeIsTrue extends Invariant {
 
     private record TrueOutage(VmId vm, long from, long to, Duration tolerance) {}
 
-    UptimeIsTrue(SimCluster cluster, Checks.Availability availability, Judgements judgements) {
+    UptimeIsTrue(SimCluster cluster, Checks.UptimeFigures uptime, Judgements judgements) {
         super("uptime is true", cluster, judgements);
-        this.availability = availability;
+        this.uptime = uptime;
     }
 
     @Override
@@ -65,7 +65,7 @@ final class UptimeIsTrue extends Invariant {
             }
         }
         lookedAt = now;
-        availability.update(now);
+        uptime.update(now);
     }
 
     private void end(VmId vm, long at) {
@@ -79,10 +79,10 @@ final class UptimeIsTrue extends Invariant {
     @Override
     void conclude() {
         List.copyOf(downSince.keySet()).forEach(vm -> end(vm, lookedAt));
-        availability.report().ifPresent(report -> outages.forEach(outage -> compare(outage, report)));
+        uptime.report().ifPresent(report -> outages.forEach(outage -> compare(outage, report)));
     }
 
-    private void compare(TrueOutage outage, Checks.Availability.Report report) {
+    private void compare(TrueOutage outage, Checks.UptimeFigures.Report report) {
         judges();
         Duration up = report.uptime(outage.vm, outage.from, outage.to);
         if (up.compareTo(TOLERANCE) > 0 && !excuses(Excuse.HANGS_UNSEEN, up.compareTo(outage.tolerance) <= 0)) {

@@ -70,7 +70,7 @@ public final class Play {
         this.kernel = cluster.world().kernel();
         this.checks = Checks.of(cluster);
         checks.watch(Play::problems);
-        checks.compare(new SimAvailability(cluster));
+        checks.compare(new SimUptime(cluster));
         this.stage = new Stage(cluster);
         this.recovery = new RecoveryCheck(scenario, cluster, checks, stage, () -> storedAt);
         cluster.world().ensemble().writes().observe((writer, epoch, changed) -> changed.forEach(this::changed));

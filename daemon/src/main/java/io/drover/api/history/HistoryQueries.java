@@ -68,7 +68,7 @@ public final class HistoryQueries {
         this.cluster = cluster;
     }
 
-    public CompletionStage<GetAvailabilityResponse> availability(GetAvailabilityRequest request) {
+    public CompletionStage<GetAvailabilityResponse> uptime(GetAvailabilityRequest request) {
         ZoneId zone = zone(request.getTimeZone());
         return cluster.lastKnownView().thenCompose(view -> {
             Instant since =

@@ -203,7 +203,7 @@ class WatchReplicationTest {
         return voter(node)
                 .histories
                 .queries()
-                .availability(GetAvailabilityRequest.newBuilder()
+                .uptime(GetAvailabilityRequest.newBuilder()
                         .setUntil(Times.toProto(until))
                         .build())
                 .toCompletableFuture()

@@ -75,7 +75,7 @@ class PreviewsTest {
     }
 
     @Test
-    void aMoveOfFilesToALocalDiskEndsHighAvailability() {
+    void aMoveOfFilesToALocalDiskEndsHighUptime() {
         assertThat(plan(filesTo("D:\\VMs\\web")).notes())
                 .containsExactly("web is no longer highly available, because its files are on its host's own disks");
         assertThat(plan(filesTo("\\\\files\\vms\\web")).notes()).isEmpty();

@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
  * Runs the daemon's availability history on what simulated agents know. It only reads, so it does not change a run.
  * Watches are recorded in true time, so that they can be compared with the ground truth, and none is ever lost.
  */
-final class SimAvailability implements Checks.Availability {
+final class SimUptime implements Checks.UptimeFigures {
     /** Updates are further apart only if the simulator has skipped idle time. */
     private static final Duration SKIP = Duration.ofSeconds(2);
 
@@ -50,7 +50,7 @@ final class SimAvailability implements Checks.Availability {
 
     private record WatchId(NodeId coordinator, Timestamp since) {}
 
-    SimAvailability(SimCluster cluster) {
+    SimUptime(SimCluster cluster) {
         this.cluster = cluster;
     }
 

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class AvailabilityViewTest {
-    private static AvailabilityView view(String vm) {
+class UptimeViewTest {
+    private static UptimeView view(String vm) {
         Uptime.Builder month = Uptime.newBuilder()
                 .setMonth("2030-01")
                 .setShare(1)
                 .setUp(Times.toProto(Duration.ofSeconds(75)))
                 .setUnknown(Times.toProto(Duration.ofSeconds(25)));
-        return new AvailabilityView(
+        return new UptimeView(
                 GetAvailabilityResponse.newBuilder()
                         .addVms(VmAvailability.newBuilder().setVm(vm).addMonths(month))
                         .build(),
@@ -47,7 +47,7 @@ class AvailabilityViewTest {
                 .setShare(0.5);
         answer.getAllBuilder().setShare(0.25);
 
-        assertThat(new AvailabilityView(answer.build(), ZoneOffset.UTC).lines(false))
+        assertThat(new UptimeView(answer.build(), ZoneOffset.UTC).lines(false))
                 .filteredOn(line -> line.contains("total"))
                 .map(line -> line.replaceAll("[ -]+", " ").strip())
                 .containsExactly("db total 50.000 %", "all 2 VMs total 25.000 %");

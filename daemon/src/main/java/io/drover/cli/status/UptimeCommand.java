@@ -3,8 +3,8 @@ package io.drover.cli.status;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.PeriodOptions;
 import io.drover.cli.command.WriteCommand;
-import io.drover.cli.output.AvailabilityView;
 import io.drover.cli.output.Printer;
+import io.drover.cli.output.UptimeView;
 import io.drover.client.ClusterClient;
 import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.GetAvailabilityRequest;
@@ -29,7 +29,7 @@ import picocli.CommandLine.TypeConversionException;
             "Planned downtime is excluded from the percentage."
                     + " If a VM's state is unknown for part of the period, the table shows a range."
         })
-public final class AvailabilityCommand extends BaseCommand.Client {
+public final class UptimeCommand extends BaseCommand.Client {
     /** What a CSV file lists. */
     enum Rows {
         MONTHS,
@@ -85,7 +85,7 @@ public final class AvailabilityCommand extends BaseCommand.Client {
         answer.getSilentNodesList()
                 .forEach(node -> program()
                         .warn(node + " is unresponsive; periods that only this node has recorded count as unknown"));
-        AvailabilityView view = new AvailabilityView(answer, here.zone());
+        UptimeView view = new UptimeView(answer, here.zone());
         Printer printer = program().printer();
         if (csv == null) {
             printer.print(() -> ProtoJson.tree(answer), () -> view.lines(printer.colours()));

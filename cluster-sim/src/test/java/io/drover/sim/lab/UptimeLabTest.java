@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code drover uptime} on real agents, held against the ticks that the guests write. */
 @WithClusters
-class AvailabilityLabTest {
+class UptimeLabTest {
     private static Lab lab;
 
     @BeforeAll
@@ -23,7 +23,7 @@ class AvailabilityLabTest {
         lab.awaitVoters();
     }
 
-    private static JsonNode availability() {
+    private static JsonNode uptime() {
         return await().atMost(Lab.LIMIT)
                 .ignoreExceptions()
                 .until(
@@ -45,7 +45,7 @@ class AvailabilityLabTest {
         lab.addGuest("lost", first, 32, 1);
         lab.addGuest("spared", lab.nodesBut(first).get(0).name(), 32, 1);
         await().atMost(Lab.LIMIT)
-                .until(() -> availability().get(0).at("/all/up").asDouble() > 3);
+                .until(() -> uptime().get(0).at("/all/up").asDouble() > 3);
 
         lab.node(first).crash();
         long crashedAt = System.nanoTime();
@@ -59,7 +59,7 @@ class AvailabilityLabTest {
         lab.awaitAllUp();
         JsonNode vms = await().atMost(Lab.LIMIT)
                 .until(
-                        AvailabilityLabTest::availability,
+                        UptimeLabTest::uptime,
                         all -> all.get(0).at("/all/unknown").asDouble() > 0);
 
         assertThat(unplanned(vms.get(0))).singleElement().satisfies(outage -> {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The uptime of monitored roles, which Windows moves and fails over. */
-class RoleAvailabilityTest {
+class RoleUptimeTest {
     private final WindowsModel windows = new WindowsModel(3);
     private final ClusterModel cluster = windows.cluster;
     private final WatchedCluster watched = new WatchedCluster(cluster);

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Shows the VMs' months and outages, as tables or as CSV. */
-public record AvailabilityView(GetAvailabilityResponse answer, ZoneId zone) {
+public record UptimeView(GetAvailabilityResponse answer, ZoneId zone) {
     public List<String> lines(boolean colours) {
         if (answer.getVmsCount() == 0) {
             return List.of("there is no uptime data for that period");

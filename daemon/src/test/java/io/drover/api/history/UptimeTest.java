@@ -63,7 +63,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the coordinators' watches make of a cluster's days. */
-class AvailabilityTest {
+class UptimeTest {
     private ClusterModel cluster =
             ClusterModel.of(3).running("web", "hv2", 4).running("db", "hv3", 4).ticks(4);
     private final Map<Timestamp, Watch> watches = new HashMap<>();
