@@ -247,7 +247,7 @@ run_part() { # PART
             run_classes PlantedMistakesFitTest,PlantedMistakesTest,PlantedRemedyMistakeTest,PlantedWindowsMistakesTest
             ;;
         crashes) run_classes FailoverCrashesTest -Dtest.tags=release ;;
-        rehearsals) run_classes SingleHostRehearsalTest -Dtest.tags=release ;;
+        rehearsals) run_classes SingleHostTestFailoverTest -Dtest.tags=release ;;
         damage) run_classes SeededDamageTest ;;
         soak) run_soak ;;
         page) build && deploy/check-page ;;

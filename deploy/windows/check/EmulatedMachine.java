@@ -1,7 +1,7 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.hyperv.guests.WorkerProcess;
-import io.drover.hyperv.rehearsal.LocalMachine;
+import io.drover.hyperv.testfailover.LocalMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;

@@ -1,7 +1,7 @@
 package io.drover.runtime.hostsetup;
 
 import com.sun.jna.platform.win32.Kernel32;
-import io.drover.hyperv.rehearsal.RehearsalFailure;
+import io.drover.hyperv.testfailover.TestFailoverFailure;
 import io.drover.platform.supervision.ProcessPriority;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class MachineCheck {
         try {
             machine.setAgentFrozen(true);
             check("a missing agent is reported", false);
-        } catch (RehearsalFailure e) {
+        } catch (TestFailoverFailure e) {
             check("a missing agent is reported", e.getMessage().contains("does not run"));
         }
     }

@@ -82,7 +82,7 @@ function Start-Emulator {
     $env:SELF_TEST_CLASSES = "$env:DROVER_BIN/../../daemon/target/drover-daemon.jar:$classes"
     javac -proc:none -cp $env:SELF_TEST_CLASSES -d $classes "$PSScriptRoot/EmulatedMachine.java"
     Assert-That ($LASTEXITCODE -eq 0) 'EmulatedMachine.java does not compile.'
-    Set-Content "$([System.IO.Directory]::CreateDirectory("$classes/META-INF/services"))/io.drover.hyperv.rehearsal.LocalMachine" 'EmulatedMachine'
+    Set-Content "$([System.IO.Directory]::CreateDirectory("$classes/META-INF/services"))/io.drover.hyperv.testfailover.LocalMachine" 'EmulatedMachine'
     for ($end = (Get-Date).AddMinutes(2); "$(Get-Content $hostsFile -Raw)" -notmatch '(?m)^}'; [System.Threading.Thread]::Sleep(200)) {
         Assert-That ((Get-Date) -lt $end) 'The emulated host does not start.'
     }

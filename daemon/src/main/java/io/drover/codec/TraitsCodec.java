@@ -57,7 +57,7 @@ public final class TraitsCodec {
                 .addAllShares(toProto(host.shares()));
         host.offers().forEach((kind, values) -> message.addOffers(toProto(kind, values)));
         host.disks().forEach((disk, access) -> message.putDisks(disk, Enums.DISK_ACCESS.toProto(access)));
-        message.addAllUnread(host.unread()).setRehearsedPlannedFailover(host.hasRehearsedPlannedFailover());
+        message.addAllUnread(host.unread()).setRehearsedPlannedFailover(host.hasTestedPlannedFailover());
         if (!host.failover().equals(FailoverFacts.UNKNOWN)) {
             message.setFailover(FailoverFactsCodec.toProto(host.failover()));
         }

@@ -20,8 +20,8 @@
  *   <li>{@code registrations}: on Hyper-V, the definitions of the host's VMs, removals that may still take effect, and
  *       whether it has stopped {@code vmms}.
  *   <li>{@code replica-test}: the test copy of a replica that it has asked Hyper-V for, until that is removed.
- *   <li>{@code rehearsal}: what a rehearsal has made or changed on this host.
- *   <li>{@code rehearsed}, {@code rehearsed-planned-failover}, {@code rehearsed-removal}: the results of its last rehearsals.
+ *   <li>{@code rehearsal}: what a test failover has made or changed on this host.
+ *   <li>{@code rehearsed}, {@code rehearsed-planned-failover}, {@code rehearsed-removal}: the results of its last test failovers.
  *   <li>{@code tls}, {@code backups}: its keys (see SECURITY.md) and its backups (see docs/troubleshooting.md).
  *   <li>{@code zookeeper.servers}: the servers that its configuration lacks. They are used if its own server loses its
  *       data.

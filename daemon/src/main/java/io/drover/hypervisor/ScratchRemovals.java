@@ -2,7 +2,7 @@ package io.drover.hypervisor;
 
 import io.drover.model.vm.VmSpec;
 
-/** What a rehearsal does to its own VMs and files that cannot be undone. Called on any thread. */
+/** What a test failover does to its own VMs and files that cannot be undone. Called on any thread. */
 public interface ScratchRemovals {
     /**
      * Called just before an act.

@@ -171,13 +171,13 @@ public final class Node {
     }
 
     /**
-     * Sets the source of {@link io.drover.model.report.HostAbilities#hasRehearsedPlannedFailover}. Call it before
+     * Sets the source of {@link io.drover.model.report.HostAbilities#hasTestedPlannedFailover}. Call it before
      * {@link #start}.
      *
      * @param hasPassed called on the node's loop for each report, must not block
      */
-    public void plannedFailoverIsRehearsed(BooleanSupplier hasPassed) {
-        reporting.plannedFailoverIsRehearsed(hasPassed);
+    public void plannedFailoverIsTested(BooleanSupplier hasPassed) {
+        reporting.plannedFailoverIsTested(hasPassed);
     }
 
     /**

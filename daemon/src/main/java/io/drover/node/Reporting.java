@@ -82,7 +82,7 @@ final class Reporting {
     private volatile Optional<NodeReport> lastSent = Optional.empty();
     private boolean updatesHost;
     private Optional<Supplier<UpdateFacts>> updates = Optional.empty();
-    private BooleanSupplier hasRehearsedPlannedFailover = () -> false;
+    private BooleanSupplier hasTestedPlannedFailover = () -> false;
     private Supplier<Map<String, String>> undeliveredAlerts = Map::of;
     private Runnable answered = () -> {};
     private Optional<Subject> subject = Optional.empty();
@@ -166,9 +166,9 @@ final class Reporting {
         ensembleSize = size;
     }
 
-    /** See {@link Node#plannedFailoverIsRehearsed}. */
-    void plannedFailoverIsRehearsed(BooleanSupplier hasPassed) {
-        hasRehearsedPlannedFailover = hasPassed;
+    /** See {@link Node#plannedFailoverIsTested}. */
+    void plannedFailoverIsTested(BooleanSupplier hasPassed) {
+        hasTestedPlannedFailover = hasPassed;
     }
 
     /** See {@link Node#undeliveredAlertsAre}. */
@@ -462,8 +462,8 @@ final class Reporting {
         HostAbilities host = found.with()
                 .localFolder(localRoom.latest())
                 .failover(failoverFacts())
-                .hasRehearsedPlannedFailover(
-                        hasRehearsedPlannedFailover.getAsBoolean() || found.hasRehearsedPlannedFailover())
+                .hasTestedPlannedFailover(
+                        hasTestedPlannedFailover.getAsBoolean() || found.hasTestedPlannedFailover())
                 .build();
         List<ReplicaResult> planned =
                 plannedFailovers.map(PlannedFailoverTasks::results).orElse(List.of());

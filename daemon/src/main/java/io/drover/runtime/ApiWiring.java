@@ -104,7 +104,7 @@ record ApiWiring(
                         node.node(),
                         host.loop(),
                         access,
-                        TestVmWiring.open(agent, host.rehearsals()),
+                        TestVmWiring.open(agent, host.testFailovers()),
                         agent.reasons()),
                 new HostServer(node)));
         if (!config.isWitness()) {
@@ -115,7 +115,7 @@ record ApiWiring(
                     task -> host.workers().call(Executors.callable(task)),
                     new Irreversible(agent.reasons())));
         }
-        services.addAll(host.rehearsals()
+        services.addAll(host.testFailovers()
                 .open(
                         access,
                         host.coordination().records(),

@@ -41,7 +41,7 @@ import java.util.function.Supplier;
 record NodeWiring(
         EventLoop loop,
         Workers workers,
-        Rehearsals rehearsals,
+        TestFailovers testFailovers,
         Hypervisor hypervisor,
         Channels channels,
         ZooKeeperCoordination coordination,
@@ -55,10 +55,10 @@ record NodeWiring(
         Closing closing = agent.closing();
         EventLoop loop = openLoop(agent);
         Workers workers = closing.add("workers", new Workers("drover-worker"));
-        Rehearsals rehearsals = new Rehearsals(config);
+        TestFailovers testFailovers = new TestFailovers(config);
         Hypervisor hypervisor = closing.add(
                 "hypervisor",
-                hypervisor(config, agent.clock(), agent.tls(), new Irreversible(agent.reasons()), rehearsals));
+                hypervisor(config, agent.clock(), agent.tls(), new Irreversible(agent.reasons()), testFailovers));
         hypervisor.onChange(agent.reasons()::tell);
         Channels channels = openChannels(agent);
         ZooKeeperCoordination coordination = openCoordination(agent);
@@ -70,7 +70,7 @@ record NodeWiring(
                         "file checks",
                         new FileMoves(config, agent.configFile(), hypervisor, host, coordination.records())));
         List<Supplier<Optional<ProbeStatus>>> warnings =
-                new CopyOnWriteArrayList<>(List.of(() -> agent.security().map(AgentTls::probe), rehearsals::warning));
+                new CopyOnWriteArrayList<>(List.of(() -> agent.security().map(AgentTls::probe), testFailovers::warning));
         AgentNode node = new AgentNode(
                 config,
                 loop,
@@ -89,9 +89,9 @@ record NodeWiring(
                 lease.memory().bootId(),
                 () -> warnings.stream().flatMap(warning -> warning.get().stream()),
                 exit);
-        node.node().plannedFailoverIsRehearsed(rehearsals::hasPassedPlannedFailover);
+        node.node().plannedFailoverIsTested(testFailovers::hasPassedPlannedFailover);
         return new NodeWiring(
-                loop, workers, rehearsals, hypervisor, channels, coordination, power, files, node, warnings);
+                loop, workers, testFailovers, hypervisor, channels, coordination, power, files, node, warnings);
     }
 
     private static EventLoop openLoop(AgentBasics agent) {
@@ -139,7 +139,7 @@ record NodeWiring(
             InstantSource clock,
             Optional<NodeTls> tls,
             Irreversible irreversible,
-            Rehearsals rehearsals) {
+            TestFailovers testFailovers) {
         if (config.isWitness()) {
             return new AbsentHypervisor();
         }
@@ -149,7 +149,7 @@ record NodeWiring(
             } else if (config.hypervisor() instanceof HypervisorConfig.Simulated simulated) {
                 return new SimulatedHypervisor(simulated, config.node(), clock);
             } else if (config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv) {
-                return HypervHypervisor.of(hyperv, rehearsals.parts(hyperv));
+                return HypervHypervisor.of(hyperv, testFailovers.parts(hyperv));
             }
         } catch (HypervisorException e) {
             throw new RequestException(RequestError.of(

@@ -2,7 +2,7 @@ package io.drover.runtime;
 
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
-import io.drover.hyperv.rehearsal.TestVm;
+import io.drover.hyperv.testfailover.TestVm;
 import io.drover.model.maintenance.TestStart;
 import io.drover.node.port.Irreversible;
 import io.drover.runtime.process.EventLoop;
@@ -18,7 +18,7 @@ final class TestVmWiring {
     private TestVmWiring() {}
 
     /** Starts clearing away an earlier agent's test VM, and returns how to start one. */
-    static Supplier<CompletionStage<TestStart>> open(AgentBasics agent, Rehearsals rehearsals) {
+    static Supplier<CompletionStage<TestStart>> open(AgentBasics agent, TestFailovers testFailovers) {
         AgentConfig config = agent.config();
         if (config.isWitness() || !(config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv)) {
             return () -> CompletableFuture.completedStage(TestStart.notChecked("only Hyper-V hosts start one"));
@@ -29,7 +29,7 @@ final class TestVmWiring {
                         new TestVm(
                                 config.node().value(),
                                 hyperv,
-                                rehearsals.parts(hyperv),
+                                testFailovers.parts(hyperv),
                                 config.dataDirectory(),
                                 new Irreversible(agent.reasons())));
         EventLoop thread = agent.closing()

@@ -1,11 +1,11 @@
 package io.drover.sim.shell;
 
 import io.drover.hyperv.failover.CopyQueue;
-import io.drover.hyperv.failover.Rehearsed;
 import io.drover.hyperv.failover.RemovalSequence;
 import io.drover.hyperv.failover.RetirementFindings;
 import io.drover.hyperv.failover.StaleRegistration;
 import io.drover.hyperv.failover.StartSequence;
+import io.drover.hyperv.failover.TestedAbility;
 import io.drover.hyperv.files.CopyMonitor;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HypervisorException;
@@ -70,7 +70,7 @@ final class AgentFailovers {
                     DefinitionImport withDisk =
                             new DefinitionImport(task.vm(), request.generation(), request.awaitsHandOver());
                     DefinitionImport.Result found =
-                            task.files().copyDefinition(withDisk, machine.id().value(), Rehearsed.UNTESTED, monitor);
+                            task.files().copyDefinition(withDisk, machine.id().value(), TestedAbility.UNTESTED, monitor);
                     task.check(found);
                     return found;
                 });

@@ -47,7 +47,7 @@ public final class FileAdministration {
     /** Performs a task on the host that the VM's record names, and returns whether that was possible. */
     public boolean perform(Task task, VmRecord record) {
         if (task == Task.REHEARSE) {
-            world.machines().forEach(each -> each.hypervisor().registrations().passRehearsal());
+            world.machines().forEach(each -> each.hypervisor().registrations().passTestFailover());
             return true;
         }
         SimHypervisor host = record.phase()

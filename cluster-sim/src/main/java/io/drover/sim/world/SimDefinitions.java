@@ -113,7 +113,7 @@ public final class SimDefinitions {
                 vms,
                 HostAbilities.UNKNOWN
                         .withComputer(host.self.value())
-                        .withHasRehearsedPlannedFailover(
+                        .withHasTestedPlannedFailover(
                                 host.world.replication().isUsed())
                         .withReplications(host.replicas().describe()),
                 false,

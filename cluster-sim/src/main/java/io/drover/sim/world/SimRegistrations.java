@@ -48,7 +48,7 @@ public final class SimRegistrations {
     private final Map<VmId, Guest> changedUnderneath = new TreeMap<>();
 
     private final SimRemovalTrial trial;
-    private boolean isRehearsed;
+    private boolean isTested;
 
     SimRegistrations(SimHypervisor host, HypervisorCalls calls) {
         this.host = host;
@@ -97,8 +97,8 @@ public final class SimRegistrations {
     }
 
     /** Makes this a host that merges nothing when it removes a VM without a definition, and whose agent knows that. */
-    void passRehearsal() {
-        isRehearsed = true;
+    void passTestFailover() {
+        isTested = true;
     }
 
     /** Begins a restart of vmms, which closes a stale registration's files. Returns false if none is allowed. */
@@ -139,7 +139,7 @@ public final class SimRegistrations {
                     guest.hasMemory() || !guest.busyWith.isEmpty(),
                     false,
                     isCritical,
-                    isRehearsed,
+                    isTested,
                     isHostNeeded);
         });
     }
@@ -346,7 +346,7 @@ public final class SimRegistrations {
         DefinitionPath definition = HypervFiles.definitionOf(guest.spec);
         host.world.truth().deletesDefinition(vm, host.self, definition.file());
         List<String> deleted = new ArrayList<>(
-                isRehearsed && files().read(guest.spec).isEmpty() ? List.of() : files().mergeableDisks(guest));
+                isTested && files().read(guest.spec).isEmpty() ? List.of() : files().mergeableDisks(guest));
         guest.configuration.ifPresent(
                 cached -> deleted.addAll(cached.filesAt(definition).keySet()));
         deleted.forEach(file -> files().delete(guest.spec, file, host.self));

@@ -44,7 +44,7 @@ public final class SimRemovalTrial {
 
     private void pass() {
         host.world.journal().note(host.self + " has passed its test of a removal");
-        host.registrations().passRehearsal();
+        host.registrations().passTestFailover();
         runBy = NOBODY;
     }
 }

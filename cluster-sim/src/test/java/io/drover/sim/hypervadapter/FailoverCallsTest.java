@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.hyperv.HypervHypervisor;
 import io.drover.hyperv.failover.FailoverParts;
-import io.drover.hyperv.failover.Rehearsed;
+import io.drover.hyperv.failover.TestedAbility;
 import io.drover.hyperv.guests.KnownRegistrations;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanSession;
@@ -71,7 +71,7 @@ class FailoverCallsTest {
                 new Mounts(site.hosts.mounts("HV2")),
                 EmulatedShares.of(site.hosts, "HV2"),
                 new KnownRegistrations(Optional.empty(), site.hosts::now),
-                vm -> Rehearsed.UNTESTED,
+                vm -> TestedAbility.UNTESTED,
                 site.hosts::now,
                 Optional.empty());
         return Emulated.adapter(calls, "HV2", parts);

@@ -2,7 +2,7 @@ package io.drover.sim.hypervadapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.hyperv.failover.Rehearsed;
+import io.drover.hyperv.failover.TestedAbility;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimSession;
@@ -92,10 +92,10 @@ class FailoverCrashesTest {
         play(Optional.of(form), true);
     }
 
-    /** A hostile host may keep a VM down, and would not have passed a rehearsal. */
+    /** A hostile host may keep a VM down, and would not have passed a test failover. */
     private void play(Optional<Misbehaviour> form, boolean hasCheckpoints) throws IOException {
         boolean isHostile = form.filter(Misbehaviour::isHostile).isPresent();
-        site.rehearsed = hasCheckpoints && !isHostile ? Rehearsed.PASSED_WITH_CHECKPOINTS : Rehearsed.UNTESTED;
+        site.tested = hasCheckpoints && !isHostile ? TestedAbility.PASSED_WITH_CHECKPOINTS : TestedAbility.UNTESTED;
         form.ifPresent(which -> site.hosts.hostNames().forEach(host -> site.hosts.misbehave(host, which, true)));
         for (int i = 0; i < STEPS; i++) {
             Guest vm = site.run("vm" + i);

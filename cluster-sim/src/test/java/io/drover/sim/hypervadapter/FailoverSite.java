@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.hyperv.HypervHypervisor;
 import io.drover.hyperv.failover.FailoverParts;
-import io.drover.hyperv.failover.Rehearsed;
+import io.drover.hyperv.failover.TestedAbility;
 import io.drover.hyperv.files.DefinitionCopies;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.guests.KnownRegistrations;
@@ -46,7 +46,7 @@ final class FailoverSite implements AutoCloseable {
 
     final EmulatedHosts hosts;
     final List<Grounds> acts = new CopyOnWriteArrayList<>();
-    volatile Rehearsed rehearsed = Rehearsed.UNTESTED;
+    volatile TestedAbility tested = TestedAbility.UNTESTED;
 
     /** How far the agents' clocks are ahead. */
     volatile Duration ahead = Duration.ZERO;
@@ -107,7 +107,7 @@ final class FailoverSite implements AutoCloseable {
                     new Mounts(hosts.mounts(host)),
                     files.apply(EmulatedShares.of(hosts, host)),
                     new KnownRegistrations(Optional.of(data), FailoverSite.this::now),
-                    vm -> rehearsed,
+                    vm -> tested,
                     FailoverSite.this::now,
                     Optional.empty());
             HypervHypervisor adapter =

@@ -10,9 +10,9 @@ import io.drover.hyperv.assumptions.AssumptionResult;
 import io.drover.hyperv.assumptions.AssumptionTable;
 import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.host.ServiceIdentity;
-import io.drover.hyperv.rehearsal.SingleHostRehearsal;
-import io.drover.hyperv.rehearsal.TrialStep;
 import io.drover.hyperv.smb.SmbFileServer;
+import io.drover.hyperv.testfailover.SingleHostTestFailover;
+import io.drover.hyperv.testfailover.TrialStep;
 import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Mounts;
 import io.drover.model.VmId;
@@ -66,7 +66,7 @@ class HandlesOnSambaTest {
     @TempDir
     Path folder;
 
-    private RehearsalStage stage;
+    private TestFailoverStage stage;
     private HypervHypervisor adapter;
     private HostManagement management;
     private SambaHost first;
@@ -79,7 +79,7 @@ class HandlesOnSambaTest {
 
     @BeforeEach
     void start() throws IOException {
-        stage = new RehearsalStage(
+        stage = new TestFailoverStage(
                 folder,
                 EmulatedHostsSettings.usual(folder)
                         .of(2, 0)
@@ -220,20 +220,20 @@ class HandlesOnSambaTest {
                 "localhost",
                 Emulated.smbAccount(stage.hosts, "HV2", user, folder));
         List<AssumptionResult> results = new ArrayList<>();
-        try (SingleHostRehearsal rehearsal = new SingleHostRehearsal(
+        try (SingleHostTestFailover testFailover = new SingleHostTestFailover(
                 config,
                 FailoverParts.of(new Mounts(config.mounts()), Optional.empty()),
                 folder,
                 new Irreversible(new TestLog()),
                 exchange -> {},
                 results::add)) {
-            rehearsal.testShare();
+            testFailover.testShare();
         }
         return results;
     }
 
     @Test
-    void aRehearsalClosesAScratchFileFromEachHost() throws IOException {
+    void aTestFailoverClosesAScratchFileFromEachHost() throws IOException {
         stage.rehearse(Optional.empty());
 
         assertThat(stage.stepsThat(TrialStep.Verdict.FAILED)).isEmpty();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.hyperv.failover.Rehearsed;
+import io.drover.hyperv.failover.TestedAbility;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
@@ -129,22 +129,22 @@ class HypervFailoversTest {
     }
 
     @Test
-    void aCheckpointKeepsTheRegistrationUnlessTheHostIsRehearsed() throws IOException {
+    void aCheckpointKeepsTheRegistrationUnlessTheHostIsTested() throws IOException {
         vm.hands("HV1").checkpoint();
         failOver("HV1", "HV2");
         vm.agent("HV2").tidy();
 
         assertThatThrownBy(vm.agent("HV1")::retire).hasMessageContainingAll("could merge", ".avhdx");
 
-        site.rehearsed = Rehearsed.PASSED_WITH_CHECKPOINTS;
+        site.tested = TestedAbility.PASSED_WITH_CHECKPOINTS;
         vm.agent("HV1").retire();
         assertThat(vm.on("HV1")).isEmpty();
         runsWithoutLoss("HV2");
     }
 
     @Test
-    void aLivingHostThatIsRehearsedLetsGoOfItsDefinitionOnceItIsIdle() {
-        site.rehearsed = Rehearsed.PASSED_WITH_CHECKPOINTS;
+    void aLivingHostThatIsTestedLetsGoOfItsDefinitionOnceItIsIdle() {
+        site.tested = TestedAbility.PASSED_WITH_CHECKPOINTS;
         Guest other = site.run("web");
         vm.hands("HV1").checkpoint();
         Agent old = vm.agent("HV1");
@@ -162,7 +162,7 @@ class HypervFailoversTest {
 
     @Test
     void aVmThatIsDownIsWorthARestartOfTheServiceButABackupIsNotInterrupted() {
-        site.rehearsed = Rehearsed.PASSED_WITH_CHECKPOINTS;
+        site.tested = TestedAbility.PASSED_WITH_CHECKPOINTS;
         Guest other = site.run("web");
         vm.hands("HV1").checkpoint();
         Agent old = vm.agent("HV1");
@@ -199,7 +199,7 @@ class HypervFailoversTest {
         failOver("HV1", "HV2");
         vm.agent("HV2").adapter.stop(vm.spec.id(), Duration.ZERO);
 
-        site.rehearsed = Rehearsed.PASSED_WITH_CHECKPOINTS;
+        site.tested = TestedAbility.PASSED_WITH_CHECKPOINTS;
         vm.agent("HV1").retire();
 
         await().until(() -> !hosts.losses().isEmpty());

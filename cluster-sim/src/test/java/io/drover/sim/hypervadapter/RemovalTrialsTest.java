@@ -2,8 +2,8 @@ package io.drover.sim.hypervadapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.hyperv.failover.Rehearsed;
-import io.drover.hyperv.rehearsal.HostRehearsals;
+import io.drover.hyperv.failover.TestedAbility;
+import io.drover.hyperv.testfailover.HostTestFailovers;
 import io.drover.hypervisor.RemovalUrgency;
 import io.drover.sim.hyperv.host.Equipment;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
@@ -20,11 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 @Tag("extended")
 class RemovalTrialsTest {
-    private RehearsalStage stage;
+    private TestFailoverStage stage;
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
-        stage = new RehearsalStage(folder);
+        stage = new TestFailoverStage(folder);
     }
 
     @AfterEach
@@ -38,14 +38,14 @@ class RemovalTrialsTest {
 
         assertThat(stage.changes()).isEmpty();
         assertThat(stage.hosts.losses()).isEmpty();
-        assertThat(knownAfterRestart()).containsExactly(Rehearsed.PASSED_WITH_CHECKPOINTS, Rehearsed.UNTESTED);
+        assertThat(knownAfterRestart()).containsExactly(TestedAbility.PASSED_WITH_CHECKPOINTS, TestedAbility.UNTESTED);
         assertThat(stage.agents.get("HV1").results())
                 .as("it is no test failover")
                 .isEmpty();
 
         stage.hosts.host("HV1").equipment().install(Equipment.Release.SERVER_2025);
 
-        assertThat(knownAfterRestart()).containsOnly(Rehearsed.UNTESTED);
+        assertThat(knownAfterRestart()).containsOnly(TestedAbility.UNTESTED);
     }
 
     @Test
@@ -55,7 +55,7 @@ class RemovalTrialsTest {
         assertThat(stage.testRemoval(RemovalUrgency.ROUTINE)).last().asString().contains("has changed the VM's disks");
 
         assertThat(stage.changes()).isEmpty();
-        assertThat(knownAfterRestart()).containsOnly(Rehearsed.UNTESTED);
+        assertThat(knownAfterRestart()).containsOnly(TestedAbility.UNTESTED);
         assertThat(stage.testRemoval(RemovalUrgency.VM_DOWN)).isEmpty();
     }
 
@@ -69,9 +69,9 @@ class RemovalTrialsTest {
         assertThat(stage.testRemoval(RemovalUrgency.VM_DOWN)).last().asString().endsWith("has passed");
     }
 
-    private List<Rehearsed> knownAfterRestart() {
-        RehearsalStage.HOSTS.forEach(stage::startAgent);
-        stage.agents.values().forEach(HostRehearsals::tend);
+    private List<TestedAbility> knownAfterRestart() {
+        TestFailoverStage.HOSTS.forEach(stage::startAgent);
+        stage.agents.values().forEach(HostTestFailovers::tend);
         return stage.known();
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.hyperv.calls.HostCalls;
-import io.drover.hyperv.failover.Rehearsed;
 import io.drover.hyperv.failover.Reversion;
+import io.drover.hyperv.failover.TestedAbility;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hypervisor.HypervisorException;
@@ -62,7 +62,7 @@ class ReversionTest {
         assertThat(revert("HV2", -1).isReverted()).isTrue();
 
         assertThat(site.acts).containsExactly(Grounds.NEVER_STARTED);
-        site.rehearsed = Rehearsed.FAILED;
+        site.tested = TestedAbility.FAILED;
         Agent agent = vm.agent("HV2");
         agent.bringUp();
         assertThat(agent.poll().orElseThrow().state()).isEqualTo(GuestState.RUNNING);
@@ -75,7 +75,7 @@ class ReversionTest {
         String original = vm.spec.definition();
         failOverInVain();
         revert("HV2", -1);
-        site.rehearsed = Rehearsed.FAILED;
+        site.tested = TestedAbility.FAILED;
         Agent agent = vm.agent("HV2");
 
         assertThatThrownBy(() -> agent.adapter.start(vm.spec)).isInstanceOf(HypervisorException.class);

@@ -7,11 +7,11 @@ import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.assumptions.AssumptionResult;
 import io.drover.hyperv.assumptions.AssumptionTable;
 import io.drover.hyperv.failover.FailoverParts;
-import io.drover.hyperv.failover.Rehearsed;
+import io.drover.hyperv.failover.TestedAbility;
 import io.drover.hyperv.guests.KnownRegistrations;
-import io.drover.hyperv.rehearsal.AgentUnderTest;
-import io.drover.hyperv.rehearsal.LocalMachine;
-import io.drover.hyperv.rehearsal.SingleHostRehearsal;
+import io.drover.hyperv.testfailover.AgentUnderTest;
+import io.drover.hyperv.testfailover.LocalMachine;
+import io.drover.hyperv.testfailover.SingleHostTestFailover;
 import io.drover.hypervisor.Mounts;
 import io.drover.node.TestLog;
 import io.drover.node.port.Irreversible;
@@ -69,7 +69,7 @@ final class SelfTestStage implements LocalMachine, AutoCloseable {
                 new Mounts(hosts.mounts(HOST)),
                 EmulatedShares.of(hosts, HOST),
                 new KnownRegistrations(Optional.empty(), hosts::now),
-                vm -> Rehearsed.UNTESTED,
+                vm -> TestedAbility.UNTESTED,
                 () -> {
                     onTick.run();
                     return hosts.now();
@@ -91,14 +91,14 @@ final class SelfTestStage implements LocalMachine, AutoCloseable {
 
     AssumptionTable testAgent(AgentUnderTest agent) throws IOException {
         List<AssumptionResult> results = new ArrayList<>();
-        try (SingleHostRehearsal rehearsal = new SingleHostRehearsal(
+        try (SingleHostTestFailover testFailover = new SingleHostTestFailover(
                 (HypervisorConfig.Hyperv) ConfigFile.read(config).hypervisor(),
                 parts(),
                 Files.createDirectories(output),
                 new Irreversible(new TestLog()),
                 exchange -> {},
                 results::add)) {
-            rehearsal.testAgent(this, agent);
+            testFailover.testAgent(this, agent);
         }
         return AssumptionTable.of(results);
     }

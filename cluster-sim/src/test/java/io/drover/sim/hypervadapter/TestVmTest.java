@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.hyperv.failover.FailoverParts;
-import io.drover.hyperv.rehearsal.TestVm;
+import io.drover.hyperv.testfailover.TestVm;
 import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Mounts;
 import io.drover.hypervisor.ScratchRemovals;

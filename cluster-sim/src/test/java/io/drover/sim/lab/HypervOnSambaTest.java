@@ -93,7 +93,7 @@ class HypervOnSambaTest {
         cluster.awaitRunning(VM, "node1");
     }
 
-    /** The checkpoint comes second: without a rehearsal, it would keep the old host from removing its registration. */
+    /** The checkpoint comes second: without a test failover, it would keep the old host from removing its registration. */
     private void failOverAndBack() throws IOException, InterruptedException {
         awaitHealthy();
         failOver("node1", "node2", 1);

@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
             HostCommand.Setup.class,
             HostCommand.Verify.class,
             HostCommand.SmokeTest.class,
-            HostRehearseCommand.class
+            HostTestFailoverCommand.class
         })
 public final class HostCommand {
     /** A command about the hosts' live migration settings. */

@@ -9,10 +9,10 @@ import io.drover.cli.output.Colour;
 import io.drover.cli.output.EstimateView;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.RecoveryView;
-import io.drover.cli.output.RehearsalView;
 import io.drover.cli.output.ReplicationView;
 import io.drover.cli.output.StateLabels;
 import io.drover.cli.output.Table;
+import io.drover.cli.output.TestFailoverView;
 import io.drover.cli.output.WindowsView;
 import io.drover.client.ClusterClient;
 import io.drover.model.Labelled;
@@ -98,14 +98,14 @@ public final class ValidateCommand extends BaseCommand.Client {
                 .filter(problem -> DECISIVE.contains(problem.kind()) || (names.isEmpty() && isOfHosts(problem)))
                 .map(Fault::text)
                 .toList();
-        List<RehearsalResult> rehearsals = names.isEmpty() ? rehearsals(client) : List.of();
+        List<RehearsalResult> testFailovers = names.isEmpty() ? testFailovers(client) : List.of();
         List<FailoverAdvice> advice = adviceFor(vms, status);
         program()
                 .printer()
                 .print(
-                        () -> tree(vms, hosts, problems, rehearsals, advice)
+                        () -> tree(vms, hosts, problems, testFailovers, advice)
                                 .put("leaseAdvice", status.getLeaseAdvice()),
-                        () -> lines(vms, hosts, problems, rehearsals, advice, status));
+                        () -> lines(vms, hosts, problems, testFailovers, advice, status));
         boolean isWell = vms.stream().noneMatch(this::isUnsafe)
                 && vms.stream()
                         .filter(VmStatus::hasReplication)
@@ -130,8 +130,8 @@ public final class ValidateCommand extends BaseCommand.Client {
                 .toList();
     }
 
-    /** Rehearsals do not change the verdict, so an agent that cannot tell of them is no failure. */
-    private static List<RehearsalResult> rehearsals(ClusterClient client) {
+    /** Test failovers do not change the verdict, so an agent that cannot tell of them is no failure. */
+    private static List<RehearsalResult> testFailovers(ClusterClient client) {
         try {
             return client.read(stub -> RehearsalServiceGrpc.newBlockingStub(stub.getChannel())
                             .withDeadline(stub.getCallOptions().getDeadline())
@@ -176,7 +176,7 @@ public final class ValidateCommand extends BaseCommand.Client {
             List<VmStatus> vms,
             List<NodeStatus> hosts,
             List<String> problems,
-            List<RehearsalResult> rehearsals,
+            List<RehearsalResult> testFailovers,
             List<FailoverAdvice> advice) {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         ArrayNode ofVms = tree.putArray("vms");
@@ -200,7 +200,7 @@ public final class ValidateCommand extends BaseCommand.Client {
             host.getBlockedProbesList().forEach(entry.putArray("blockedProbes")::add);
         }
         problems.forEach(tree.putArray("problems")::add);
-        tree.set("rehearsals", ProtoJson.array(rehearsals));
+        tree.set("rehearsals", ProtoJson.array(testFailovers));
         tree.set("advice", ProtoJson.array(advice));
         ArrayNode recoveries = tree.putArray("replicaRecovery");
         RecoveryView.byHost(vms)
@@ -216,7 +216,7 @@ public final class ValidateCommand extends BaseCommand.Client {
             List<VmStatus> vms,
             List<NodeStatus> hosts,
             List<String> problems,
-            List<RehearsalResult> rehearsals,
+            List<RehearsalResult> testFailovers,
             List<FailoverAdvice> advice,
             GetStatusResponse status) {
         Instant now = Quantities.instant(status.getAt());
@@ -243,8 +243,8 @@ public final class ValidateCommand extends BaseCommand.Client {
         // The test of a failover from a share says nothing about roles or replicas.
         boolean dependsOnReplicas = VmProtection.count(vms, Protection.HIGHLY_AVAILABLE) == 0
                 && vms.stream().anyMatch(VmStatus::hasReplication);
-        lines.addAll(RehearsalView.results(
-                status.getQuorum().getUnneeded() || dependsOnReplicas ? List.of() : rehearsals,
+        lines.addAll(TestFailoverView.results(
+                status.getQuorum().getUnneeded() || dependsOnReplicas ? List.of() : testFailovers,
                 program().surroundings().zone(),
                 program().printer().colours()));
         lines.addAll(EstimateView.lines(vms, advice, program().printer().colours()));

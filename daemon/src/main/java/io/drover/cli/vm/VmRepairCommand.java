@@ -175,7 +175,7 @@ final class VmRepairCommand extends WriteCommand {
     /** The test helps only a host that has no result, or has passed without the restarts. */
     private void requireUntested(ClusterClient client, GetStatusResponse status, String host) {
         boolean isProven = client
-                .read(stub -> rehearsals(stub).listRehearsals(ListRehearsalsRequest.getDefaultInstance()))
+                .read(stub -> testFailovers(stub).listRehearsals(ListRehearsalsRequest.getDefaultInstance()))
                 .getResultsList()
                 .stream()
                 .anyMatch(result -> result.getNode().equals(host)
@@ -192,7 +192,7 @@ final class VmRepairCommand extends WriteCommand {
                 .setSecond(other)
                 .setWatch(Quantities.toProto(watch))
                 .build();
-        RehearsalReport report = client.once(stub -> last(rehearsals(stub).rehearse(request)), TEST.plus(watch))
+        RehearsalReport report = client.once(stub -> last(testFailovers(stub).rehearse(request)), TEST.plus(watch))
                 .orElseThrow(() -> refused("the test failover was interrupted", "run this command again"));
         if (!report.getPassed()) {
             String why = report.getStepsList().stream()
@@ -217,7 +217,7 @@ final class VmRepairCommand extends WriteCommand {
         return last;
     }
 
-    private static RehearsalServiceGrpc.RehearsalServiceBlockingStub rehearsals(ClusterServiceBlockingStub stub) {
+    private static RehearsalServiceGrpc.RehearsalServiceBlockingStub testFailovers(ClusterServiceBlockingStub stub) {
         return RehearsalServiceGrpc.newBlockingStub(stub.getChannel())
                 .withDeadline(stub.getCallOptions().getDeadline());
     }

@@ -66,12 +66,12 @@ public final class FailoverFiles {
 
     /**
      * Copies a definition. An import in place bars the old host, so it is chosen only for a cause that waiting does not
-     * remove: denied access, a full share or a failed rehearsal.
+     * remove: denied access, a full share or a failed test failover.
      *
      * @param host this host's computer name
      */
     public DefinitionImport.Result copyDefinition(
-            DefinitionImport request, String host, Rehearsed rehearsed, CopyMonitor monitor) {
+            DefinitionImport request, String host, TestedAbility tested, CopyMonitor monitor) {
         DefinitionPath source = recorded(request.vm());
         try {
             Optional<DefinitionPath> current = chain.current(source);
@@ -80,7 +80,7 @@ public final class FailoverFiles {
             }
             source = current.get();
             copies.complete(source, monitor);
-            return rehearsed == Rehearsed.FAILED
+            return tested == TestedAbility.FAILED
                     ? new DefinitionImport.Result(source.file(), "this host has failed its test failover")
                     : new DefinitionImport.Result(
                             copies.copy(source, request, host, monitor).file(), "");

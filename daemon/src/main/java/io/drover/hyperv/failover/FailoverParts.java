@@ -16,7 +16,7 @@ import java.util.function.Function;
 /**
  * What failovers need besides the host.
  *
- * @param rehearsed what is known of this host with a VM's share
+ * @param tested what is known of this host with a VM's share
  * @param dataFolder the agent's own folder; empty to remember nothing
  * @param testRequests takes the VMs whose stale registrations wait for a test of this host; must not block
  */
@@ -24,7 +24,7 @@ public record FailoverParts(
         Mounts mounts,
         ShareFiles files,
         KnownRegistrations known,
-        Function<VmSpec, Rehearsed> rehearsed,
+        Function<VmSpec, TestedAbility> tested,
         InstantSource clock,
         Optional<Path> dataFolder,
         BiConsumer<VmSpec, RemovalUrgency> testRequests) {
@@ -35,10 +35,10 @@ public record FailoverParts(
             Mounts mounts,
             ShareFiles files,
             KnownRegistrations known,
-            Function<VmSpec, Rehearsed> rehearsed,
+            Function<VmSpec, TestedAbility> tested,
             InstantSource clock,
             Optional<Path> dataFolder) {
-        this(mounts, files, known, rehearsed, clock, dataFolder, (vm, urgency) -> {});
+        this(mounts, files, known, tested, clock, dataFolder, (vm, urgency) -> {});
     }
 
     /**
@@ -50,7 +50,7 @@ public record FailoverParts(
         InstantSource clock = InstantSource.system();
         KnownRegistrations known =
                 new KnownRegistrations(dataFolder.map(folder -> folder.resolve("registrations")), clock);
-        return new FailoverParts(mounts, new MountedShares(mounts), known, vm -> Rehearsed.UNTESTED, clock, dataFolder);
+        return new FailoverParts(mounts, new MountedShares(mounts), known, vm -> TestedAbility.UNTESTED, clock, dataFolder);
     }
 
     /** Returns the file operations on these shares, with random folder names. */
@@ -59,7 +59,7 @@ public record FailoverParts(
                 files, clock, () -> UUID.randomUUID().toString().substring(0, TAG_LENGTH));
     }
 
-    public FailoverParts with(Function<VmSpec, Rehearsed> results, BiConsumer<VmSpec, RemovalUrgency> requests) {
+    public FailoverParts with(Function<VmSpec, TestedAbility> results, BiConsumer<VmSpec, RemovalUrgency> requests) {
         return new FailoverParts(mounts, files, known, results, clock, dataFolder, requests);
     }
 }

@@ -67,10 +67,10 @@ public final class HypervFailovers {
     public DefinitionImport.Result copyDefinition(DefinitionImport request, String host) {
         VmSpec vm = request.vm();
         expected.refuseIfComing(vm.id(), () -> registration.hasPlanned(vm.id(), vm.hypervisorId()));
-        Rehearsed rehearsed = parts.rehearsed().apply(vm);
+        TestedAbility tested = parts.tested().apply(vm);
         try {
             return turns.run(() -> copies.run(
-                    vm, request.generation(), monitor -> files.copyDefinition(request, host, rehearsed, monitor)));
+                    vm, request.generation(), monitor -> files.copyDefinition(request, host, tested, monitor)));
         } catch (HypervisorException e) {
             throw lost.explain(vm, e);
         }
@@ -101,7 +101,7 @@ public final class HypervFailovers {
     }
 
     public void separate(VmSpec vm, long generation, String host) {
-        if (parts.rehearsed().apply(vm) == Rehearsed.FAILED) {
+        if (parts.tested().apply(vm) == TestedAbility.FAILED) {
             throw new HypervisorException(
                     HypervisorException.Kind.REFUSED, "this host has failed its test failover", "");
         }

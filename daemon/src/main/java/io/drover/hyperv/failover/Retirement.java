@@ -131,7 +131,7 @@ public final class Retirement {
                 here.hasMemory() || here.isPassing() || !here.busyWith().isEmpty(),
                 here.isReplica() || isRole.test(here.guid()),
                 here.isStorageLost(),
-                parts.rehearsed().apply(vm) == Rehearsed.PASSED_WITH_CHECKPOINTS,
+                parts.tested().apply(vm) == TestedAbility.PASSED_WITH_CHECKPOINTS,
                 isHostNeeded);
     }
 

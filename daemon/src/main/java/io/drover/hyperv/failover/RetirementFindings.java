@@ -53,7 +53,7 @@ public record RetirementFindings(
             return hindrance("the VM has not yet started from its new folder", "start the VM");
         }
         boolean isCutOff = !hasFiles && stale.isCritical();
-        if (checkpointDisks.isEmpty() || (stale.isRehearsed() && isCutOff)) {
+        if (checkpointDisks.isEmpty() || (stale.isTested() && isCutOff)) {
             return Optional.empty();
         }
         String names = String.join(
@@ -66,12 +66,12 @@ public record RetirementFindings(
 
     /** Returns whether it could be removed if only its files were gone. */
     public boolean awaitsRenaming() {
-        return stale.isRehearsed() && hasFiles && isKeptByCheckpoints();
+        return stale.isTested() && hasFiles && isKeptByCheckpoints();
     }
 
     /** Returns whether it stays only because nobody knows what this host would do to its checkpoints. */
     public boolean awaitsTest() {
-        return !stale.isRehearsed() && isKeptByCheckpoints();
+        return !stale.isTested() && isKeptByCheckpoints();
     }
 
     private boolean isKeptByCheckpoints() {

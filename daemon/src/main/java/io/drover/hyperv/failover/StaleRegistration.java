@@ -10,7 +10,7 @@ import java.util.List;
  * @param isBusy whether it is in memory, changing its state, or used by a job
  * @param isManagedElsewhere whether it is a replica, or a role of the host's Windows cluster
  * @param isCritical whether Hyper-V has noticed that its files are gone
- * @param isRehearsed whether this host has shown that it merges nothing of a registration whose files are gone
+ * @param isTested whether this host has shown that it merges nothing of a registration whose files are gone
  * @param isHostNeeded whether the VM should run and has no host
  */
 public record StaleRegistration(
@@ -19,7 +19,7 @@ public record StaleRegistration(
         boolean isBusy,
         boolean isManagedElsewhere,
         boolean isCritical,
-        boolean isRehearsed,
+        boolean isTested,
         boolean isHostNeeded) {
     public StaleRegistration {
         disks = List.copyOf(disks);

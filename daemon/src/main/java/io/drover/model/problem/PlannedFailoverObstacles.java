@@ -28,7 +28,7 @@ public final class PlannedFailoverObstacles {
                 .holding(vm);
     }
 
-    public static Obstacle notRehearsed(NodeId source, NodeId target) {
+    public static Obstacle notTested(NodeId source, NodeId target) {
         return of(
                 "not_rehearsed",
                 "a planned failover between " + source + " and " + target + " has not been tested",

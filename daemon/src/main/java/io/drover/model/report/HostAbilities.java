@@ -37,7 +37,7 @@ import java.util.Set;
  * @param replications its replicated VMs and its replicas, by upper-case GUID
  * @param lostConfigurations its VMs whose configuration file is gone
  * @param replicaResults the last result of each standing order
- * @param hasRehearsedPlannedFailover whether a test of a planned failover has passed on it; false if unknown
+ * @param hasTestedPlannedFailover whether a test of a planned failover has passed on it; false if unknown
  */
 @RecordBuilder
 public record HostAbilities(
@@ -54,7 +54,7 @@ public record HostAbilities(
         Map<String, Replication> replications,
         Set<VmId> lostConfigurations,
         List<ReplicaResult> replicaResults,
-        boolean hasRehearsedPlannedFailover)
+        boolean hasTestedPlannedFailover)
         implements HostAbilitiesBuilder.With {
     public static final HostAbilities UNKNOWN = new HostAbilities(
             "",

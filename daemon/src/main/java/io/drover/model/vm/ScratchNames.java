@@ -1,6 +1,6 @@
 package io.drover.model.vm;
 
-/** The names of what a rehearsal makes. Its tag is twelve random hexadecimal digits. */
+/** The names of what a test failover makes. Its tag is twelve random hexadecimal digits. */
 public final class ScratchNames {
     /** The number of the VM that a rolling update starts. A test failover counts from 0. */
     public static final int OF_UPDATE = 999;
@@ -22,7 +22,7 @@ public final class ScratchNames {
         return folder(tag) + "-" + number;
     }
 
-    /** Returns whether a name is that of any rehearsal's VM. */
+    /** Returns whether a name is that of any test failover's VM. */
     public static boolean isVm(String name) {
         return name.matches(PREFIX + TAG + "-\\d+");
     }

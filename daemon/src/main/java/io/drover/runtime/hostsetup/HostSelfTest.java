@@ -5,9 +5,9 @@ import io.drover.config.ConfigFile;
 import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.assumptions.AssumptionTable;
 import io.drover.hyperv.failover.FailoverParts;
-import io.drover.hyperv.rehearsal.LocalMachine;
-import io.drover.hyperv.rehearsal.RehearsalFailure;
-import io.drover.hyperv.rehearsal.SingleHostRehearsal;
+import io.drover.hyperv.testfailover.LocalMachine;
+import io.drover.hyperv.testfailover.SingleHostTestFailover;
+import io.drover.hyperv.testfailover.TestFailoverFailure;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.Mounts;
 import io.drover.node.port.Irreversible;
@@ -76,7 +76,7 @@ public final class HostSelfTest {
                 }
             }
             return true;
-        } catch (RehearsalFailure | HypervisorException e) {
+        } catch (TestFailoverFailure | HypervisorException e) {
             lines.accept(String.valueOf(e.getMessage()));
             return false;
         } catch (UncheckedIOException e) {
@@ -116,16 +116,16 @@ public final class HostSelfTest {
             }
             FailoverParts parts = partsOf.apply(host);
             try (WireRecording recording = new WireRecording(host, outputFolder, parts.clock());
-                    SingleHostRehearsal rehearsal = new SingleHostRehearsal(
+                    SingleHostTestFailover testFailover = new SingleHostTestFailover(
                             host, parts, state, new Irreversible(new Reasons(reason -> {})), recording, files::add)) {
                 recording.label(part.name());
                 switch (part) {
                     case HOST -> {
-                        rehearsal.testShare();
-                        rehearsal.testHost(local, () -> smokeTestFailures(host, recording));
+                        testFailover.testShare();
+                        testFailover.testHost(local, () -> smokeTestFailures(host, recording));
                     }
-                    case AGENT -> rehearsal.testAgent(local, agent);
-                    default -> rehearsal.cleanUp();
+                    case AGENT -> testFailover.testAgent(local, agent);
+                    default -> testFailover.cleanUp();
                 }
             }
         }

@@ -9,8 +9,8 @@ import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
 import io.drover.disk.WatchdogMemory;
 import io.drover.engine.watchdog.Deadlines;
-import io.drover.hyperv.rehearsal.AgentUnderTest;
-import io.drover.hyperv.rehearsal.RehearsalFailure;
+import io.drover.hyperv.testfailover.AgentUnderTest;
+import io.drover.hyperv.testfailover.TestFailoverFailure;
 import io.drover.node.watchdog.WatchdogPage;
 import io.drover.runtime.host.HostTime;
 import io.drover.runtime.watchdog.WatchdogProcess;
@@ -71,7 +71,7 @@ record SelfTestAgent(Path configFile) implements AgentUnderTest {
             return status.at("/nodes/0/state").asText().equals("Up")
                     && status.at("/vms/0/state").asText().equals("Running");
         } catch (IOException e) {
-            throw RehearsalFailure.hindered("the cluster's status cannot be read: " + e.getMessage());
+            throw TestFailoverFailure.hindered("the cluster's status cannot be read: " + e.getMessage());
         }
     }
 
@@ -94,13 +94,13 @@ record SelfTestAgent(Path configFile) implements AgentUnderTest {
                     now.plusNanos(deadlines.holdAt() - nanos),
                     now.plusNanos(deadlines.killAt() - nanos).plus(page.killTime()));
         } catch (IOException e) {
-            throw RehearsalFailure.hindered("the watchdog process's deadlines cannot be read: " + e.getMessage());
+            throw TestFailoverFailure.hindered("the watchdog process's deadlines cannot be read: " + e.getMessage());
         }
     }
 
     private static void require(Output output) {
         if (output.exitCode() != 0) {
-            throw RehearsalFailure.hindered((output.data() + output.notes()).strip());
+            throw TestFailoverFailure.hindered((output.data() + output.notes()).strip());
         }
     }
 

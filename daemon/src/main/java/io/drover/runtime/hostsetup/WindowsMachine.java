@@ -12,8 +12,8 @@ import com.sun.jna.platform.win32.WinNT;
 import com.sun.jna.platform.win32.Winsvc;
 import io.drover.hyperv.guests.WorkerAccess;
 import io.drover.hyperv.guests.WorkerProcess;
-import io.drover.hyperv.rehearsal.LocalMachine;
-import io.drover.hyperv.rehearsal.RehearsalFailure;
+import io.drover.hyperv.testfailover.LocalMachine;
+import io.drover.hyperv.testfailover.TestFailoverFailure;
 import io.drover.platform.polling.Poll;
 import java.io.File;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class WindowsMachine implements LocalMachine {
         List<String> problems = Stream.concat(missingPrivilege.stream(), WorkerProcess.survey().problems().stream())
                 .toList();
         if (!problems.isEmpty()) {
-            throw RehearsalFailure.hindered(String.join("; ", problems));
+            throw TestFailoverFailure.hindered(String.join("; ", problems));
         }
         return false;
     }
@@ -64,7 +64,7 @@ final class WindowsMachine implements LocalMachine {
         if (processId != 0) {
             setSuspended(processId, isFrozen);
         } else if (isFrozen) {
-            throw RehearsalFailure.hindered("the service " + AGENT_SERVICE + " does not run");
+            throw TestFailoverFailure.hindered("the service " + AGENT_SERVICE + " does not run");
         }
     }
 
@@ -72,7 +72,7 @@ final class WindowsMachine implements LocalMachine {
     static void setSuspended(int processId, boolean isSuspended) {
         WinNT.HANDLE process = Kernel32.INSTANCE.OpenProcess(WinNT.PROCESS_SUSPEND_RESUME, false, processId);
         if (process == null) {
-            throw RehearsalFailure.hindered(
+            throw TestFailoverFailure.hindered(
                     "process " + processId + " cannot be opened (error " + Native.getLastError() + ")");
         }
         try {
@@ -80,7 +80,7 @@ final class WindowsMachine implements LocalMachine {
             int status =
                     NativeLibrary.getInstance("ntdll").getFunction(function).invokeInt(new Object[] {process});
             if (status < 0) {
-                throw RehearsalFailure.hindered(function + " failed with 0x" + Integer.toHexString(status));
+                throw TestFailoverFailure.hindered(function + " failed with 0x" + Integer.toHexString(status));
             }
         } finally {
             Kernel32.INSTANCE.CloseHandle(process);
@@ -94,7 +94,7 @@ final class WindowsMachine implements LocalMachine {
 
     static void setRunning(String name, boolean isRunning) {
         if (!withService(name, service -> change(service, isRunning)).orElse(false)) {
-            throw RehearsalFailure.hindered("the service " + name + " does not " + (isRunning ? "start" : "stop"));
+            throw TestFailoverFailure.hindered("the service " + name + " does not " + (isRunning ? "start" : "stop"));
         }
     }
 
@@ -127,7 +127,7 @@ final class WindowsMachine implements LocalMachine {
             if (e.getErrorCode() == WinError.ERROR_SERVICE_DOES_NOT_EXIST) {
                 return Optional.empty();
             }
-            throw RehearsalFailure.hindered("the service " + name + " cannot be controlled: " + e.getMessage());
+            throw TestFailoverFailure.hindered("the service " + name + " cannot be controlled: " + e.getMessage());
         }
     }
 }

@@ -92,7 +92,7 @@ final class LocalAgentHost implements AgentHost {
      *
      * @return whether the agent has answered
      */
-    boolean rehearseRenewal() throws InterruptedException {
+    boolean testRenewal() throws InterruptedException {
         try {
             AgentConfig now = config.get();
             try (LeaseClient client = new LeaseClient(channels(now), now.cluster(), HostNetworks.find()::isNeighbour)) {

@@ -67,7 +67,7 @@ public final class WatchdogProcess {
     /** How often to look for the worker processes of VMs that have started. */
     private static final Duration SELF_TEST_EVERY = Duration.ofSeconds(5);
 
-    /** The longest wait before a rehearsal that nobody answered is repeated. */
+    /** The longest wait before a test failover that nobody answered is repeated. */
     private static final Duration REHEARSE_EVERY = Duration.ofSeconds(30);
 
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -153,7 +153,7 @@ public final class WatchdogProcess {
             threads.execute(() -> {
                 CodeInMemory.ofWatchdog(restraint);
                 LOG.info("watches the guests of {}", config.node());
-                rehearseRenewal(host);
+                testRenewal(host);
             });
             threads.execute(() -> watchFolder(memory, folder, () -> list.last().ifPresent(listFile::restore)));
             if (config.hypervisor() instanceof HypervisorConfig.Hyperv
@@ -186,10 +186,10 @@ public final class WatchdogProcess {
     }
 
     /** The agent opens its port only after it has started this process. */
-    private static void rehearseRenewal(LocalAgentHost host) {
+    private static void testRenewal(LocalAgentHost host) {
         try {
             for (Duration wait = ASK_EVERY;
-                    !host.rehearseRenewal();
+                    !host.testRenewal();
                     wait = TimeOrder.shorter(wait.multipliedBy(2), REHEARSE_EVERY)) {
                 LockSupport.parkNanos(wait.toNanos());
             }

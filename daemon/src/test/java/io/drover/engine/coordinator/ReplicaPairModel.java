@@ -51,7 +51,7 @@ public final class ReplicaPairModel {
     private final Map<String, Replication> primaries = new HashMap<>();
     private final Map<VmId, CopyReport> oldCopies = new HashMap<>();
     private final Map<String, List<ReplicaResult>> results = new HashMap<>();
-    private boolean hasRehearsed;
+    private boolean hasTested;
 
     /** Each VM needs 4 GiB, and hv2 has 16. */
     public ReplicaPairModel(int hosts) {
@@ -89,7 +89,7 @@ public final class ReplicaPairModel {
         cluster.host(host)
                 .offers(HostAbilities.UNKNOWN
                         .withComputer(host)
-                        .withHasRehearsedPlannedFailover(hasRehearsed)
+                        .withHasTestedPlannedFailover(hasTested)
                         .withCopies(Set.copyOf(others.keySet()))
                         .withCopyReports(Map.copyOf(others))
                         .withReplications(Map.copyOf(survey))
@@ -141,7 +141,7 @@ public final class ReplicaPairModel {
 
     /** Both hosts have passed the test of a planned failover. */
     public void rehearse() {
-        hasRehearsed = true;
+        hasTested = true;
         report();
     }
 

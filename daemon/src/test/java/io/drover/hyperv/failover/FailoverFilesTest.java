@@ -179,7 +179,7 @@ class FailoverFilesTest {
         assertFailsWith(Kind.COPYING, () -> files.prepareImport(vm, CopyMonitor.FORBID));
 
         DefinitionImport.Result again =
-                files.copyDefinition(new DefinitionImport(vm, generation, false), "HV2", Rehearsed.UNTESTED, ALLOW);
+                files.copyDefinition(new DefinitionImport(vm, generation, false), "HV2", TestedAbility.UNTESTED, ALLOW);
 
         assertThat(again.definition()).isEqualTo(vm.definition());
         assertComplete(recorded());
@@ -366,7 +366,7 @@ class FailoverFilesTest {
 
     private DefinitionImport.Result copyDefinition(CopyMonitor monitor) {
         DefinitionImport.Result result =
-                files.copyDefinition(new DefinitionImport(vm, ++generation, false), "HV2", Rehearsed.UNTESTED, monitor);
+                files.copyDefinition(new DefinitionImport(vm, ++generation, false), "HV2", TestedAbility.UNTESTED, monitor);
         vm = vm.withDefinition(result.definition());
         return result;
     }

@@ -139,7 +139,7 @@ class LeaseServiceTest {
     }
 
     @Test
-    void rehearsalReachesAVoterAndIsPromisedNothing() throws Exception {
+    void testFailoverReachesAVoterAndIsPromisedNothing() throws Exception {
         get(client.announce(address(), FIRST, Map.of(), 1, DEADLINE));
 
         assertThat(get(client.rehearse(address(), B))).isTrue();

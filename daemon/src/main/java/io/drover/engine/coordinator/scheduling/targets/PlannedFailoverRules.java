@@ -194,9 +194,9 @@ public final class PlannedFailoverRules {
             return Optional.of(
                     Obstacles.ownerOutOfContact(vm.id(), vm.phase().node().orElseThrow()));
         } else if (!isRequested
-                && !(source.abilities().hasRehearsedPlannedFailover()
-                        && target.abilities().hasRehearsedPlannedFailover())) {
-            return Optional.of(PlannedFailoverObstacles.notRehearsed(source.id(), target.id()));
+                && !(source.abilities().hasTestedPlannedFailover()
+                        && target.abilities().hasTestedPlannedFailover())) {
+            return Optional.of(PlannedFailoverObstacles.notTested(source.id(), target.id()));
         }
         return vm.replica()
                 .planned()
