@@ -179,7 +179,7 @@ class ReleasesTest {
         assertThat(read(RecordKey.of(new VmId("vm3"))).desired()).isEqualTo(DesiredState.RUNNING);
         assertThat(read(RecordKey.of(new VmId("vm3"))).phase()).isInstanceOf(Phase.Stopped.class);
         // The first release had no rolling updates.
-        assertThat(read(RecordKey.CONFIG).maintenanceRun().map(run -> run.pending()))
+        assertThat(read(RecordKey.CONFIG).rollingUpdateRun().map(run -> run.pending()))
                 .isEqualTo(release.equals("0.1.0") ? Optional.empty() : Optional.of(List.of(NODE)));
     }
 

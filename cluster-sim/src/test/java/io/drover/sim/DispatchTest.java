@@ -13,9 +13,9 @@ import io.drover.engine.agent.NodeEvent;
 import io.drover.engine.coordinator.failover.FencingDuty;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.round.Proposal;
-import io.drover.engine.maintenance.MaintenanceStep;
 import io.drover.engine.migration.MigrationAction;
 import io.drover.engine.migration.MigrationEvent;
+import io.drover.engine.update.RollingUpdateStep;
 import io.drover.sim.scenario.Act;
 import java.util.List;
 import java.util.Set;
@@ -102,13 +102,13 @@ class DispatchTest {
                 of(MigrationAction.class, "AgentStreams.heard").except(neverSent),
                 of(MigrationAction.class, "MoveSession.run", "MigrationCodec.request", "MigrationCodec.response")
                         .except("SendOffer", "StartSending", "CancelSending", "RenewPromise", "ReleasePromise"),
-                of(MaintenanceStep.class, "OrchestratedRun.carryOut", "StepRequest.of"),
-                of(MaintenanceStep.class, "MaintenanceNight.carryOut", "StepRequest.of"),
+                of(RollingUpdateStep.class, "OrchestratedRun.carryOut", "StepRequest.of"),
+                of(RollingUpdateStep.class, "RollingUpdateNight.carryOut", "StepRequest.of"),
                 of(
-                                MaintenanceStep.class,
-                                "MaintenanceRunner.carryOut",
-                                "MaintenanceRunner.call",
-                                "MaintenanceRunner.proceed")
+                                RollingUpdateStep.class,
+                                "RollingUpdateRunner.carryOut",
+                                "RollingUpdateRunner.call",
+                                "RollingUpdateRunner.proceed")
                         .except("Store"),
                 of(PRODUCTION.get("io.drover.sim.hyperv.wql.Condition").reflect(), "Matching.holds"),
                 of(Act.Command.class, "OperatorCall.of", "OperatorCall.aboutVm", "OperatorCall.aboutCluster"),

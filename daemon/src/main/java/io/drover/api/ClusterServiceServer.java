@@ -9,7 +9,7 @@ import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.platform.backup.BackupFile;
-import io.drover.platform.maintenance.Interruption;
+import io.drover.platform.update.Interruption;
 import io.drover.proto.v1.CancelMaintenanceResponse;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetBackupResponse;

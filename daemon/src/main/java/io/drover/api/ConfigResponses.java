@@ -5,13 +5,13 @@ import io.drover.codec.PlacementCodec;
 import io.drover.codec.PolicyCodec;
 import io.drover.engine.coordinator.status.RuleStates;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.model.NodeId;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.SettingTable;
 import io.drover.model.vm.VmSpec;
-import io.drover.platform.messages.MaintenanceCodec;
+import io.drover.platform.messages.RollingUpdateCodec;
 import io.drover.platform.messages.Times;
 import io.drover.platform.messages.UpdateHistoryCodec;
 import io.drover.proto.v1.GetConfigResponse;
@@ -37,12 +37,12 @@ public final class ConfigResponses {
                 .addAllIntegrations(IntegrationCodec.toProto(view.settings().integrations()))
                 .addAllRacks(PlacementCodec.toProto(view.settings().placement().racks()));
         view.settings()
-                .maintenanceRun()
-                .ifPresent(run -> answer.setMaintenance(MaintenanceCodec.toProto(run))
+                .rollingUpdateRun()
+                .ifPresent(run -> answer.setMaintenance(RollingUpdateCodec.toProto(run))
                         .setMaintenanceLead(
-                                MaintenanceCodec.toProto(view.settings().maintenanceLead())));
-        new MaintenanceState(view).nextWindow().ifPresent(span -> answer.setNextWindow(Times.toProto(span.from())));
-        for (NodeId host : new MaintenanceState(view).hosts()) {
+                                RollingUpdateCodec.toProto(view.settings().rollingUpdateLead())));
+        new RollingUpdateState(view).nextWindow().ifPresent(span -> answer.setNextWindow(Times.toProto(span.from())));
+        for (NodeId host : new RollingUpdateState(view).hosts()) {
             answer.addHostUpdates(UpdateHistoryCodec.toProto(
                     host, view.settings().updateHistory().of(host)));
         }

@@ -31,8 +31,8 @@ import io.drover.model.text.Summaries;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MoveKind;
 import io.drover.platform.messages.DrainPolicyCodec;
-import io.drover.platform.messages.MaintenanceCodec;
 import io.drover.platform.messages.RemedyText;
+import io.drover.platform.messages.RollingUpdateCodec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
@@ -124,7 +124,7 @@ public final class RequestCodec {
         reader(ClusterServiceGrpc.getStartMaintenanceMethod(), RequestCodec::startMaintenance);
         reader(
                 ClusterServiceGrpc.getResumeMaintenanceMethod(),
-                message -> new Request.ResumeMaintenance(context(message.getContext()), message.getForce()));
+                message -> new Request.ResumeRollingUpdate(context(message.getContext()), message.getForce()));
         reader(
                 ClusterServiceGrpc.getDismissMissedUpdatesMethod(),
                 message -> new Request.DismissMissedUpdates(
@@ -407,11 +407,11 @@ public final class RequestCodec {
         Request.Context context = context(message.getContext());
         return message.getSignOfLife()
                 ? new Request.RunnerLives(context, message.getMaintenance().getRunner())
-                : new Request.SetMaintenance(context, MaintenanceCodec.fromProto(message.getMaintenance()));
+                : new Request.SetRollingUpdate(context, RollingUpdateCodec.fromProto(message.getMaintenance()));
     }
 
     private static Request startMaintenance(StartMaintenanceRequest message) {
-        return new Request.StartMaintenance(
+        return new Request.StartRollingUpdate(
                 context(message.getContext()),
                 message.getNodesList().stream().map(NodeId::typed).distinct().toList(),
                 message.hasAt() ? Optional.of(moment("at", message.getAt())) : Optional.empty(),

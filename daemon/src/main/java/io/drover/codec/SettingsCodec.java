@@ -1,15 +1,15 @@
 package io.drover.codec;
 
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.MaintenanceLead;
-import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.ClusterSettingsBuilder;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.ForcedQuorum;
 import io.drover.model.settings.HealthPolicy;
-import io.drover.model.settings.MaintenancePolicy;
-import io.drover.platform.messages.MaintenanceCodec;
+import io.drover.model.settings.RollingUpdatePolicy;
+import io.drover.model.update.RollingUpdateLead;
+import io.drover.model.update.UpdateHistory;
+import io.drover.platform.messages.RollingUpdateCodec;
 import io.drover.platform.messages.SettingFields;
 import io.drover.platform.messages.UpdateHistoryCodec;
 import io.drover.proto.v1.ClusterSettingsRecord;
@@ -26,7 +26,7 @@ public final class SettingsCodec {
             new SettingFields(HealthPolicy.SETTINGS, io.drover.proto.v1.HealthPolicy.getDescriptor());
 
     private static final SettingFields MAINTENANCE =
-            new SettingFields(MaintenancePolicy.SETTINGS, io.drover.proto.v1.MaintenancePolicy.getDescriptor());
+            new SettingFields(RollingUpdatePolicy.SETTINGS, io.drover.proto.v1.MaintenancePolicy.getDescriptor());
 
     private SettingsCodec() {}
 
@@ -43,15 +43,15 @@ public final class SettingsCodec {
     public static ClusterSettingsRecord toProto(ClusterSettings settings) {
         ClusterSettingsRecord.Builder message = ClusterSettingsRecord.newBuilder();
         settings.forcedQuorum().map(SettingsCodec::toProto).ifPresent(message::setForcedQuorum);
-        settings.maintenanceRun().map(MaintenanceCodec::toProto).ifPresent(message::setMaintenance);
-        if (!settings.maintenanceLead().equals(MaintenanceLead.NONE)) {
-            message.setMaintenanceLead(MaintenanceCodec.toProto(settings.maintenanceLead()));
+        settings.rollingUpdateRun().map(RollingUpdateCodec::toProto).ifPresent(message::setMaintenance);
+        if (!settings.rollingUpdateLead().equals(RollingUpdateLead.NONE)) {
+            message.setMaintenanceLead(RollingUpdateCodec.toProto(settings.rollingUpdateLead()));
         }
         if (!settings.updateHistory().equals(UpdateHistory.NONE)) {
             message.setUpdateHistory(UpdateHistoryCodec.toProto(settings.updateHistory()));
         }
         MAINTENANCE.write(
-                MaintenancePolicy.SETTINGS.values(settings.maintenance()), message.getMaintenancePolicyBuilder());
+                RollingUpdatePolicy.SETTINGS.values(settings.maintenance()), message.getMaintenancePolicyBuilder());
         HEALTH.write(HealthPolicy.SETTINGS.values(settings.health()), message.getHealthBuilder());
         return FIELDS.write(ClusterSettings.SETTINGS.values(settings), message)
                 .setLease(PolicyCodec.toProto(settings.lease()))
@@ -87,14 +87,14 @@ public final class SettingsCodec {
                                 : Optional.empty())
                 .placement(PlacementCodec.fromProto(message.getPlacement(), message.getRacksList()))
                 .health(HealthPolicy.SETTINGS.with(HealthPolicy.DEFAULTS, HEALTH.read(message.getHealth())))
-                .maintenance(MaintenancePolicy.SETTINGS.with(
-                        MaintenancePolicy.DEFAULTS, MAINTENANCE.read(message.getMaintenancePolicy())))
+                .maintenance(RollingUpdatePolicy.SETTINGS.with(
+                        RollingUpdatePolicy.DEFAULTS, MAINTENANCE.read(message.getMaintenancePolicy())))
                 .integrations(IntegrationCodec.fromProto(message.getIntegrationsList()))
                 .updateHistory(UpdateHistoryCodec.fromProto(message.getUpdateHistory()))
-                .maintenanceLead(MaintenanceCodec.fromProto(message.getMaintenanceLead()))
-                .maintenanceRun(
+                .rollingUpdateLead(RollingUpdateCodec.fromProto(message.getMaintenanceLead()))
+                .rollingUpdateRun(
                         message.hasMaintenance()
-                                ? Optional.of(MaintenanceCodec.fromProto(message.getMaintenance()))
+                                ? Optional.of(RollingUpdateCodec.fromProto(message.getMaintenance()))
                                 : Optional.empty())
                 .build();
     }

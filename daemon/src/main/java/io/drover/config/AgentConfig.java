@@ -54,7 +54,7 @@ public record AgentConfig(
         Optional<List<String>> leaseAddresses,
         Optional<LocalFolder> localFolder,
         Optional<List<String>> moveTargets,
-        Optional<MaintenanceConfig> maintenance) {
+        Optional<RollingUpdateConfig> maintenance) {
     /** Wildcard listen addresses, which others cannot connect to. */
     public static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 

@@ -108,7 +108,7 @@ final class AgentReader {
                 .map(section -> initialSettings(section, isHyperv))
                 .orElseGet(() -> ClusterSettings.initial(isHyperv, Map.of()));
         Optional<List<String>> leaseAddresses = leaseAddresses(grpc, tls);
-        Optional<MaintenanceConfig> maintenance = root.section("maintenance").map(MaintenanceConfig::read);
+        Optional<RollingUpdateConfig> maintenance = root.section("maintenance").map(RollingUpdateConfig::read);
         root.finish();
         return new AgentConfig(
                 cluster,

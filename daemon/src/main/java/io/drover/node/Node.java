@@ -26,8 +26,6 @@ import io.drover.model.vm.VmSpec;
 import io.drover.node.guests.GuestKeeper;
 import io.drover.node.guests.KeeperPorts;
 import io.drover.node.lease.NodeLease;
-import io.drover.node.maintenance.HostAnswers;
-import io.drover.node.maintenance.HostTasks;
 import io.drover.node.move.MovePorts;
 import io.drover.node.move.Moves;
 import io.drover.node.move.StorageMoves;
@@ -35,6 +33,8 @@ import io.drover.node.port.LocalServer;
 import io.drover.node.port.Loop;
 import io.drover.node.seat.CoordinatorSeat;
 import io.drover.node.seat.FencingRunner;
+import io.drover.node.update.HostAnswers;
+import io.drover.node.update.HostTasks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -199,7 +199,7 @@ public final class Node {
         settingsListeners.add(listener);
     }
 
-    /** Has maintenance runs include this host, with these chores. Call it before {@link #start}. */
+    /** Has rolling updates include this host, with these chores. Call it before {@link #start}. */
     public void updateHostBy(HostTasks tasks) {
         tellSettingsTo(tasks::settingsAre);
         reporting.updatesHost();

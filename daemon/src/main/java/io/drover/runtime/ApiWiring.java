@@ -11,8 +11,8 @@ import io.drover.api.history.Histories;
 import io.drover.config.AgentConfig;
 import io.drover.node.port.Irreversible;
 import io.drover.runtime.ensemble.AgentEnsemble;
-import io.drover.runtime.maintenance.AgentMaintenance;
 import io.drover.runtime.process.Closing;
+import io.drover.runtime.update.AgentRollingUpdate;
 import io.drover.transport.InventoryServer;
 import io.grpc.BindableService;
 import io.grpc.Channel;
@@ -99,7 +99,7 @@ record ApiWiring(
                         () -> lease.parts().access().otherAddresses().stream()
                                 .<Channel>map(host.channels()::to)
                                 .toList()),
-                AgentMaintenance.of(
+                AgentRollingUpdate.of(
                         config,
                         node.node(),
                         host.loop(),

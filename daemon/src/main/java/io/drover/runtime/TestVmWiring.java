@@ -3,7 +3,7 @@ package io.drover.runtime;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.testfailover.TestVm;
-import io.drover.model.maintenance.TestStart;
+import io.drover.model.update.TestStart;
 import io.drover.node.port.Irreversible;
 import io.drover.runtime.process.EventLoop;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.drover.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.drover.model.maintenance.Immovable;
+import io.drover.model.update.Immovable;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;

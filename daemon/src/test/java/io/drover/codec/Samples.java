@@ -4,18 +4,6 @@ import io.drover.coordination.Epoch;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.DrainPolicy;
-import io.drover.model.maintenance.HostTurn;
-import io.drover.model.maintenance.Immovable;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.MaintenanceLead;
-import io.drover.model.maintenance.MaintenanceOrder;
-import io.drover.model.maintenance.PendingUpdates;
-import io.drover.model.maintenance.TestStart;
-import io.drover.model.maintenance.TurnReport;
-import io.drover.model.maintenance.UpdateHistory;
-import io.drover.model.maintenance.UpdateList;
-import io.drover.model.maintenance.UpdateQuestion;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.HealthLevel;
@@ -63,6 +51,18 @@ import io.drover.model.settings.ReadySign;
 import io.drover.model.settings.RuleScope;
 import io.drover.model.settings.ShutdownPolicy;
 import io.drover.model.settings.TestedHost;
+import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.HostTurn;
+import io.drover.model.update.Immovable;
+import io.drover.model.update.PendingUpdates;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.RollingUpdateLead;
+import io.drover.model.update.RollingUpdateOrder;
+import io.drover.model.update.TestStart;
+import io.drover.model.update.TurnReport;
+import io.drover.model.update.UpdateHistory;
+import io.drover.model.update.UpdateList;
+import io.drover.model.update.UpdateQuestion;
 import io.drover.model.vm.Assignments;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.DiskSpec;
@@ -420,21 +420,21 @@ final class Samples {
                         1_000,
                         true,
                         Racks.of(List.of(new Rack("r1", "north", List.of(HV1), 2_000, 3_000)))))
-                .withMaintenance(
-                        new Maintenance(
+                .withRollingUpdate(
+                        new RollingUpdate(
                                 3,
                                 "admin",
                                 List.of(HV1),
-                                Maintenance.Stage.WORKING,
+                                RollingUpdate.Stage.WORKING,
                                 2,
                                 List.of(new NodeId("hv2")),
                                 Map.of(
                                         new NodeId("hv3"),
-                                        new Maintenance.Setback(Maintenance.Setback.Kind.FAILED, "exited with 1")),
+                                        new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, "exited with 1")),
                                 true,
                                 Optional.of(Instant.ofEpochSecond(1_800_000_000))),
-                        new MaintenanceLead(
-                                Optional.of(new MaintenanceOrder(
+                        new RollingUpdateLead(
+                                Optional.of(new RollingUpdateOrder(
                                         "admin",
                                         "r1",
                                         AT,

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.cli.output.Format;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.DrainPolicy;
+import io.drover.model.update.DrainPolicy;
 import io.drover.sim.shell.LargeCluster;
 import io.drover.sim.shell.SimCluster;
 import java.io.IOException;

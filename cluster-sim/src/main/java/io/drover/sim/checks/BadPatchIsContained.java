@@ -1,10 +1,10 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
-import io.drover.engine.maintenance.MaintenanceTask;
+import io.drover.engine.update.RollingUpdateTask;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Maintenance;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.DesiredState;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.BadPatches;
@@ -94,10 +94,10 @@ final class BadPatchIsContained extends Invariant {
     }
 
     @Override
-    void turnEnds(NodeId host, Optional<Maintenance.Setback> setback) {
+    void turnEnds(NodeId host, Optional<RollingUpdate.Setback> setback) {
         if (turn.equals(Optional.of(host)) && patches.hosts().contains(host)) {
             patched.add(host);
-            boolean hasFailed = setback.filter(found -> found.kind() != Maintenance.Setback.Kind.LEFT_ALONE)
+            boolean hasFailed = setback.filter(found -> found.kind() != RollingUpdate.Setback.Kind.LEFT_ALONE)
                     .isPresent();
             if (hasFailed || isDefectDue(host)) {
                 exposed.add(host);
@@ -125,10 +125,10 @@ final class BadPatchIsContained extends Invariant {
                 .isPresent();
     }
 
-    private void starts(NodeId host, MaintenanceTask task) {
+    private void starts(NodeId host, RollingUpdateTask task) {
         // The patch may have been removed from all hosts meanwhile.
         patched.retainAll(patches.hosts());
-        if (task != MaintenanceTask.COMMAND
+        if (task != RollingUpdateTask.COMMAND
                 || patched.isEmpty()
                 || patches.hosts().contains(host)) {
             return;

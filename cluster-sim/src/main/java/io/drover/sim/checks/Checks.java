@@ -5,9 +5,9 @@ import io.drover.coordination.RecordKey;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.problem.Fault;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.update.RollingUpdate;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
@@ -315,13 +315,13 @@ public final class Checks implements Truth, Ensemble.Observer {
             voterShortage.changed(change);
             if (change.before() instanceof ClusterSettings before && change.after() instanceof ClusterSettings after) {
                 progressed(
-                        before.maintenanceRun().orElse(Maintenance.NONE),
-                        after.maintenanceRun().orElse(Maintenance.NONE));
+                        before.rollingUpdateRun().orElse(RollingUpdate.NONE),
+                        after.rollingUpdateRun().orElse(RollingUpdate.NONE));
             }
         }
     }
 
-    private void progressed(Maintenance before, Maintenance after) {
+    private void progressed(RollingUpdate before, RollingUpdate after) {
         if (before.pending().isEmpty()) {
             if (!after.pending().isEmpty()) {
                 invariants.forEach(Invariant::updateBegins);
@@ -332,7 +332,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         if (after.done().contains(host) || after.failed().containsKey(host)) {
             invariants.forEach(each ->
                     each.turnEnds(host, Optional.ofNullable(after.failed().get(host))));
-        } else if (before.stage() == Maintenance.Stage.WAITING && after.stage() == Maintenance.Stage.DRAINING) {
+        } else if (before.stage() == RollingUpdate.Stage.WAITING && after.stage() == RollingUpdate.Stage.DRAINING) {
             invariants.forEach(each -> each.turnBegins(host));
         }
     }

@@ -2,7 +2,7 @@ package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.Maintenance;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.VmRecord;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.SimCluster;
@@ -32,7 +32,7 @@ final class GoodUpdateIsPlanned extends Invariant {
     }
 
     @Override
-    void turnEnds(NodeId host, Optional<Maintenance.Setback> setback) {
+    void turnEnds(NodeId host, Optional<RollingUpdate.Setback> setback) {
         if (setback.isEmpty()) {
             periods.add(new Period(begunAt, cluster.world().kernel().now()));
         }

@@ -2,7 +2,7 @@ package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Maintenance;
+import io.drover.model.update.RollingUpdate;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.GuestEvent;
@@ -95,7 +95,7 @@ abstract class Invariant {
      *
      * @param setback empty if the host counts as updated
      */
-    void turnEnds(NodeId host, Optional<Maintenance.Setback> setback) {}
+    void turnEnds(NodeId host, Optional<RollingUpdate.Setback> setback) {}
 
     /** Called periodically while the simulation is active. */
     void poll(long now) {}

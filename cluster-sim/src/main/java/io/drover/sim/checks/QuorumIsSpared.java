@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A maintenance run reboots no host that the voters' majority depends on, unless all voters are there. */
+/** A rolling update reboots no host that the voters' majority depends on, unless all voters are there. */
 final class QuorumIsSpared extends Invariant {
     /** How long a status may go on showing a dead host as alive. */
     private static final long UNNOTICED = NodeStates.SILENCE.plusSeconds(1).toNanos();

@@ -2,10 +2,10 @@ package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.Signal;
 import io.drover.model.text.Words;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.windows.VolumeState;
 import io.drover.sim.checks.WindowsHazards.Hazard;
 import io.drover.sim.shell.SimCluster;
@@ -123,11 +123,11 @@ final class RebootsAreCleared extends Invariant {
     }
 
     @Override
-    void turnEnds(NodeId host, Optional<Maintenance.Setback> setback) {
+    void turnEnds(NodeId host, Optional<RollingUpdate.Setback> setback) {
         boolean isLast = cluster.world()
                 .ensemble()
                 .truth(RecordKey.CONFIG)
-                .flatMap(ClusterSettings::maintenanceRun)
+                .flatMap(ClusterSettings::rollingUpdateRun)
                 .filter(run -> run.pending().isEmpty())
                 .isPresent();
         if (!isLast || setback.isPresent() || !windows.contains(host)) {

@@ -1,7 +1,7 @@
 package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.Maintenance;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.windows.WindowsOrder;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.SimCluster;
@@ -40,7 +40,7 @@ final class RefusalsAreOutlasted extends Invariant {
     }
 
     @Override
-    void turnEnds(NodeId host, Optional<Maintenance.Setback> setback) {
+    void turnEnds(NodeId host, Optional<RollingUpdate.Setback> setback) {
         if (refused.remove(host)
                 && setback.isPresent()
                 && cluster.updates().firstFaultAt() > cluster.world().kernel().now()) {

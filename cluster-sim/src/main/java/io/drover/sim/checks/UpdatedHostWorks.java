@@ -3,7 +3,7 @@ package io.drover.sim.checks;
 import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Maintenance;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
@@ -78,7 +78,7 @@ final class UpdatedHostWorks extends Invariant {
     }
 
     @Override
-    void turnEnds(NodeId host, Optional<Maintenance.Setback> setback) {
+    void turnEnds(NodeId host, Optional<RollingUpdate.Setback> setback) {
         if (setback.isEmpty()) {
             judges();
             awaited.stream()

@@ -1,13 +1,13 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
-import io.drover.engine.maintenance.MaintenanceTask;
+import io.drover.engine.update.RollingUpdateTask;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Immovable;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.Purpose;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.update.Immovable;
 import io.drover.sim.shell.HostUpdates;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
@@ -51,12 +51,12 @@ final class UpdatesAreSafe extends Invariant {
         }
     }
 
-    private void starts(NodeId host, MaintenanceTask task) {
+    private void starts(NodeId host, RollingUpdateTask task) {
         judges();
         obstacle(host, task).ifPresent(why -> broken(host + " starts " + task.text() + " while " + why));
     }
 
-    private Optional<String> obstacle(NodeId host, MaintenanceTask task) {
+    private Optional<String> obstacle(NodeId host, RollingUpdateTask task) {
         long now = cluster.world().kernel().now();
         ClusterSettings settings = cluster.world()
                 .ensemble()
@@ -81,14 +81,14 @@ final class UpdatesAreSafe extends Invariant {
     }
 
     /** VMs that cannot move are saved, shut down or failed over only for the reboot. */
-    private boolean mayRunDuring(MaintenanceTask task, VmId vm) {
+    private boolean mayRunDuring(RollingUpdateTask task, VmId vm) {
         boolean failsOver = executions
                 .record(vm)
                 .filter(record -> record.spec().plannedFailover())
                 .isPresent();
         HostUpdates updates = cluster.updates();
         return updates.isPermitted(Immovable.RUN)
-                || (task == MaintenanceTask.COMMAND
+                || (task == RollingUpdateTask.COMMAND
                         && (failsOver
                                 || updates.isPermitted(Immovable.SAVE)
                                 || updates.isPermitted(Immovable.SHUT_DOWN)));

@@ -1,7 +1,7 @@
 package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.Maintenance;
+import io.drover.model.update.RollingUpdate;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.SimWindowsCluster;
 import java.util.Optional;
@@ -42,7 +42,7 @@ final class UpdatesAwaitWindows extends Invariant {
     }
 
     @Override
-    void turnEnds(NodeId host, Optional<Maintenance.Setback> setback) {
+    void turnEnds(NodeId host, Optional<RollingUpdate.Setback> setback) {
         if (setback.isPresent() || !windows.contains(host)) {
             return;
         }

@@ -6,9 +6,9 @@ import static io.drover.sim.fuzz.Chance.at;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Immovable;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.update.Immovable;
 import io.drover.model.vm.MoveKind;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;

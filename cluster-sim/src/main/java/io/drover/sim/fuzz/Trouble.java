@@ -134,7 +134,7 @@ enum Trouble {
     RACK,
     /** An operator asks for a balance. */
     BALANCE,
-    /** A maintenance run reboots all hosts in turn. */
+    /** A rolling update reboots all hosts in turn. */
     MAINTENANCE,
     /** All hosts go off, usually after the cluster was stopped, and come back one by one. */
     BLACKOUT,

@@ -3,9 +3,9 @@ package io.drover.sim.fuzz;
 import static io.drover.sim.fuzz.Chance.SECOND;
 import static io.drover.sim.fuzz.Chance.at;
 
-import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
+import io.drover.engine.update.RollingUpdateTerms.Reboots;
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.Immovable;
+import io.drover.model.update.Immovable;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
@@ -76,7 +76,7 @@ final class UpdateTroubles {
                 START,
                 dice.chance(0.6)
                         ? new Act.StartMaintenance(immovable, SHORT_LIMIT, maxFailures, List.of())
-                        : new Act.Maintenance(
+                        : new Act.RollingUpdate(
                                 immovable, reboots, SHORT_LIMIT, maxFailures, List.of(), Optional.empty())));
         return moments;
     }
@@ -121,7 +121,7 @@ final class UpdateTroubles {
         int maxFailures = dice.below(3);
         return dice.chance(0.8)
                 ? new Act.StartMaintenance(immovable, LIMIT, maxFailures, failsOn)
-                : new Act.Maintenance(immovable, Reboots.ON_REQUEST, LIMIT, maxFailures, failsOn, Optional.empty());
+                : new Act.RollingUpdate(immovable, Reboots.ON_REQUEST, LIMIT, maxFailures, failsOn, Optional.empty());
     }
 
     /** Returns one trouble that begins at this virtual time in nanoseconds. */

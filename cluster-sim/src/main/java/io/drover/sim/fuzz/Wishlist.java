@@ -3,11 +3,10 @@ package io.drover.sim.fuzz;
 import static io.drover.sim.fuzz.Chance.SECOND;
 import static io.drover.sim.fuzz.Chance.at;
 
-import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
 import io.drover.engine.placement.Affinity;
+import io.drover.engine.update.RollingUpdateTerms.Reboots;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Immovable;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.BalanceMode;
 import io.drover.model.settings.ClusterSettings;
@@ -17,6 +16,7 @@ import io.drover.model.settings.PlacementPolicy;
 import io.drover.model.settings.Rack;
 import io.drover.model.settings.Racks;
 import io.drover.model.settings.RuleScope;
+import io.drover.model.update.Immovable;
 import io.drover.model.vm.Priority;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmSpecBuilder;
@@ -144,13 +144,13 @@ final class Wishlist {
         Duration limit = Duration.ofSeconds(dice.between(10, 150));
         int maxFailures = dice.below(4);
         List<NodeId> failsOn = dice.chance(0.3) ? List.of(chance.node()) : List.of();
-        Act whole = new Act.Maintenance(immovable, reboots, limit, maxFailures, failsOn, Optional.empty());
+        Act whole = new Act.RollingUpdate(immovable, reboots, limit, maxFailures, failsOn, Optional.empty());
         if (dice.chance(0.6)) {
             boolean isOwn = reboots == Reboots.ON_REQUEST || (reboots == Reboots.ALWAYS && maxFailures % 2 == 0);
             return List.of(at(at, isOwn ? new Act.StartMaintenance(immovable, limit, maxFailures, failsOn) : whole));
         }
         Duration life = Duration.ofSeconds(dice.between(2, 40));
-        Act killed = new Act.Maintenance(immovable, reboots, limit, maxFailures, failsOn, Optional.of(life));
+        Act killed = new Act.RollingUpdate(immovable, reboots, limit, maxFailures, failsOn, Optional.of(life));
         return List.of(
                 at(at, killed), at(at + life.plusSeconds(dice.between(1, 15)).toNanos(), whole));
     }

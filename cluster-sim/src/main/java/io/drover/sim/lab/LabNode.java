@@ -181,7 +181,7 @@ final class LabNode {
     }
 
     /**
-     * Gives it commands for maintenance runs, which leave files in this folder: {@code updating.NODE} and {@code
+     * Gives it commands for rolling updates, which leave files in this folder: {@code updating.NODE} and {@code
      * rebooting.NODE}. The update waits for {@code updated.NODE}, and needs one reboot.
      */
     void setUpdateCommands(Path folder) {

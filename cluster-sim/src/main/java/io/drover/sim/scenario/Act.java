@@ -1,13 +1,13 @@
 package io.drover.sim.scenario;
 
-import io.drover.engine.maintenance.MaintenanceTerms;
+import io.drover.engine.update.RollingUpdateTerms;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Immovable;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.Rack;
+import io.drover.model.update.Immovable;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
@@ -257,15 +257,15 @@ public sealed interface Act {
     record Reboot(NodeId node) implements Act {}
 
     /**
-     * A process begins a maintenance run, or takes over one that has hosts left.
+     * A process begins a rolling update, or takes over one that has hosts left.
      *
      * @param reboots with {@code ON_REQUEST}, every update asks for one
      * @param failsOn the hosts on which the command fails
      * @param killedAfter how long the process lives at most
      */
-    record Maintenance(
+    record RollingUpdate(
             Immovable immovable,
-            MaintenanceTerms.Reboots reboots,
+            RollingUpdateTerms.Reboots reboots,
             Duration limit,
             int maxFailures,
             List<NodeId> failsOn,
@@ -304,7 +304,7 @@ public sealed interface Act {
         void happenIn(SimWindowsCluster windows);
     }
 
-    /** Ends the maintenance run. */
+    /** Ends the rolling update. */
     record CancelMaintenance() implements Act {}
 
     /** Everything that was broken works again, and everything is switched on. */

@@ -1,7 +1,7 @@
 package io.drover.sim.scenario;
 
 import io.drover.coordination.Epoch;
-import io.drover.engine.maintenance.MaintenanceTask;
+import io.drover.engine.update.RollingUpdateTask;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
@@ -39,7 +39,7 @@ final class Ambushes {
         cluster.world().replication().watch(event -> reached(point(event)));
         cluster.updates()
                 .onCommand((host, task) ->
-                        reached(task == MaintenanceTask.COMMAND ? Act.Point.UPDATING : Act.Point.REBOOTING));
+                        reached(task == RollingUpdateTask.COMMAND ? Act.Point.UPDATING : Act.Point.REBOOTING));
     }
 
     void lay(Act.Ambush ambush) {

@@ -3,11 +3,11 @@ package io.drover.sim.scenario;
 import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.text.Words;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.windows.WindowsState;
 import io.drover.sim.world.World;
 import java.time.Duration;
@@ -57,10 +57,10 @@ public final class ExpectationCheck {
     /** Describes the unmet expectations about the rolling update and the Windows cluster, which only the simulator has. */
     static List<String> ofWorld(Expectations expected, World world) {
         ExpectationCheck verdicts = new ExpectationCheck(new TreeMap<>(), new TreeMap<>());
-        Maintenance run = world.ensemble()
+        RollingUpdate run = world.ensemble()
                 .truth(RecordKey.CONFIG)
-                .flatMap(ClusterSettings::maintenanceRun)
-                .orElse(Maintenance.NONE);
+                .flatMap(ClusterSettings::rollingUpdateRun)
+                .orElse(RollingUpdate.NONE);
         Expectations.OfUpdate update = expected.update();
         update.done().ifPresent(wanted -> verdicts.exactly("updated", wanted, Set.copyOf(run.done())));
         update.failed()

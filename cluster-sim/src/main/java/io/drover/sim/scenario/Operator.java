@@ -157,7 +157,7 @@ final class Operator {
     private static boolean isInItsTurn(NodeId host, ClusterView view) {
         return view.settings().openOrder().isPresent()
                 && view.settings()
-                        .maintenanceRun()
+                        .rollingUpdateRun()
                         .filter(run -> run.pending().indexOf(host) == 0)
                         .isPresent();
     }

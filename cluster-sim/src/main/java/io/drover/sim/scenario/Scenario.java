@@ -80,7 +80,7 @@ public record Scenario(
                         .flatMap(moment -> moment.acts().stream())
                         .anyMatch(act -> act instanceof Act.AddRule
                                 || act instanceof Act.StopCluster
-                                || act instanceof Act.Maintenance
+                                || act instanceof Act.RollingUpdate
                                 || act instanceof Act.StartMaintenance);
     }
 

@@ -43,7 +43,7 @@ public final class Stage {
     private final Ambushes ambushes;
     private final HostTroubles hosts;
     private final FileActs files;
-    private Optional<MaintenanceNight> night = Optional.empty();
+    private Optional<RollingUpdateNight> night = Optional.empty();
     private int asked;
 
     /**
@@ -59,7 +59,7 @@ public final class Stage {
         this.ambushes = new Ambushes(cluster, this::perform);
         this.hosts = new HostTroubles(cluster);
         this.files = new FileActs(world, this::perform);
-        cluster.updates().seeBy(MaintenanceNight::snapshotOf);
+        cluster.updates().seeBy(RollingUpdateNight::snapshotOf);
     }
 
     /** Returns the command outcomes in the order they arrived. */
@@ -76,12 +76,12 @@ public final class Stage {
         }
         if (act instanceof Act.Command command) {
             command(command instanceof Act.Add add ? importing(add) : command);
-        } else if (act instanceof Act.Maintenance run) {
+        } else if (act instanceof Act.RollingUpdate run) {
             cluster.updates().permit(run.immovable());
-            night = night.filter(last -> !last.isOver()).or(() -> Optional.of(new MaintenanceNight(cluster, run)));
+            night = night.filter(last -> !last.isOver()).or(() -> Optional.of(new RollingUpdateNight(cluster, run)));
         } else if (act instanceof Act.StartMaintenance start) {
             cluster.updates().permit(start.immovable());
-            new MaintenanceDesk(cluster).start(start);
+            new RollingUpdateDesk(cluster).start(start);
         } else if (act instanceof Act.UpdateTimes times) {
             cluster.updates().setTimes(times.update(), times.reboot());
         } else if (act instanceof Act.BadPatch patch) {
@@ -93,7 +93,7 @@ public final class Stage {
         } else if (act instanceof Act.InWindows inWindows) {
             inWindows.happenIn(world.windows());
         } else if (act instanceof Act.CancelMaintenance) {
-            new MaintenanceDesk(cluster).cancel();
+            new RollingUpdateDesk(cluster).cancel();
         } else if (act instanceof Act.Outside outside) {
             performOutside(outside);
         } else if (act instanceof Act.Power power) {
@@ -127,7 +127,7 @@ public final class Stage {
     /** An ambush counts only once it strikes. */
     private static boolean isPartOfGoodUpdate(Act act) {
         return (act instanceof Act.StartMaintenance start && start.failsOn().isEmpty())
-                || (act instanceof Act.Maintenance run
+                || (act instanceof Act.RollingUpdate run
                         && run.failsOn().isEmpty()
                         && run.killedAfter().isEmpty())
                 || act instanceof Act.UpdateTimes
@@ -433,7 +433,7 @@ public final class Stage {
         cluster.updates().noteFault();
         ambushes.end();
         files.heal();
-        night.ifPresent(MaintenanceNight::kill);
+        night.ifPresent(RollingUpdateNight::kill);
         cluster.updates().withdraw();
         cluster.namesakes().endAll();
         world.faultRates(FaultRates.FAIR);

@@ -2,14 +2,14 @@ package io.drover.sim.scenario;
 
 import io.drover.config.Section;
 import io.drover.config.ValueKind;
-import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
+import io.drover.engine.update.RollingUpdateTerms.Reboots;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Immovable;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Words;
+import io.drover.model.update.Immovable;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
 import io.drover.sim.shell.UpdateChecks;
@@ -208,7 +208,7 @@ final class Steps {
                 IMMOVABLE);
         add(
                 "maintenance",
-                Act.Maintenance.class,
+                Act.RollingUpdate.class,
                 IMMOVABLE,
                 Field.optional("reboots", ScenarioValues.constant(Reboots.values()), Reboots.ALWAYS),
                 Field.optional("limit", ScenarioValues.MOMENT, Duration.ofHours(1)),

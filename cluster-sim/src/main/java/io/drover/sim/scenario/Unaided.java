@@ -5,13 +5,13 @@ import io.drover.coordination.RecordKind;
 import io.drover.model.BackOff;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.HostTurn;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.operation.Purpose;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.update.HostTurn;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OutsideAct;
@@ -279,7 +279,7 @@ final class Unaided {
         Machine machine = cluster.machine(host);
         return !machine.isPowered()
                 && records.truth(RecordKey.CONFIG)
-                        .flatMap(settings -> settings.maintenanceLead().turn())
+                        .flatMap(settings -> settings.rollingUpdateLead().turn())
                         .filter(turn -> turn.node().equals(host))
                         .flatMap(HostTurn::reboot)
                         .filter(order ->
@@ -290,9 +290,9 @@ final class Unaided {
     /** The cluster cannot know whether the command of a terminal that has gone silent will still reboot the host. */
     private boolean isHeldByTerminal(NodeId host) {
         return records.truth(RecordKey.CONFIG)
-                .flatMap(ClusterSettings::maintenanceRun)
+                .flatMap(ClusterSettings::rollingUpdateRun)
                 .filter(run -> !run.runner().isEmpty()
-                        && !run.runner().equals(Maintenance.CLUSTER)
+                        && !run.runner().equals(RollingUpdate.CLUSTER)
                         && run.pending().indexOf(host) == 0)
                 .isPresent();
     }

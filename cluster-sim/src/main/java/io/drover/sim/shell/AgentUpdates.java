@@ -1,17 +1,17 @@
 package io.drover.sim.shell;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.maintenance.ClusterSnapshot;
-import io.drover.engine.maintenance.MaintenanceStep;
-import io.drover.engine.maintenance.MaintenanceTask;
-import io.drover.engine.maintenance.StepResult;
+import io.drover.engine.update.ClusterSnapshot;
+import io.drover.engine.update.RollingUpdateStep;
+import io.drover.engine.update.RollingUpdateTask;
+import io.drover.engine.update.StepResult;
 import io.drover.model.problem.RequestException;
 import io.drover.node.Node;
-import io.drover.node.maintenance.HostAnswers;
-import io.drover.node.maintenance.HostTasks;
-import io.drover.node.maintenance.MaintenanceLeader;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
+import io.drover.node.update.HostAnswers;
+import io.drover.node.update.HostTasks;
+import io.drover.node.update.RollingUpdateLeader;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 
-/** Connects an agent's part in maintenance runs to the simulated host and network. */
-final class AgentUpdates implements MaintenanceLeader.Ports, HostTasks.Commands {
+/** Connects an agent's part in rolling updates to the simulated host and network. */
+final class AgentUpdates implements RollingUpdateLeader.Ports, HostTasks.Commands {
 
     private static final Duration CALL = Duration.ofSeconds(10);
 
@@ -50,7 +50,7 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostTasks.Commands 
                         () -> updates.checks().startTestVm(machine.id(), loop),
                         () -> updates.installed(machine.id()),
                         tasks::applied)));
-        node.tellSettingsTo(new MaintenanceLeader(loop, node.seat(), this, log)::settingsAre);
+        node.tellSettingsTo(new RollingUpdateLeader(loop, node.seat(), this, log)::settingsAre);
     }
 
     @Override
@@ -66,7 +66,7 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostTasks.Commands 
     }
 
     @Override
-    public CompletionStage<StepResult.CommandState> task(long run, MaintenanceStep.Execute step) {
+    public CompletionStage<StepResult.CommandState> task(long run, RollingUpdateStep.Execute step) {
         CompletableFuture<StepResult.CommandState> answer = new CompletableFuture<>();
         loop.pollAfter(CALL, () -> answer.completeExceptionally(new TimeoutException("no answer")));
         cluster.network()
@@ -87,7 +87,7 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostTasks.Commands 
     }
 
     @Override
-    public CompletionStage<HostTasks.Outcome> run(long run, MaintenanceTask task, Duration limit) {
+    public CompletionStage<HostTasks.Outcome> run(long run, RollingUpdateTask task, Duration limit) {
         cluster.updates().storeResult(machine.id(), Optional.empty());
         CompletionStage<HostTasks.Outcome> outcome = start(run, task, limit);
         loop.when(
@@ -112,8 +112,8 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostTasks.Commands 
         }
     }
 
-    private CompletionStage<HostTasks.Outcome> start(long run, MaintenanceTask task, Duration limit) {
-        if (task == MaintenanceTask.REBOOT_COMMAND) {
+    private CompletionStage<HostTasks.Outcome> start(long run, RollingUpdateTask task, Duration limit) {
+        if (task == RollingUpdateTask.REBOOT_COMMAND) {
             cluster.updates().announce(machine.id(), task);
             // The operating system carries the order out, even if the agent ends first.
             int boot = machine.powerCycles();

@@ -2,14 +2,14 @@ package io.drover.sim.shell;
 
 import io.drover.coordination.RecordKey;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.maintenance.ClusterSnapshot;
-import io.drover.engine.maintenance.MaintenanceTask;
-import io.drover.engine.maintenance.MaintenanceTerms;
+import io.drover.engine.update.ClusterSnapshot;
+import io.drover.engine.update.RollingUpdateTask;
+import io.drover.engine.update.RollingUpdateTerms;
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.Immovable;
-import io.drover.model.maintenance.Installation;
-import io.drover.model.maintenance.UpdateList;
-import io.drover.node.maintenance.HostTasks;
+import io.drover.model.update.Immovable;
+import io.drover.model.update.Installation;
+import io.drover.model.update.UpdateList;
+import io.drover.node.update.HostTasks;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
@@ -35,9 +35,9 @@ public final class HostUpdates {
     private final UpdateChecks checks;
     private final Map<NodeId, Installation> installed = new HashMap<>();
     private final List<Running> running = new ArrayList<>();
-    private final List<BiConsumer<NodeId, MaintenanceTask>> listeners = new ArrayList<>();
+    private final List<BiConsumer<NodeId, RollingUpdateTask>> listeners = new ArrayList<>();
     private final Map<Running, Optional<HostTasks.Finished>> results = new HashMap<>();
-    private Optional<MaintenanceTerms> terminalTerms = Optional.empty();
+    private Optional<RollingUpdateTerms> terminalTerms = Optional.empty();
     private long firstFaultAt = Long.MAX_VALUE;
     private Duration updateTime = DEFAULT_UPDATE;
     private Duration rebootTime = HostShutdown.BEFORE_BOOT;
@@ -84,17 +84,17 @@ public final class HostUpdates {
     }
 
     /** Notes what a person has asked of a rolling update in a terminal. The cluster does not store that. */
-    public void runInTerminal(MaintenanceTerms terms) {
+    public void runInTerminal(RollingUpdateTerms terms) {
         terminalTerms = Optional.of(terms);
     }
 
     /** Returns what a person has asked of the latest rolling update; empty if there was none. */
-    public Optional<MaintenanceTerms> terms() {
+    public Optional<RollingUpdateTerms> terms() {
         return cluster.world()
                 .ensemble()
                 .truth(RecordKey.CONFIG)
-                .flatMap(settings -> settings.maintenanceLead().order())
-                .map(MaintenanceTerms::of)
+                .flatMap(settings -> settings.rollingUpdateLead().order())
+                .map(RollingUpdateTerms::of)
                 .or(() -> terminalTerms);
     }
 
@@ -109,13 +109,13 @@ public final class HostUpdates {
     }
 
     /** Adds a listener that is called just before each update or reboot command starts. */
-    public void onCommand(BiConsumer<NodeId, MaintenanceTask> listener) {
+    public void onCommand(BiConsumer<NodeId, RollingUpdateTask> listener) {
         listeners.add(listener);
     }
 
     /** Tells the listeners that a command is about to start. */
-    public void announce(NodeId host, MaintenanceTask task) {
-        if (task != MaintenanceTask.COMMAND) {
+    public void announce(NodeId host, RollingUpdateTask task) {
+        if (task != RollingUpdateTask.COMMAND) {
             rebooted.add(current(host));
         }
         cluster.world().journal().note(host + " starts " + task.text());
@@ -128,7 +128,7 @@ public final class HostUpdates {
      * @param onExit receives the exit code, or -1 at the limit; not called if the host loses power first
      */
     void run(NodeId host, Duration limit, IntConsumer onExit) {
-        announce(host, MaintenanceTask.COMMAND);
+        announce(host, RollingUpdateTask.COMMAND);
         Running command = current(host);
         running.add(command);
         boolean timesOut = updateTime.compareTo(limit) > 0;

@@ -509,12 +509,12 @@ public final class SimCluster {
         return disturbedAt;
     }
 
-    /** Sets the listener called before a maintenance run reboots a host, replacing the previous one. */
+    /** Sets the listener called before a rolling update reboots a host, replacing the previous one. */
     public void onPlannedReboot(Consumer<NodeId> listener) {
         onPlannedReboot = listener;
     }
 
-    /** Reboots a host for a maintenance run. */
+    /** Reboots a host for a rolling update. */
     public void rebootAsPlanned(NodeId node) {
         onPlannedReboot.accept(node);
         shutDown(node, Optional.of(updates.rebootTime()));

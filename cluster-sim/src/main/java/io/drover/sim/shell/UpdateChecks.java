@@ -1,10 +1,10 @@
 package io.drover.sim.shell;
 
-import io.drover.engine.maintenance.StepResult;
-import io.drover.engine.maintenance.UpdateOutput;
+import io.drover.engine.update.StepResult;
+import io.drover.engine.update.UpdateOutput;
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.PendingUpdates;
-import io.drover.model.maintenance.TestStart;
+import io.drover.model.update.PendingUpdates;
+import io.drover.model.update.TestStart;
 import io.drover.node.port.Loop;
 import io.drover.sim.world.BadPatches;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.drover.hyperv.testfailover.TestVm;
 import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Mounts;
 import io.drover.hypervisor.ScratchRemovals;
-import io.drover.model.maintenance.TestStart;
+import io.drover.model.update.TestStart;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;

@@ -53,7 +53,7 @@ class HypervInDomainTest {
 
     @Test
     @Timeout(1200)
-    void aVmSurvivesMaintenanceAndFailuresOfHostsAndTheKdc(Clusters given) throws Exception {
+    void aVmSurvivesRollingUpdateAndFailuresOfHostsAndTheKdc(Clusters given) throws Exception {
         clusters = given;
         start();
         drain();

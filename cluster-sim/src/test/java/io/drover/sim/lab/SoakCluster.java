@@ -63,7 +63,7 @@ record SoakCluster(HypervCluster cluster, Kdc kdc, Map<String, SwitchedHost> hos
         for (String node : HypervCluster.NODES) {
 
             Files.writeString(
-                    cluster.configOf(node), fencing + host(node).maintenanceSection(), StandardOpenOption.APPEND);
+                    cluster.configOf(node), fencing + host(node).rollingUpdateSection(), StandardOpenOption.APPEND);
             cluster.startAgent(node);
         }
         until(() -> cluster.succeeds("status"));

@@ -31,7 +31,7 @@ final class SwitchedHost implements AutoCloseable {
         return "    " + node + ":\n" + controller.device();
     }
 
-    String maintenanceSection() {
+    String rollingUpdateSection() {
         return """
                 maintenance:
                   update: [sh, -c, 'exit 194']

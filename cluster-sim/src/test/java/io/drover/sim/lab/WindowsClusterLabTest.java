@@ -55,7 +55,7 @@ class WindowsClusterLabTest {
     void rolesAreShownDrainedAndTakenOver(@TempDir Path folder) throws Exception {
         theStatusShowsItsNodesRolesAndVolumesAndRolesAreNotAdded();
         aDrainHasItDrainTheNodeAndAResumeBringsItsRolesBack();
-        aMaintenanceRunWorksOnlyOnANodeWithoutRoles(folder);
+        aRollingUpdateRunWorksOnlyOnANodeWithoutRoles(folder);
         aRefusedCallFailsTheDrainWithItsCmdlet();
         failingHealthEvacuatesItsRolesToo();
         aRoleIsTakenOverWithItsPoliciesAndHandedBackWhileItRuns();
@@ -93,7 +93,7 @@ class WindowsClusterLabTest {
         assertThat(cluster.truth("role-0")).matches("restarts 0 hosts HV1>HV.>HV1");
     }
 
-    private void aMaintenanceRunWorksOnlyOnANodeWithoutRoles(Path folder) throws Exception {
+    private void aRollingUpdateRunWorksOnlyOnANodeWithoutRoles(Path folder) throws Exception {
         String command = "cd '" + folder + "'; touch begun; until test -e done; do sleep 0.1; done";
         try (Command run = cluster.start("maintenance", "run", "--nodes", "node2", "--command", command, "--yes")) {
             try {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Plays the hosts of a maintenance run. Its commands leave files in a folder, and the test does what they stand for.
+ * Plays the hosts of a rolling update. Its commands leave files in a folder, and the test does what they stand for.
  */
 record WorkedHosts(Path folder) {
 

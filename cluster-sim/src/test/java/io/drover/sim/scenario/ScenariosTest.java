@@ -139,7 +139,7 @@ class ScenariosTest {
         assertThat(Play.play(scenario, 0).broken()).isEmpty();
     }
 
-    /** The steps of maintenance runs also play the hosts' updates, so they are no plain calls. */
+    /** The steps of rolling updates also play the hosts' updates, so they are no plain calls. */
     @Test
     void aScenarioCanAskForEveryChangeThatAnOperatorCan() {
         Scenario scenario = ScenarioFiles.read(FOLDER.resolve("every-command-1.yaml"), warning -> {});

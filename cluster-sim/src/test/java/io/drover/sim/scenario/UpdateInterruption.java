@@ -2,9 +2,9 @@ package io.drover.sim.scenario;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Immovable;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.update.Immovable;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

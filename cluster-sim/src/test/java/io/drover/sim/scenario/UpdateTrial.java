@@ -3,13 +3,13 @@ package io.drover.sim.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.RecordKey;
-import io.drover.engine.maintenance.MaintenanceTask;
+import io.drover.engine.update.RollingUpdateTask;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Immovable;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.NodeMode;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.update.Immovable;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.Phase;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.kernel.Kernel;
@@ -79,7 +79,7 @@ final class UpdateTrial {
         nodes = cluster.plan().nodes().stream().map(ClusterPlan.Node::id).toList();
         cluster.plan().vms().forEach(vm -> downtime.put(vm.spec().id(), Duration.ZERO));
         cluster.updates().onCommand((host, task) -> {
-            if (task == MaintenanceTask.REBOOT_COMMAND) {
+            if (task == RollingUpdateTask.REBOOT_COMMAND) {
                 rebooting.put(host, cluster.machine(host).powerCycles());
             }
         });
@@ -205,12 +205,12 @@ final class UpdateTrial {
                                 !node.isWitness() && cluster.machine(node.id()).reachesStorage());
     }
 
-    Maintenance run() {
+    RollingUpdate run() {
         return cluster.world()
                 .ensemble()
                 .truth(RecordKey.CONFIG)
-                .flatMap(ClusterSettings::maintenanceRun)
-                .orElse(Maintenance.NONE);
+                .flatMap(ClusterSettings::rollingUpdateRun)
+                .orElse(RollingUpdate.NONE);
     }
 
     String journal() {

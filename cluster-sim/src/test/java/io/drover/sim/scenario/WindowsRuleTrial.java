@@ -3,7 +3,7 @@ package io.drover.sim.scenario;
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.maintenance.MaintenanceTask;
+import io.drover.engine.update.RollingUpdateTask;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.sim.kernel.Journal;
@@ -94,7 +94,7 @@ public final class WindowsRuleTrial {
                         rule.hosts() == 2 ? "[node1, node2]" : "[node1, node2, node3]"));
         List<String> wrong = new ArrayList<>();
         play.cluster().updates().onCommand((host, task) -> {
-            if (blocks && task == MaintenanceTask.REBOOT_COMMAND && play.now() < MENDED_AT) {
+            if (blocks && task == RollingUpdateTask.REBOOT_COMMAND && play.now() < MENDED_AT) {
                 wrong.add(host + " is rebooted at " + Journal.seconds(play.now()));
             }
         });

@@ -136,7 +136,7 @@ final class VmWork {
     /** Returns whether a rolling update has stopped the VM for its host's turn, and that turn has not ended. */
     static boolean isStoppedByUpdate(VmRecord vm, ClusterView view) {
         return view.settings()
-                .maintenanceLead()
+                .rollingUpdateLead()
                 .turn()
                 .flatMap(turn -> view.node(turn.node()))
                 .filter(host -> new UpdatedHost(view, host).hasStopped(vm.id()))

@@ -1,6 +1,6 @@
 package io.drover.cli.command;
 
-import io.drover.model.maintenance.Immovable;
+import io.drover.model.update.Immovable;
 import io.drover.proto.v1.AffinityKind;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Disk;

@@ -1,7 +1,7 @@
 package io.drover.cli.command;
 
-import io.drover.model.maintenance.DrainPolicy;
-import io.drover.model.maintenance.Immovable;
+import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.Immovable;
 import picocli.CommandLine.Option;
 
 /** The options that say what a drain does about the VMs that it does not move. */

@@ -4,8 +4,8 @@ import io.drover.engine.coordinator.scheduling.operations.OldCopyRelease;
 import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.Replicas;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.NodeId;
 import io.drover.model.operation.Operation;
@@ -80,7 +80,7 @@ public final class ReplicaOrders {
 
     /** A reboot of the replica's host can leave a primary in error, and the next planned failover may be weeks away. */
     private static List<ReplicaOrder> resumptions(ClusterView view, NodeReport report) {
-        Optional<NodeId> updated = new MaintenanceState(view).catchingUp();
+        Optional<NodeId> updated = new RollingUpdateState(view).catchingUp();
         return updated.isEmpty()
                 ? List.of()
                 : view.vms().placedOn(report.node()).stream()

@@ -10,7 +10,7 @@ import io.drover.hyperv.guests.VmPower;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.ScratchRemovals;
-import io.drover.model.maintenance.TestStart;
+import io.drover.model.update.TestStart;
 import io.drover.model.vm.ScratchNames;
 import java.nio.file.Path;
 import java.time.Duration;

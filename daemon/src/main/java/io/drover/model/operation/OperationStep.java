@@ -2,8 +2,8 @@ package io.drover.model.operation;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Immovable;
 import io.drover.model.remedy.Remedy;
+import io.drover.model.update.Immovable;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
 import io.soabase.recordbuilder.core.RecordBuilder;

@@ -2,9 +2,6 @@ package io.drover.model.problem;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.TurnReport;
-import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.node.VoterPath;
@@ -18,6 +15,9 @@ import io.drover.model.settings.ForcedQuorum;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.Summaries;
 import io.drover.model.text.Words;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.TurnReport;
+import io.drover.model.update.UpdateHistory;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.VmFailure;
@@ -401,7 +401,7 @@ public final class FaultCatalog {
                 .withRemedy(now.remedy());
     }
 
-    public static Fault maintenanceStopped(Maintenance run, String why) {
+    public static Fault rollingUpdateStopped(RollingUpdate run, String why) {
         return Fault.of(
                         FaultKind.MAINTENANCE_STOPPED,
                         "",
@@ -409,7 +409,7 @@ public final class FaultCatalog {
                 .affecting(run.pending(), List.of());
     }
 
-    public static Fault maintenanceFailed(NodeId node, String why) {
+    public static Fault rollingUpdateFailed(NodeId node, String why) {
         return Fault.of(FaultKind.MAINTENANCE_FAILED, node, "the update of " + node + " has failed: " + why)
                 .withToDo(Remedy.of("once the host is fixed", ActionKind.RESUME_NODE, node));
     }
@@ -435,7 +435,7 @@ public final class FaultCatalog {
     }
 
     /** The time is the subject, so that each run is told once. */
-    public static Fault maintenanceEnded(Maintenance run, UpdateHistory history, Instant at) {
+    public static Fault rollingUpdateEnded(RollingUpdate run, UpdateHistory history, Instant at) {
         Instant second = at.truncatedTo(ChronoUnit.SECONDS);
         boolean isComplete = run.failed().isEmpty() && run.pending().isEmpty();
         List<TurnReport> turns = history.turnsOf(run);

@@ -5,7 +5,7 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.event.Topic;
-import io.drover.model.maintenance.Maintenance;
+import io.drover.model.update.RollingUpdate;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -19,10 +19,10 @@ import java.util.regex.Pattern;
  * The patterns describe those releases, so they stay as they are when a message is reworded. Pure.
  */
 public final class LegacyMessages {
-    private static final Map<Maintenance.Setback.Kind, String> SETBACKS = Map.of(
-            Maintenance.Setback.Kind.LEFT_ALONE, "it was left alone",
-            Maintenance.Setback.Kind.CANCELLED, "the rolling update was cancelled",
-            Maintenance.Setback.Kind.FAILED, "it failed");
+    private static final Map<RollingUpdate.Setback.Kind, String> SETBACKS = Map.of(
+            RollingUpdate.Setback.Kind.LEFT_ALONE, "it was left alone",
+            RollingUpdate.Setback.Kind.CANCELLED, "the rolling update was cancelled",
+            RollingUpdate.Setback.Kind.FAILED, "it failed");
     private static final String SAFE_MODE = "safe mode: the records are older than ";
 
     /** The first that fits counts. A group in a pattern is the subject. */
@@ -137,19 +137,19 @@ public final class LegacyMessages {
         return suspensionReason.startsWith(SAFE_MODE);
     }
 
-    /** Returns what a text in the record of a maintenance run means. That record still has the format of those releases. */
-    public static Maintenance.Setback setback(String stored) {
-        return new Maintenance.Setback(
+    /** Returns what a text in the record of a rolling update means. That record still has the format of those releases. */
+    public static RollingUpdate.Setback setback(String stored) {
+        return new RollingUpdate.Setback(
                 SETBACKS.entrySet().stream()
                         .filter(kind -> stored.startsWith(kind.getValue()))
                         .map(Map.Entry::getKey)
                         .findFirst()
-                        .orElse(Maintenance.Setback.Kind.FAILED),
+                        .orElse(RollingUpdate.Setback.Kind.FAILED),
                 stored);
     }
 
     /** Returns a setback's text for that record, with the beginning by which every release knows its kind. */
-    public static String stored(Maintenance.Setback setback) {
+    public static String stored(RollingUpdate.Setback setback) {
         if (setback(setback.why()).equals(setback)) {
             return setback.why();
         }

@@ -1,17 +1,17 @@
 package io.drover.model.problem;
 
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.UpdateHistory;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.UpdateHistory;
 
 /** Words a host's turn that has ended without success, by what its update command has done. */
 public final class UpdateFaults {
     private UpdateFaults() {}
 
     /** For a host that its turn has left drained. */
-    public static Fault leftDrained(NodeId node, Maintenance.Setback setback, UpdateHistory.Entry history) {
-        if (setback.kind() != Maintenance.Setback.Kind.CANCELLED) {
-            return FaultCatalog.maintenanceFailed(node, setback.why());
+    public static Fault leftDrained(NodeId node, RollingUpdate.Setback setback, UpdateHistory.Entry history) {
+        if (setback.kind() != RollingUpdate.Setback.Kind.CANCELLED) {
+            return FaultCatalog.rollingUpdateFailed(node, setback.why());
         }
         return history.needsReboot()
                 ? rebootPending(FaultKind.MAINTENANCE_FAILED, node, "; it stays drained")

@@ -1,10 +1,10 @@
 package io.drover.model.report;
 
-import io.drover.model.maintenance.AppliedUpdate;
-import io.drover.model.maintenance.Installation;
-import io.drover.model.maintenance.PendingUpdates;
-import io.drover.model.maintenance.TestStart;
-import io.drover.model.maintenance.UpdateQuestion;
+import io.drover.model.update.AppliedUpdate;
+import io.drover.model.update.Installation;
+import io.drover.model.update.PendingUpdates;
+import io.drover.model.update.TestStart;
+import io.drover.model.update.UpdateQuestion;
 import java.util.Optional;
 
 /**

@@ -1,10 +1,10 @@
 package io.drover.model.settings;
 
 import io.drover.model.BackOff;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.MaintenanceLead;
-import io.drover.model.maintenance.MaintenanceOrder;
-import io.drover.model.maintenance.UpdateHistory;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.RollingUpdateLead;
+import io.drover.model.update.RollingUpdateOrder;
+import io.drover.model.update.UpdateHistory;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param featureLevel the cluster's {@link FeatureLevel}; may exceed what this version knows
  * @param defaultsRevision the revision of the {@link OldDefaults} that have been replaced
  * @param forcedQuorum present from a forced quorum until a majority is back
- * @param maintenanceRun the current or last maintenance run
+ * @param rollingUpdateRun the current or last rolling update
  */
 @RecordBuilder
 public record ClusterSettings(
@@ -93,9 +93,9 @@ public record ClusterSettings(
         Optional<ForcedQuorum> forcedQuorum,
         @Setting.Group PlacementPolicy placement,
         @Setting.Group HealthPolicy health,
-        @Setting.Group MaintenancePolicy maintenance,
-        Optional<Maintenance> maintenanceRun,
-        MaintenanceLead maintenanceLead,
+        @Setting.Group RollingUpdatePolicy maintenance,
+        Optional<RollingUpdate> rollingUpdateRun,
+        RollingUpdateLead rollingUpdateLead,
         UpdateHistory updateHistory,
         Integrations integrations) {
 
@@ -119,9 +119,9 @@ public record ClusterSettings(
             Optional.empty(),
             PlacementPolicy.DEFAULTS,
             HealthPolicy.UNSTORED,
-            MaintenancePolicy.DEFAULTS,
+            RollingUpdatePolicy.DEFAULTS,
             Optional.empty(),
-            MaintenanceLead.NONE,
+            RollingUpdateLead.NONE,
             UpdateHistory.NONE,
             Integrations.NONE);
 
@@ -217,13 +217,13 @@ public record ClusterSettings(
     }
 
     /** Returns a copy with this revision of the run. The hosts that it has finished enter the update history. */
-    public ClusterSettings withMaintenance(Maintenance run, MaintenanceLead lead) {
+    public ClusterSettings withRollingUpdate(RollingUpdate run, RollingUpdateLead lead) {
         UpdateHistory history = run.changedAt()
-                .map(at -> updateHistory.withResults(maintenanceRun.orElse(Maintenance.NONE), run, at))
+                .map(at -> updateHistory.withResults(rollingUpdateRun.orElse(RollingUpdate.NONE), run, at))
                 .orElse(updateHistory);
         return ClusterSettingsBuilder.builder(withUpdateHistory(history))
-                .maintenanceRun(run)
-                .maintenanceLead(lead)
+                .rollingUpdateRun(run)
+                .rollingUpdateLead(lead)
                 .build();
     }
 
@@ -231,11 +231,11 @@ public record ClusterSettings(
         return ClusterSettingsBuilder.builder(this).updateHistory(history).build();
     }
 
-    /** Returns the order of the maintenance run, if it is for the coordinator to lead that now or later. */
-    public Optional<MaintenanceOrder> openOrder() {
-        return maintenanceRun
-                .filter(run -> run.runner().equals(Maintenance.CLUSTER))
-                .flatMap(run -> maintenanceLead.order());
+    /** Returns the order of the rolling update, if it is for the coordinator to lead that now or later. */
+    public Optional<RollingUpdateOrder> openOrder() {
+        return rollingUpdateRun
+                .filter(run -> run.runner().equals(RollingUpdate.CLUSTER))
+                .flatMap(run -> rollingUpdateLead.order());
     }
 
     public ClusterSettings withIntegrations(Integrations integrations) {

@@ -1,6 +1,6 @@
 package io.drover.model.settings;
 
-import io.drover.model.maintenance.MaintenanceWindow;
+import io.drover.model.update.MaintenanceWindow;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

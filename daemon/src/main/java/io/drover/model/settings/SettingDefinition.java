@@ -2,12 +2,12 @@ package io.drover.model.settings;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.MaintenanceWindow;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.GlossaryTerm;
 import io.drover.model.text.RateText;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;
+import io.drover.model.update.MaintenanceWindow;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.time.Duration;

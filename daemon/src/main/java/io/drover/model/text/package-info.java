@@ -6,7 +6,7 @@
  *
  * <ul>
  *   <li>What does a typed time mean? {@link TimeText}, which PowerShell and the web UI call through the RPC
- *       {@code ParseTime}. {@code model.maintenance.WindowSyntax} reads maintenance windows.
+ *       {@code ParseTime}. {@code model.update.WindowSyntax} reads maintenance windows.
  * </ul>
  */
 @NullMarked

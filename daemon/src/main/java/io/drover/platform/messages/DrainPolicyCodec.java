@@ -1,7 +1,7 @@
 package io.drover.platform.messages;
 
-import io.drover.model.maintenance.DrainPolicy;
-import io.drover.model.maintenance.Immovable;
+import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.Immovable;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.OperationRecord;
 

@@ -1,14 +1,14 @@
 package io.drover.platform.messages;
 
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.AppliedUpdate;
-import io.drover.model.maintenance.Installation;
-import io.drover.model.maintenance.PendingUpdates;
-import io.drover.model.maintenance.TestStart;
-import io.drover.model.maintenance.TurnReport;
-import io.drover.model.maintenance.UpdateList;
-import io.drover.model.maintenance.UpdateQuestion;
 import io.drover.model.report.UpdateFacts;
+import io.drover.model.update.AppliedUpdate;
+import io.drover.model.update.Installation;
+import io.drover.model.update.PendingUpdates;
+import io.drover.model.update.TestStart;
+import io.drover.model.update.TurnReport;
+import io.drover.model.update.UpdateList;
+import io.drover.model.update.UpdateQuestion;
 import io.drover.proto.v1.PendingUpdatesRecord;
 import io.drover.proto.v1.TestStartOutcome;
 import io.drover.proto.v1.TestStartRecord;

@@ -1,7 +1,7 @@
 package io.drover.platform.messages;
 
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.UpdateHistory;
+import io.drover.model.update.UpdateHistory;
 import io.drover.proto.v1.HostUpdateRecord;
 import io.drover.proto.v1.MissedUpdate;
 import io.drover.proto.v1.UpdateHistoryRecord;

@@ -8,14 +8,14 @@ import io.drover.coordination.NoticeBoard;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.Reason;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.FailoverOutcome;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.LegacyMessages;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.UpdateHistory;
 import io.drover.model.vm.VmState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ class NotifierTest {
     }
 
     @Test
-    void theEndOfAMaintenanceRunIsToldOnceAndNotTakenBack() {
+    void theEndOfARollingUpdateRunIsToldOnceAndNotTakenBack() {
         last(600, "the maintenance run has ended at 03:00 with 3 done, 0 failed, 0 left");
         last(600);
 
@@ -294,9 +294,9 @@ class NotifierTest {
 
     @Test
     void aGoodUpdateIsOneMessageThatIsNoWarning() {
-        Maintenance run = Maintenance.NONE.followedBy(List.of(new NodeId("hv9")));
+        RollingUpdate run = RollingUpdate.NONE.followedBy(List.of(new NodeId("hv9")));
         last(300, List.of(FaultCatalog.vmKept(new VmId("db"), run.current()).planned(true)));
-        last(600, List.of(FaultCatalog.maintenanceEnded(run.afterSuccess(), UpdateHistory.NONE, Instant.EPOCH)));
+        last(600, List.of(FaultCatalog.rollingUpdateEnded(run.afterSuccess(), UpdateHistory.NONE, Instant.EPOCH)));
 
         assertThat(messages)
                 .map(Notification::title)
@@ -316,9 +316,9 @@ class NotifierTest {
     void aFailedUpdateIsOneMessageThatNamesTheCause() {
         NodeId host = new NodeId("hv9");
         String why = "VM db has failed on it: the hypervisor is not running";
-        Maintenance run = Maintenance.NONE
+        RollingUpdate run = RollingUpdate.NONE
                 .followedBy(List.of(host, new NodeId("hv1")))
-                .after(new Maintenance.Setback(Maintenance.Setback.Kind.FAILED, why));
+                .after(new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, why));
         Fault failed = FaultCatalog.updateMissed(host, new UpdateHistory.Miss(Instant.EPOCH, why, false, true));
         Fault down = FaultCatalog.ofVm(FaultKind.VM_DOWN, new VmId("db"), VmState.FAILED, "")
                 .affecting(List.of(host), List.of());
@@ -326,10 +326,10 @@ class NotifierTest {
         last(
                 600,
                 List.of(
-                        FaultCatalog.maintenanceStopped(run, "too many hosts have failed"),
+                        FaultCatalog.rollingUpdateStopped(run, "too many hosts have failed"),
                         failed,
                         down,
-                        FaultCatalog.maintenanceEnded(run, UpdateHistory.NONE, Instant.EPOCH)));
+                        FaultCatalog.rollingUpdateEnded(run, UpdateHistory.NONE, Instant.EPOCH)));
 
         assertThat(messages).singleElement().satisfies(message -> {
             assertThat(message.title()).isEqualTo("[prod] CRITICAL: The update of hv9 has failed");

@@ -2,9 +2,9 @@ package io.drover.sim.bench.year;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Immovable;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.update.Immovable;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario.Moment;
 import java.time.Duration;

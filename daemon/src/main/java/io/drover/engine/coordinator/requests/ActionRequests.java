@@ -3,12 +3,12 @@ package io.drover.engine.coordinator.requests;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.DrainPolicy;
 import io.drover.model.operation.Operation;
 import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.ActionOption;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.update.DrainPolicy;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class ActionRequests {
         return switch (action.kind()) {
             case RESUME_FAILOVER -> new Request.ResumeFailover(CONTEXT);
 
-            case RESUME_UPDATE -> new Request.ResumeMaintenance(CONTEXT, false);
+            case RESUME_UPDATE -> new Request.ResumeRollingUpdate(CONTEXT, false);
             case STOP_CLUSTER -> new Request.StopCluster(CONTEXT, Optional.empty());
             case SET_SETTINGS ->
                 new Request.Configure(CONTEXT, settings -> settings.with(action.settings()), "settings");

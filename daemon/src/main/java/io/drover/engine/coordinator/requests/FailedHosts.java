@@ -1,12 +1,12 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
-import io.drover.engine.maintenance.PatchGuard;
+import io.drover.engine.coordinator.view.RollingUpdateState;
+import io.drover.engine.update.PatchGuard;
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
+import io.drover.model.update.RollingUpdate;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ final class FailedHosts {
 
     /** Checks a new run over these hosts. */
     static Optional<Verdict> unlessDealtWith(ClusterView view, String what, List<NodeId> hosts) {
-        return new MaintenanceState(view)
+        return new RollingUpdateState(view)
                 .failedAndDrained().stream()
                         .findFirst()
                         .map(node -> Verdicts.refused(
@@ -27,19 +27,19 @@ final class FailedHosts {
     }
 
     /** Checks a run that gets a new leader. A host on which a command has begun must be finished in any case. */
-    static Optional<Verdict> unlessResumable(ClusterView view, String what, Maintenance run) {
+    static Optional<Verdict> unlessResumable(ClusterView view, String what, RollingUpdate run) {
         return run.isBeforeCommand() ? unlessDealtWith(view, what, run.pending()) : Optional.empty();
     }
 
     /** Checks a change of the record. A terminal starts and resumes its runs that way. */
-    static Optional<Verdict> unlessStorable(ClusterView view, String what, Maintenance next) {
-        Maintenance before = new MaintenanceState(view).run();
+    static Optional<Verdict> unlessStorable(ClusterView view, String what, RollingUpdate next) {
+        RollingUpdate before = new RollingUpdateState(view).run();
         if (next.pending().isEmpty() || next.runner().isEmpty()) {
             return Optional.empty();
         } else if (!next.runner().equals(before.runner())) {
             return unlessResumable(view, what, next);
         }
-        boolean beginsTurn = before.stage() == Maintenance.Stage.WAITING && next.stage() != before.stage();
+        boolean beginsTurn = before.stage() == RollingUpdate.Stage.WAITING && next.stage() != before.stage();
         return guard(view).ofTurn(next).filter(unused -> beginsTurn).map(suspect -> refused(what, suspect));
     }
 

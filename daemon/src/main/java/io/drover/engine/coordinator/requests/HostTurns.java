@@ -2,16 +2,14 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.HostTurn;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
@@ -19,6 +17,8 @@ import io.drover.model.operation.Operation;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.update.HostTurn;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
@@ -35,7 +35,7 @@ public final class HostTurns {
 
     /** Returns an untouched host to service if nobody leads the update any more. */
     public static void advance(Round round) {
-        MaintenanceState state = new MaintenanceState(round.view());
+        RollingUpdateState state = new RollingUpdateState(round.view());
         if (!state.isLed() && resumeUntouched(round)) {
             restart(round);
         }
@@ -43,7 +43,7 @@ public final class HostTurns {
 
     /** Resumes the update's current host if no command has begun on it, and returns whether it did. */
     static boolean resumeUntouched(Round round) {
-        Maintenance run = new MaintenanceState(round.view()).run();
+        RollingUpdate run = new RollingUpdateState(round.view()).run();
         Optional<NodeRecord> host = pausedHost(round).filter(node -> run.isBeforeCommand() && !round.isStopped());
         host.ifPresent(node -> NodeRequests.resumeAfterUpdate(round, node));
         return host.isPresent();
@@ -54,8 +54,8 @@ public final class HostTurns {
      * cluster like any other, even if it is the only one to get its power back.
      */
     static Optional<NodeId> yieldToClusterStop(Round round) {
-        Maintenance run = new MaintenanceState(round.view()).run();
-        boolean yields = run.isBeforeCommand() || (run.stage() == Maintenance.Stage.WORKING && run.incarnation() == 0);
+        RollingUpdate run = new RollingUpdateState(round.view()).run();
+        boolean yields = run.isBeforeCommand() || (run.stage() == RollingUpdate.Stage.WORKING && run.incarnation() == 0);
         Optional<NodeId> host = pausedHost(round).filter(node -> yields).map(NodeRecord::id);
         if (host.isPresent()) {
             restart(round);
@@ -64,15 +64,15 @@ public final class HostTurns {
     }
 
     private static Optional<NodeRecord> pausedHost(Round round) {
-        return new MaintenanceState(round.view())
+        return new RollingUpdateState(round.view())
                 .run().pending().stream().findFirst().flatMap(round::node).filter(NodeRecord::isPausedByUpdate);
     }
 
     private static void restart(Round round) {
-        MaintenanceState state = new MaintenanceState(round.view());
+        RollingUpdateState state = new RollingUpdateState(round.view());
         round.put(round.view()
                 .settings()
-                .withMaintenance(
+                .withRollingUpdate(
                         state.run()
                                 .waiting()
                                 .revised()
@@ -83,8 +83,8 @@ public final class HostTurns {
     /** Refuses an update's drain that a cancellation or an administrator's drain has overtaken. */
     static Optional<Verdict> unlessDue(ClusterView view, NodeView host, String what) {
         boolean isOutOfTurn = view.settings()
-                .maintenanceRun()
-                .filter(run -> !run.isAt(host.id()) || run.stage() == Maintenance.Stage.WAITING)
+                .rollingUpdateRun()
+                .filter(run -> !run.isAt(host.id()) || run.stage() == RollingUpdate.Stage.WAITING)
                 .isPresent();
         boolean isOverridden =
                 new UpdatedHost(view, host).turn().isPresent() && !host.record().isPausedByUpdate();
@@ -98,10 +98,10 @@ public final class HostTurns {
     static void recordDrain(Round round, Operation drain) {
         ClusterSettings settings = round.view().settings();
         HostTurn turn = turnOf(round.view(), drain);
-        settings.maintenanceRun()
-                .ifPresent(run -> round.put(settings.withMaintenance(
+        settings.rollingUpdateRun()
+                .ifPresent(run -> round.put(settings.withRollingUpdate(
                         run.incarnation() == 0 ? run : run.withIncarnation(0).revised(),
-                        settings.maintenanceLead().withTurn(Optional.of(turn)))));
+                        settings.rollingUpdateLead().withTurn(Optional.of(turn)))));
     }
 
     /** A second drain finds the host empty, so the turn keeps what the first has found. */
@@ -141,7 +141,7 @@ public final class HostTurns {
      * Returns why a change of the run must not order its host's reboot. The coordinator decides one request or round at
      * a time, so it gives the host no VM between this check and the stored order.
      */
-    static Optional<String> objectionToReboot(ClusterView view, Maintenance next) {
+    static Optional<String> objectionToReboot(ClusterView view, RollingUpdate next) {
         return hostToReboot(view, next).flatMap(updated -> {
             NodeRecord node = updated.host().record();
             if (view.clusterStop().isPresent() || !view.settings().failover().isEnabled(view.now())) {
@@ -154,33 +154,33 @@ public final class HostTurns {
     }
 
     /** Returns the turn to store with a change of the run. A cancellation keeps it, because the reboot may still come. */
-    static Optional<HostTurn> after(ClusterView view, Maintenance next) {
+    static Optional<HostTurn> after(ClusterView view, RollingUpdate next) {
         Optional<HostTurn.OrderedReboot> order = hostToReboot(view, next)
                 .map(updated -> new HostTurn.OrderedReboot(
                         view.now(), updated.host().live().map(LiveNode::bootId).orElse("")));
         return view.settings()
-                .maintenanceLead()
+                .rollingUpdateLead()
                 .turn()
-                .filter(turn -> next.stage() != Maintenance.Stage.WAITING)
+                .filter(turn -> next.stage() != RollingUpdate.Stage.WAITING)
                 .map(turn -> turn.withReboot(next.incarnation() == 0 ? Optional.empty() : order.or(turn::reboot)))
                 .filter(turn -> next.isAt(turn.node()) || turn.reboot().isPresent());
     }
 
     /** Returns the host that a change of the run fails after its commands and its resume. */
-    static Optional<NodeId> failedInService(ClusterView view, Maintenance next) {
-        Maintenance before = new MaintenanceState(view).run();
+    static Optional<NodeId> failedInService(ClusterView view, RollingUpdate next) {
+        RollingUpdate before = new RollingUpdateState(view).run();
         return before.pending().stream()
                 .findFirst()
-                .filter(node -> before.stage() == Maintenance.Stage.RETURNING
+                .filter(node -> before.stage() == RollingUpdate.Stage.RETURNING
                         && next.failed().containsKey(node))
                 .filter(node -> view.node(node)
                         .filter(host -> host.record().mode() != NodeMode.PAUSED)
                         .isPresent());
     }
 
-    private static Optional<UpdatedHost> hostToReboot(ClusterView view, Maintenance next) {
-        Maintenance before = new MaintenanceState(view).run();
-        boolean ordersReboot = next.stage() == Maintenance.Stage.WORKING
+    private static Optional<UpdatedHost> hostToReboot(ClusterView view, RollingUpdate next) {
+        RollingUpdate before = new RollingUpdateState(view).run();
+        boolean ordersReboot = next.stage() == RollingUpdate.Stage.WORKING
                 && next.incarnation() > 0
                 && (before.stage() != next.stage() || before.incarnation() != next.incarnation());
         return next.pending().stream()

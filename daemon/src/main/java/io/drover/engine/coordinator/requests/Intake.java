@@ -56,16 +56,16 @@ public final class Intake {
             return VmSettings.set(view, set);
         } else if (request instanceof Request.Configure configure) {
             return SettingRequests.configure(view, configure);
-        } else if (request instanceof Request.SetMaintenance set) {
-            return MaintenanceRequests.set(view, set);
+        } else if (request instanceof Request.SetRollingUpdate set) {
+            return RollingUpdateRequests.set(view, set);
         } else if (request instanceof Request.RunnerLives lives) {
-            return MaintenanceRequests.hear(view, lives);
-        } else if (request instanceof Request.NoteMaintenance note) {
-            return MaintenanceRequests.note(view, note);
-        } else if (request instanceof Request.StartMaintenance start) {
-            return MaintenanceOrders.start(view, start);
-        } else if (request instanceof Request.ResumeMaintenance resume) {
-            return MaintenanceOrders.resume(view, resume);
+            return RollingUpdateRequests.hear(view, lives);
+        } else if (request instanceof Request.NoteRollingUpdate note) {
+            return RollingUpdateRequests.note(view, note);
+        } else if (request instanceof Request.StartRollingUpdate start) {
+            return RollingUpdateOrders.start(view, start);
+        } else if (request instanceof Request.ResumeRollingUpdate resume) {
+            return RollingUpdateOrders.resume(view, resume);
         } else if (request instanceof Request.ResumeFailover arm) {
             return FailoverSuspension.arm(view, arm);
         } else if (request instanceof Request.SuspendFailover disarm) {

@@ -3,16 +3,16 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.MaintenanceWindow;
-import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.text.Summaries;
+import io.drover.model.update.MaintenanceWindow;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.UpdateHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class MissedUpdates {
                 history.windowsCheckedAt().filter(view.now().plus(CLOCK_TOLERANCE)::isAfter);
         Optional<MaintenanceWindow.Span> closed =
                 checkedAt.flatMap(window::next).filter(span -> !span.until().isAfter(view.now()));
-        if (closed.isPresent() && !isRunning(new MaintenanceState(view))) {
+        if (closed.isPresent() && !isRunning(new RollingUpdateState(view))) {
             account(round, history, closed.get());
         } else if (checkedAt.isEmpty() && !window.equals(MaintenanceWindow.NONE)) {
             round.put(settings.withUpdateHistory(history.withWindowsCheckedAt(Optional.of(view.now()))));
@@ -49,7 +49,7 @@ public final class MissedUpdates {
     }
 
     /** A run may finish its host after the window. A process that gives no signs of life is not waited for. */
-    private static boolean isRunning(MaintenanceState state) {
+    private static boolean isRunning(RollingUpdateState state) {
         return state.view().settings().openOrder().isPresent()
                 ? state.plannedStart().isEmpty()
                 : !state.run().pending().isEmpty() && state.lead().heardAt().isPresent() && !state.isRunnerSilent();
@@ -57,7 +57,7 @@ public final class MissedUpdates {
 
     private static void account(Round round, UpdateHistory history, MaintenanceWindow.Span span) {
         ClusterView view = round.view();
-        Maintenance run = new MaintenanceState(view).run();
+        RollingUpdate run = new RollingUpdateState(view).run();
         // A run that reaches into the window uses it, and may have updated its first hosts earlier.
         boolean wasUsed =
                 run.changedAt().filter(at -> !at.isBefore(span.from())).isPresent();
@@ -86,26 +86,26 @@ public final class MissedUpdates {
     }
 
     private static String cause(ClusterView view, MaintenanceWindow.Span span, boolean wasUsed) {
-        if (wasUsed && new MaintenanceState(view).plannedStart().isEmpty()) {
+        if (wasUsed && new RollingUpdateState(view).plannedStart().isEmpty()) {
             return "the rolling update did not reach every host";
         }
         return view.since().isAfter(span.until())
                 ? "the cluster had no coordinator when the window closed"
-                : MaintenanceOrders.refusal(view).orElse("no rolling update was started");
+                : RollingUpdateOrders.refusal(view).orElse("no rolling update was started");
     }
 
     /**
      * Returns the view with a missed update for each host that a new run leaves out, although the request is for all
      * hosts, or the run that it replaces had that host left.
      */
-    static ClusterView withOthersSkipped(ClusterView view, Request.StartMaintenance request, List<NodeId> included) {
+    static ClusterView withOthersSkipped(ClusterView view, Request.StartRollingUpdate request, List<NodeId> included) {
         boolean isForAll = request.nodes().isEmpty();
         String why = isForAll
                 ? "it was out of service when the rolling update was requested"
                 : "a rolling update stopped before reaching it";
         UpdateHistory history = view.settings().updateHistory();
         for (NodeId host :
-                isForAll ? hosts(view) : new MaintenanceState(view).run().pending()) {
+                isForAll ? hosts(view) : new RollingUpdateState(view).run().pending()) {
             if (!included.contains(host)) {
                 history = history.withMiss(host, view.now(), why);
             }
@@ -137,6 +137,6 @@ public final class MissedUpdates {
     }
 
     private static List<NodeId> hosts(ClusterView view) {
-        return new MaintenanceState(view).hosts();
+        return new RollingUpdateState(view).hosts();
     }
 }

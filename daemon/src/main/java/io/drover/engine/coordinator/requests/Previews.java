@@ -10,8 +10,8 @@ import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
-import io.drover.model.maintenance.DrainPolicy;
 import io.drover.model.operation.Operation;
+import io.drover.model.update.DrainPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ final class Previews {
         Plan plan = accepted.plan();
         List<String> effects = new ArrayList<>(accepted.effects());
         effects.addAll(Losses.between(before, after));
-        if (request instanceof Request.StartMaintenance || request instanceof Request.ResumeMaintenance) {
+        if (request instanceof Request.StartRollingUpdate || request instanceof Request.ResumeRollingUpdate) {
             Verdict.Planned update = UpdatePreview.of(before, after.settings());
             plan = update.plan();
             effects.addAll(update.effects());

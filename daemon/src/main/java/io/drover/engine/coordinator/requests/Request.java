@@ -3,13 +3,13 @@ package io.drover.engine.coordinator.requests;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.DrainPolicy;
-import io.drover.model.maintenance.Immovable;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.Immovable;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
@@ -192,25 +192,25 @@ public sealed interface Request {
     }
 
     /**
-     * Store the progress of a maintenance run.
+     * Store the progress of a rolling update.
      *
      * @param next its revision must follow the stored one
      */
-    record SetMaintenance(Context context, Maintenance next) implements Request {}
+    record SetRollingUpdate(Context context, RollingUpdate next) implements Request {}
 
-    /** Note that the process which leads the maintenance run lives. */
+    /** Note that the process which leads the rolling update lives. */
     record RunnerLives(Context context, String runner) implements Request {}
 
-    /** Note what the maintenance run that the cluster leads waits for, or why it stops. */
-    record NoteMaintenance(Context context, String note) implements Request {}
+    /** Note what the rolling update that the cluster leads waits for, or why it stops. */
+    record NoteRollingUpdate(Context context, String note) implements Request {}
 
     /**
-     * Have the cluster lead a maintenance run. What is empty is taken from the settings.
+     * Have the cluster lead a rolling update. What is empty is taken from the settings.
      *
      * @param nodes empty for all hosts that are up
      * @param at empty for now
      */
-    record StartMaintenance(
+    record StartRollingUpdate(
             Context context,
             List<NodeId> nodes,
             Optional<Instant> at,
@@ -221,8 +221,8 @@ public sealed interface Request {
             Optional<Duration> limit)
             implements Request {}
 
-    /** Have the cluster go on with a maintenance run; with {@code force}, also if a process may still lead it. */
-    record ResumeMaintenance(Context context, boolean force) implements Request {}
+    /** Have the cluster go on with a rolling update; with {@code force}, also if a process may still lead it. */
+    record ResumeRollingUpdate(Context context, boolean force) implements Request {}
 
     /** Stop reporting the missed updates of these hosts, or of all if none is named. */
     record DismissMissedUpdates(Context context, List<NodeId> nodes) implements Request {}

@@ -13,9 +13,9 @@ import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
-import io.drover.model.maintenance.DrainPolicy;
-import io.drover.model.maintenance.Immovable;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.Immovable;
 import io.drover.model.vm.MoveKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ final class UpdatePreview {
 
     /** Previews the run that a request has stored in the settings. The obstacles become the plan's notes. */
     static Verdict.Planned of(ClusterView view, ClusterSettings ordered) {
-        List<NodeId> hosts = ordered.maintenanceRun().orElseThrow().pending();
+        List<NodeId> hosts = ordered.rollingUpdateRun().orElseThrow().pending();
         DrainPolicy policy = ordered.openOrder().orElseThrow().policy();
         WindowsClusters windows = new WindowsClusters(view);
         List<Reason> effects = new ArrayList<>(PendingPreview.of(view, hosts).toList());

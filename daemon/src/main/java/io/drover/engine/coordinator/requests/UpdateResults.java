@@ -2,19 +2,19 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.TurnReport;
-import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.node.LiveNode;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.UpdateFacts;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.TurnReport;
+import io.drover.model.update.UpdateHistory;
 import java.util.Optional;
 
 /**
@@ -38,14 +38,14 @@ public final class UpdateResults {
 
     private static void record(Round round, NodeView host, TurnReport stored) {
         ClusterSettings settings = round.view().settings();
-        Maintenance run = new MaintenanceState(round.view()).run();
+        RollingUpdate run = new RollingUpdateState(round.view()).run();
         TurnReport turn = withResult(host, stored);
         UpdateHistory history = settings.updateHistory().withTurn(turn);
         if (run.wasCancelledAt(host.id()) && isComplete(turn, new UpdatedHost(round.view(), host))) {
             round.put(
                     settings.withUpdateHistory(history.withLateSuccess(
                                     host.id(), round.view().now()))
-                            .withMaintenance(run.afterLateSuccess(host.id()).revised(), settings.maintenanceLead()),
+                            .withRollingUpdate(run.afterLateSuccess(host.id()).revised(), settings.rollingUpdateLead()),
                     Reason.of(
                             Severity.INFO,
                             EventKind.MAINTENANCE,

@@ -2,19 +2,19 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
-import io.drover.model.maintenance.MaintenanceWindow;
 import io.drover.model.node.NodeState;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.Summaries;
+import io.drover.model.update.MaintenanceWindow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ final class WindowPreview {
                 : Stream.of(info("no longer uses the window " + old));
         return Stream.concat(
                 replaced,
-                new MaintenanceState(view)
+                new RollingUpdateState(view)
                         .nextWindow().stream()
                                 .flatMap(first -> Stream.concat(Stream.of(dates(view, first)), obstacles(view))));
     }
@@ -60,8 +60,8 @@ final class WindowPreview {
     }
 
     private static Stream<Reason> obstacles(ClusterView view) {
-        List<NodeId> hosts = new MaintenanceState(view).hosts();
-        Stream<Reason> refusal = MaintenanceOrders.refusal(view).stream()
+        List<NodeId> hosts = new RollingUpdateState(view).hosts();
+        Stream<Reason> refusal = RollingUpdateOrders.refusal(view).stream()
                 .map(why -> warning(Reason.CLUSTER, "could not start a rolling update now: " + why));
         Stream<Reason> drains = hosts.stream()
                 .limit(DRAINS_MAX)

@@ -9,7 +9,7 @@
  *   <li>Which guest does a name mean on a host? {@link GuestNames}.
  *   <li>Which VM does {@code vm add} mean, and can it be highly available? {@link Adoption} and {@link Discoveries}.
  *   <li>May a Windows role be adopted? {@link RoleAdoption}.
- *   <li>Does the cluster begin a rolling update? {@link MaintenanceOrders}.
+ *   <li>Does the cluster begin a rolling update? {@link RollingUpdateOrders}.
  *   <li>May a host reboot for its update? {@link HostTurns}.
  *   <li>Which hosts have missed a maintenance window? {@link MissedUpdates}.
  * </ul>

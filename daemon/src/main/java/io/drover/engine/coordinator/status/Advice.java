@@ -2,15 +2,14 @@ package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.Replicas;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.MaintenanceWindow;
 import io.drover.model.node.NodeMode;
 import io.drover.model.operation.Operation;
 import io.drover.model.problem.FaultRemedies;
@@ -20,6 +19,7 @@ import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.Summaries;
+import io.drover.model.update.MaintenanceWindow;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class Advice {
                         onFaults(view),
                         onSpareRoom(view),
                         onWindow(view),
-                        new MaintenanceState(view)
+                        new RollingUpdateState(view)
                                 .windowConflict()
                                 .map(why -> Remedy.of(why + "; to use those windows", ActionKind.CANCEL_UPDATE)))
                 .flatMap(Optional::stream);

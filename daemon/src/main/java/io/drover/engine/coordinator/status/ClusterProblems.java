@@ -4,14 +4,13 @@ import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.coordinator.view.HealthFindings.HostDoubt;
-import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.NodeState;
 import io.drover.model.node.OlderAgents;
 import io.drover.model.problem.Doubt;
@@ -19,6 +18,7 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.UpdateFaults;
 import io.drover.model.report.NodeReport;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,10 +96,10 @@ final class ClusterProblems {
         return problems;
     }
 
-    /** Returns what a maintenance run has left undone. */
-    static List<Fault> ofMaintenance(ClusterView view) {
-        MaintenanceState state = new MaintenanceState(view);
-        Maintenance run = state.run();
+    /** Returns what a rolling update has left undone. */
+    static List<Fault> ofRollingUpdate(ClusterView view) {
+        RollingUpdateState state = new RollingUpdateState(view);
+        RollingUpdate run = state.run();
         List<NodeId> failed = state.leftDrained();
         List<Fault> problems = new ArrayList<>();
         run.failed().forEach((node, setback) -> {
@@ -109,12 +109,12 @@ final class ClusterProblems {
             }
         });
         if (state.isRunnerSilent()) {
-            problems.add(FaultCatalog.maintenanceStopped(run, run.runner() + " is unresponsive"));
+            problems.add(FaultCatalog.rollingUpdateStopped(run, run.runner() + " is unresponsive"));
         } else if (state.isBrokenOff()) {
             problems.add(
-                    FaultCatalog.maintenanceStopped(run, "its process has ended in the middle of that host's update"));
+                    FaultCatalog.rollingUpdateStopped(run, "its process has ended in the middle of that host's update"));
         } else if (state.isGivenUp() && failed.isEmpty()) {
-            problems.add(FaultCatalog.maintenanceStopped(run, state.lead().note()));
+            problems.add(FaultCatalog.rollingUpdateStopped(run, state.lead().note()));
         }
         view.settings()
                 .updateHistory()

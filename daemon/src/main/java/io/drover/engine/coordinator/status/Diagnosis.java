@@ -6,13 +6,13 @@ import io.drover.engine.coordinator.view.OldCopies;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.RecordedFailover;
 import io.drover.model.problem.ReplicaFaults;
 import io.drover.model.remedy.Remedy;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.UpdateHistory;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmState;
 import java.time.Duration;
@@ -73,7 +73,7 @@ public record Diagnosis(
         problems.addAll(ClusterProblems.ofDevices(view));
         problems.addAll(ClusterProblems.ofAlerts(view));
         problems.addAll(BlockedProbes.problems(view));
-        problems.addAll(ClusterProblems.ofMaintenance(view));
+        problems.addAll(ClusterProblems.ofRollingUpdate(view));
 
         Offers offers = new Offers(view);
 
@@ -113,7 +113,7 @@ public record Diagnosis(
         problems.addAll(WindowsProblems.of(view, windows));
         news.addAll(FailoverNews.after(view.now().minus(RECENT), view, windows, conditions, failovers));
         view.settings()
-                .maintenanceRun()
+                .rollingUpdateRun()
                 .flatMap(run -> recentEnd(run, view.settings().updateHistory(), view.now()))
                 .ifPresent(news::add);
         return new Diagnosis(
@@ -139,10 +139,10 @@ public record Diagnosis(
                 .map(last -> FaultCatalog.vmRestarted(vm.id(), last, RECENT));
     }
 
-    private static Optional<Fault> recentEnd(Maintenance run, UpdateHistory history, Instant now) {
+    private static Optional<Fault> recentEnd(RollingUpdate run, UpdateHistory history, Instant now) {
         boolean isOver = run.runner().isEmpty() && !run.isPaused();
         return run.changedAt()
                 .filter(at -> isOver && at.isAfter(now.minus(RECENT)))
-                .map(at -> FaultCatalog.maintenanceEnded(run, history, at));
+                .map(at -> FaultCatalog.rollingUpdateEnded(run, history, at));
     }
 }

@@ -6,24 +6,24 @@ import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Resumes;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.TurnQuestions;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.engine.placement.Choice;
-import io.drover.model.maintenance.HostTurn;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.Shortfall;
 import io.drover.model.node.NodeMode;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Words;
+import io.drover.model.update.HostTurn;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.Shortfall;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.OutsideAct;
@@ -66,7 +66,7 @@ public final class HostAfterUpdate {
      * host paused, only what must hold before its resume counts.
      */
     public static Optional<Shortfall> shortfall(ClusterView view, NodeView host) {
-        boolean isReturning = new MaintenanceState(view).run().stage() == Maintenance.Stage.RETURNING;
+        boolean isReturning = new RollingUpdateState(view).run().stage() == RollingUpdate.Stage.RETURNING;
         return TurnQuestions.of(view, host.id())
                 .filter(turn -> isReturning)
                 .flatMap(TurnQuestions::shortfall)

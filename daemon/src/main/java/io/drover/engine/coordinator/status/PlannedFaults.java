@@ -1,20 +1,20 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Resumes;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.HostTurn;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
+import io.drover.model.update.HostTurn;
+import io.drover.model.update.RollingUpdate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,9 +40,9 @@ final class PlannedFaults {
         this.view = view;
         this.host = host;
         this.turn = turn;
-        Maintenance run = new MaintenanceState(view).run();
+        RollingUpdate run = new RollingUpdateState(view).run();
         // A command that both updates and reboots may run for a long time before the host goes down.
-        Instant since = run.stage() == Maintenance.Stage.WORKING
+        Instant since = run.stage() == RollingUpdate.Stage.WORKING
                 ? view.now().minus(NodeStates.sessionless(host, view))
                 : run.changedAt().orElse(Instant.EPOCH);
         this.isRebooting = turn.reboot().isPresent() && view.now().isBefore(since.plus(REBOOT));
@@ -55,7 +55,7 @@ final class PlannedFaults {
 
     /** A host's turn does not wait for the replication of other hosts' VMs to it. */
     private static List<Fault> withCatchingUp(List<Fault> problems, ClusterView view) {
-        Optional<NodeId> updated = new MaintenanceState(view).catchingUp().filter(node -> Reports.isHeard(view, node));
+        Optional<NodeId> updated = new RollingUpdateState(view).catchingUp().filter(node -> Reports.isHeard(view, node));
         return updated.isEmpty()
                 ? problems
                 : problems.stream()
@@ -72,7 +72,7 @@ final class PlannedFaults {
     }
 
     private static List<Fault> ofCurrentHost(List<Fault> problems, ClusterView view) {
-        MaintenanceState state = new MaintenanceState(view);
+        RollingUpdateState state = new RollingUpdateState(view);
         return state.run().pending().stream()
                 .findFirst()
                 .filter(unused -> state.isLed())

@@ -1,14 +1,13 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.problem.Cause;
@@ -17,6 +16,7 @@ import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.SignalFaults;
 import io.drover.model.problem.WindowsFaults;
 import io.drover.model.report.NodeReport;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmRecord;
@@ -79,8 +79,8 @@ public final class WindowsProblems {
 
     /** Returns whether a rolling update runs its commands on a host, or reboots it. */
     private static boolean isUpdating(ClusterView view) {
-        MaintenanceState state = new MaintenanceState(view);
-        return state.isLed() && !state.run().pending().isEmpty() && state.run().stage() == Maintenance.Stage.WORKING;
+        RollingUpdateState state = new RollingUpdateState(view);
+        return state.isLed() && !state.run().pending().isEmpty() && state.run().stage() == RollingUpdate.Stage.WORKING;
     }
 
     /** Windows does not say which roles use a volume, but their guests are Paused-Critical when it is gone. */

@@ -205,7 +205,7 @@ public final class NodeStates {
     /** A paused node keeps its mode when its host shuts down, so only its report shows that. */
     private static boolean isPauseYielding(NodeView node, ClusterView view) {
         return node.record().isPausedByUpdate()
-                && !new MaintenanceState(view).isRebootOrdered(node.id())
+                && !new RollingUpdateState(view).isRebootOrdered(node.id())
                 && node.report().filter(report -> report.health().isLeaving()).isEmpty();
     }
 

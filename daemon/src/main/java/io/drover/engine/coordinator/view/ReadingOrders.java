@@ -1,6 +1,6 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.maintenance.Maintenance;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.windows.ReadingOrder;
 
 /** Says how the nodes of Windows failover clusters are to read their signals. Pure. */
@@ -16,8 +16,8 @@ public final class ReadingOrders {
      * follows from the records alone, so a new coordinator accepts the same readings.
      */
     private static String occasion(ClusterView view) {
-        MaintenanceState state = new MaintenanceState(view);
-        Maintenance run = state.run();
+        RollingUpdateState state = new RollingUpdateState(view);
+        RollingUpdate run = state.run();
         if (run.pending().isEmpty() || !state.isLed() || state.plannedStart().isPresent()) {
             return "";
         }

@@ -1,15 +1,15 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.MaintenanceOrder;
-import io.drover.model.maintenance.Shortfall;
-import io.drover.model.maintenance.TurnReport;
-import io.drover.model.maintenance.UpdateHistory;
-import io.drover.model.maintenance.UpdateQuestion.Kind;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.UpdateFacts;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.RollingUpdateOrder;
+import io.drover.model.update.Shortfall;
+import io.drover.model.update.TurnReport;
+import io.drover.model.update.UpdateHistory;
+import io.drover.model.update.UpdateQuestion.Kind;
 import java.util.Optional;
 
 /**
@@ -21,9 +21,9 @@ import java.util.Optional;
 public record TurnQuestions(ClusterView view, NodeView host, TurnReport report) {
     /** Returns empty unless a host's turn is under way. */
     public static Optional<TurnQuestions> of(ClusterView view) {
-        MaintenanceState state = new MaintenanceState(view);
-        Maintenance run = state.run();
-        boolean isUnderWay = run.stage() != Maintenance.Stage.WAITING
+        RollingUpdateState state = new RollingUpdateState(view);
+        RollingUpdate run = state.run();
+        boolean isUnderWay = run.stage() != RollingUpdate.Stage.WAITING
                 || (state.isLed() && state.plannedStart().isEmpty());
         return run.pending().stream()
                 .findFirst()
@@ -34,16 +34,16 @@ public record TurnQuestions(ClusterView view, NodeView host, TurnReport report) 
 
     /** Returns empty unless this host's turn is under way. */
     public static Optional<TurnQuestions> of(ClusterView view, NodeId host) {
-        return new MaintenanceState(view).run().isAt(host) ? of(view) : Optional.empty();
+        return new RollingUpdateState(view).run().isAt(host) ? of(view) : Optional.empty();
     }
 
     private static TurnReport reportOf(ClusterView view, NodeId host) {
         UpdateHistory history = view.settings().updateHistory();
-        Optional<Long> order = view.settings().openOrder().map(MaintenanceOrder::id);
+        Optional<Long> order = view.settings().openOrder().map(RollingUpdateOrder::id);
         TurnReport report = history.turnOf(host).orElseGet(() -> history.nextTurn(host, order.orElse(0L), view.now()));
         return report.withRun(order.orElse(report.run()))
                 .withIsTouched(
-                        report.isTouched() || !new MaintenanceState(view).run().isBeforeCommand());
+                        report.isTouched() || !new RollingUpdateState(view).run().isBeforeCommand());
     }
 
     /** Returns what the host has yet to answer at this stage. */
@@ -91,7 +91,7 @@ public record TurnQuestions(ClusterView view, NodeView host, TurnReport report) 
                 : report.brokenStart().map(why -> Shortfall.failure("a test VM no longer starts on it: " + why));
     }
 
-    private Maintenance run() {
-        return new MaintenanceState(view).run();
+    private RollingUpdate run() {
+        return new RollingUpdateState(view).run();
     }
 }

@@ -2,13 +2,13 @@ package io.drover.engine.coordinator.view;
 
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.HostTurn;
-import io.drover.model.maintenance.Immovable;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeState;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
+import io.drover.model.update.HostTurn;
+import io.drover.model.update.Immovable;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,9 +38,9 @@ public record UpdatedHost(ClusterView view, NodeView host) {
     public Optional<HostTurn> turn() {
         // Earlier releases have left the turn on record when it ended.
         return view.settings()
-                .maintenanceLead()
+                .rollingUpdateLead()
                 .turn()
-                .filter(turn -> turn.node().equals(host.id()) && run().stage() != Maintenance.Stage.WAITING);
+                .filter(turn -> turn.node().equals(host.id()) && run().stage() != RollingUpdate.Stage.WAITING);
     }
 
     /** Returns whether the host has booted since the order; empty without an order, or if its agent has no boot id. */
@@ -84,10 +84,10 @@ public record UpdatedHost(ClusterView view, NodeView host) {
 
     /** Returns whether the update still needs the VMs that it has saved or shut down here to stay so. */
     public boolean keepsVmsStopped() {
-        Maintenance run = run();
+        RollingUpdate run = run();
         boolean isWorkedOn = run.isAt(host.id())
-                && (run.stage() == Maintenance.Stage.DRAINING || run.stage() == Maintenance.Stage.WORKING)
-                && new MaintenanceState(view).isLed();
+                && (run.stage() == RollingUpdate.Stage.DRAINING || run.stage() == RollingUpdate.Stage.WORKING)
+                && new RollingUpdateState(view).isLed();
         boolean isDraining = host.record().drainStatus() == DrainStatus.IN_PROGRESS;
         Duration limit = isUp() ? SAVED_FOR_REBOOT : SAVED_DURING_REBOOT;
         // A command that both updates and reboots may take any time before the host goes down.
@@ -108,7 +108,7 @@ public record UpdatedHost(ClusterView view, NodeView host) {
     private boolean isAboutToResume() {
         Instant since = TimeOrder.later(run().changedAt().orElse(Instant.EPOCH), SignsOfLife.knownSince(host, view));
         return run().isAt(host.id())
-                && new MaintenanceState(view).isLed()
+                && new RollingUpdateState(view).isLed()
                 && view.now().isBefore(since.plus(RESUME_WAIT));
     }
 
@@ -145,7 +145,7 @@ public record UpdatedHost(ClusterView view, NodeView host) {
                 && drain.step(vm).filter(OperationStep::isKept).isPresent();
     }
 
-    private Maintenance run() {
-        return new MaintenanceState(view).run();
+    private RollingUpdate run() {
+        return new RollingUpdateState(view).run();
     }
 }

@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.settings.Signal;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.windows.Clearance;
 import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
@@ -19,7 +19,7 @@ public final class WindowsTurn {
     private static final List<Signal> DECISIVE = List.of(Signal.WITNESS, Signal.NETWORKS, Signal.STORAGE, Signal.POOL);
 
     private final WindowsHost host;
-    private final Optional<Maintenance.Stage> stage;
+    private final Optional<RollingUpdate.Stage> stage;
     private final String occasion;
     private final Optional<WindowsPicture> picture;
     private final Optional<Clearance> clearance;
@@ -29,9 +29,9 @@ public final class WindowsTurn {
         occasion = ReadingOrders.of(host.view()).occasion();
         stage = host.view()
                 .settings()
-                .maintenanceRun()
+                .rollingUpdateRun()
                 .filter(run -> !occasion.isEmpty() && run.isAt(host.host().id()))
-                .map(Maintenance::stage);
+                .map(RollingUpdate::stage);
         picture = host.windows()
                 .of(host.host())
                 .map(host.windows()::picture)
@@ -58,7 +58,7 @@ public final class WindowsTurn {
                         stage.isPresent() && !DECISIVE.stream().allMatch(signal -> known.isRead(signal, occasion)))
                 .map(known -> "its Windows cluster is being read again")
                 .or(() -> whyNotDown(Clearance.Grade.NOT_CHECKED))
-                .or(() -> unsettled().filter(unused -> stage.equals(Optional.of(Maintenance.Stage.WAITING))));
+                .or(() -> unsettled().filter(unused -> stage.equals(Optional.of(RollingUpdate.Stage.WAITING))));
     }
 
     private Optional<String> whyNotDown(Clearance.Grade grade) {
@@ -78,7 +78,7 @@ public final class WindowsTurn {
                 .or(() -> picture.flatMap(known -> known.trouble(Signal.STORAGE))
                         .map(trouble -> "its storage could not be checked: " + trouble))
                 .or(this::unsettled)
-                .filter(unused -> stage.equals(Optional.of(Maintenance.Stage.RETURNING)));
+                .filter(unused -> stage.equals(Optional.of(RollingUpdate.Stage.RETURNING)));
     }
 
     private Optional<String> unsettled() {

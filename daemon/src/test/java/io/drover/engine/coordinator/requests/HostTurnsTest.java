@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
-import io.drover.engine.coordinator.view.MaintenanceState;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.Maintenance.Stage;
 import io.drover.model.node.NodeMode;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.RollingUpdate.Stage;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -21,13 +21,13 @@ class HostTurnsTest {
 
     private final ClusterModel cluster = ClusterModel.of(3).running("web", "hv1", 1);
 
-    private Request change(UnaryOperator<Maintenance> change) {
-        return new Request.SetMaintenance(
+    private Request change(UnaryOperator<RollingUpdate> change) {
+        return new Request.SetRollingUpdate(
                 Requests.ADMIN,
-                change.apply(new MaintenanceState(cluster.view()).run()).revised());
+                change.apply(new RollingUpdateState(cluster.view()).run()).revised());
     }
 
-    private void store(UnaryOperator<Maintenance> change) {
+    private void store(UnaryOperator<RollingUpdate> change) {
         assertThat(cluster.ask(change(change))).isInstanceOf(Verdict.Accepted.class);
     }
 
@@ -36,16 +36,16 @@ class HostTurnsTest {
         cluster.end(cluster.begin(Requests.drain("hv1").forUpdate()));
     }
 
-    private Maintenance rebooting(Maintenance run) {
+    private RollingUpdate rebooting(RollingUpdate run) {
         return run.withStage(Stage.WORKING).withIncarnation(cluster.node("hv1").incarnation());
     }
 
-    private static Maintenance cancelled(Maintenance run) {
+    private static RollingUpdate cancelled(RollingUpdate run) {
         return run.withPending(List.of()).withRunner("");
     }
 
     private boolean isRebootOrdered() {
-        return new MaintenanceState(cluster.view()).isRebootOrdered(HV1);
+        return new RollingUpdateState(cluster.view()).isRebootOrdered(HV1);
     }
 
     @Test
@@ -86,7 +86,7 @@ class HostTurnsTest {
 
         cluster.until(() -> cluster.nodeOf("web").equals("hv1"), MINUTE);
 
-        assertThat(new MaintenanceState(cluster.view()).run().stage()).isEqualTo(Stage.WAITING);
+        assertThat(new RollingUpdateState(cluster.view()).run().stage()).isEqualTo(Stage.WAITING);
     }
 
     @Test

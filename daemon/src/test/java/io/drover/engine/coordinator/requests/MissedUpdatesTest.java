@@ -8,12 +8,12 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.status.Advice;
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Validation;
-import io.drover.engine.coordinator.view.MaintenanceState;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.problem.Fault;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.UpdateHistory;
 import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +55,7 @@ class MissedUpdatesTest {
     }
 
     private List<String> startIn(Duration delay, String... hosts) {
-        return effects(new Request.StartMaintenance(
+        return effects(new Request.StartRollingUpdate(
                 Requests.ADMIN,
                 Stream.of(hosts).map(NodeId::new).toList(),
                 Optional.of(cluster.view().now().plus(delay)),
@@ -66,12 +66,12 @@ class MissedUpdatesTest {
                 Optional.empty()));
     }
 
-    private Maintenance run() {
-        return new MaintenanceState(cluster.view()).run();
+    private RollingUpdate run() {
+        return new RollingUpdateState(cluster.view()).run();
     }
 
-    private void store(Maintenance next) {
-        cluster.ask(new Request.SetMaintenance(Requests.ADMIN, next.revised()));
+    private void store(RollingUpdate next) {
+        cluster.ask(new Request.SetRollingUpdate(Requests.ADMIN, next.revised()));
     }
 
     private void finishRun() {
@@ -94,7 +94,7 @@ class MissedUpdatesTest {
     @Test
     void aFailedHostIsAProblemAcrossOtherRunsUntilItIsUpdated() {
         startIn(Duration.ZERO);
-        store(run().after(new Maintenance.Setback(Maintenance.Setback.Kind.FAILED, "it was not drained")));
+        store(run().after(new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, "it was not drained")));
         finishRun();
         passHours(48);
         startIn(Duration.ZERO, "hv2");
@@ -182,7 +182,7 @@ class MissedUpdatesTest {
 
         passHours(1);
         String cause = "another rolling update is planned for 2030-01-31";
-        assertThat(cluster.refused(MaintenanceOrders.ofWindow(cluster.view()).orElseThrow())
+        assertThat(cluster.refused(RollingUpdateOrders.ofWindow(cluster.view()).orElseThrow())
                         .why())
                 .contains(cause);
 
@@ -196,7 +196,7 @@ class MissedUpdatesTest {
         assertThat(startIn(Duration.ofMinutes(90))).hasSize(1);
         passHours(1);
 
-        assertThat(MaintenanceOrders.ofWindow(cluster.view())).isEmpty();
+        assertThat(RollingUpdateOrders.ofWindow(cluster.view())).isEmpty();
     }
 
     @Test

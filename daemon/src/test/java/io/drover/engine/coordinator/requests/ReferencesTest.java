@@ -58,7 +58,7 @@ class ReferencesTest {
 
     @Test
     void aRollingUpdateTakesHostsInAnySpelling() {
-        Request typed = new Request.StartMaintenance(
+        Request typed = new Request.StartRollingUpdate(
                 Requests.DRY_RUN,
                 List.of(new NodeId("HV1.example.com")),
                 Optional.empty(),
@@ -68,7 +68,7 @@ class ReferencesTest {
                 0,
                 Optional.empty());
 
-        assertThat(((Request.StartMaintenance) References.resolve(cluster.view(), typed)).nodes())
+        assertThat(((Request.StartRollingUpdate) References.resolve(cluster.view(), typed)).nodes())
                 .containsExactly(new NodeId("hv1"));
     }
 

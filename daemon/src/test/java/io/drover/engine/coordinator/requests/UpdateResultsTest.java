@@ -9,18 +9,18 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.AppliedUpdate;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.LiveNode;
 import io.drover.model.problem.Fault;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.NodeReportBuilder;
 import io.drover.model.report.UpdateFacts;
-import io.drover.platform.maintenance.Interruption;
-import io.drover.platform.messages.MaintenanceCodec;
+import io.drover.model.update.AppliedUpdate;
+import io.drover.model.update.RollingUpdate;
+import io.drover.platform.messages.RollingUpdateCodec;
+import io.drover.platform.update.Interruption;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -39,7 +39,7 @@ class UpdateResultsTest {
         cluster.settings(cluster.settings().upToDate());
         cluster.hosts().values().forEach(FakeHost::updatesItself);
         cluster.ticks(2);
-        cluster.ask(new Request.StartMaintenance(
+        cluster.ask(new Request.StartRollingUpdate(
                 Requests.ADMIN,
                 List.of(),
                 Optional.empty(),
@@ -48,22 +48,22 @@ class UpdateResultsTest {
                 Optional.empty(),
                 0,
                 Optional.empty()));
-        store(run().withStage(Maintenance.Stage.WORKING));
+        store(run().withStage(RollingUpdate.Stage.WORKING));
         order = cluster.settings().openOrder().orElseThrow().id();
     }
 
-    private Maintenance run() {
-        return new MaintenanceState(cluster.view()).run();
+    private RollingUpdate run() {
+        return new RollingUpdateState(cluster.view()).run();
     }
 
-    private void store(Maintenance next) {
-        cluster.ask(new Request.SetMaintenance(Requests.ADMIN, next.revised()));
+    private void store(RollingUpdate next) {
+        cluster.ask(new Request.SetRollingUpdate(Requests.ADMIN, next.revised()));
         cluster.ticks(2);
     }
 
     private void cancel() {
-        store(MaintenanceCodec.fromProto(
-                Interruption.cancel(MaintenanceCodec.toProto(run())).next()));
+        store(RollingUpdateCodec.fromProto(
+                Interruption.cancel(RollingUpdateCodec.toProto(run())).next()));
     }
 
     private void hostReports(String bootId, Optional<AppliedUpdate> applied) {
@@ -128,7 +128,7 @@ class UpdateResultsTest {
 
     @Test
     void aTurnThatHasFailedStaysAProblemButItsHostHasTheUpdate() {
-        store(run().after(new Maintenance.Setback(Maintenance.Setback.Kind.FAILED, "its agent does not answer")));
+        store(run().after(new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, "its agent does not answer")));
         hostReports("first", Optional.of(new AppliedUpdate(order, false)));
 
         assertThat(run().done()).isEmpty();

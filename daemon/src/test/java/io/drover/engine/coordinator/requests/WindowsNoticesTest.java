@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.WindowsModel;
 import io.drover.model.NodeId;
-import io.drover.model.maintenance.DrainPolicy;
+import io.drover.model.update.DrainPolicy;
 import io.drover.model.windows.PartState;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

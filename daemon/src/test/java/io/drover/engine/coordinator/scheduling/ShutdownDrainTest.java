@@ -201,7 +201,7 @@ class ShutdownDrainTest {
     }
 
     @Test
-    void anOperatorsMaintenanceOutlivesTheRebootAndANewCoordinator() {
+    void anOperatorsRollingUpdateOutlivesTheRebootAndANewCoordinator() {
         ClusterModel cluster =
                 ClusterModel.of(3).failback(FailbackMode.IMMEDIATE).running("vm1", "hv1", 4);
         cluster.end(cluster.begin(Requests.drain("hv1")));

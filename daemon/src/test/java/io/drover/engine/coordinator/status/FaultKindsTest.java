@@ -12,8 +12,6 @@ import io.drover.engine.coordinator.scheduling.AffinityRulesFixture;
 import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Immovable;
-import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.VoterPath;
 import io.drover.model.operation.Operation;
@@ -25,6 +23,8 @@ import io.drover.model.problem.LegacyMessages;
 import io.drover.model.settings.PlacementPolicy;
 import io.drover.model.settings.Rack;
 import io.drover.model.settings.Racks;
+import io.drover.model.update.Immovable;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
@@ -120,18 +120,18 @@ class FaultKindsTest extends AffinityRulesFixture {
     }
 
     @Test
-    void theEndOfAMaintenanceRunIsNewsForTenMinutes() {
-        Maintenance ended = new Maintenance(
+    void theEndOfARollingUpdateRunIsNewsForTenMinutes() {
+        RollingUpdate ended = new RollingUpdate(
                 1,
                 "",
                 List.of(),
-                Maintenance.Stage.WAITING,
+                RollingUpdate.Stage.WAITING,
                 0,
                 List.of(new NodeId("hv1")),
                 Map.of(),
                 false,
                 Optional.empty());
-        cluster.ask(new Request.SetMaintenance(Requests.ADMIN, ended));
+        cluster.ask(new Request.SetRollingUpdate(Requests.ADMIN, ended));
 
         assertThat(news()).singleElement().asString().startsWith("maintenance_ended/2030-01-01T");
         assertThat(faults()).isEmpty();

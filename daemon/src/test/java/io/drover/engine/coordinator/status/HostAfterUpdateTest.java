@@ -9,18 +9,18 @@ import io.drover.engine.coordinator.WindowsModel;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
-import io.drover.model.maintenance.Immovable;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.Shortfall;
 import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.update.Immovable;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.Shortfall;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsNodeState;
@@ -38,21 +38,21 @@ class HostAfterUpdateTest {
     private final ClusterModel cluster =
             windows.cluster.running("web", "hv1", 1).ticks(2);
 
-    private void store(UnaryOperator<Maintenance> change) {
-        Maintenance next =
-                change.apply(new MaintenanceState(cluster.view()).run()).revised();
-        assertThat(cluster.ask(new Request.SetMaintenance(Requests.ADMIN, next)))
+    private void store(UnaryOperator<RollingUpdate> change) {
+        RollingUpdate next =
+                change.apply(new RollingUpdateState(cluster.view()).run()).revised();
+        assertThat(cluster.ask(new Request.SetRollingUpdate(Requests.ADMIN, next)))
                 .isInstanceOf(Verdict.Accepted.class);
     }
 
     private void drainAndUpdate(Immovable immovable) {
-        store(run -> run.followedBy(List.of(HV1)).ledBy("me").withStage(Maintenance.Stage.DRAINING));
+        store(run -> run.followedBy(List.of(HV1)).ledBy("me").withStage(RollingUpdate.Stage.DRAINING));
         OperationId drain = cluster.begin(Requests.drain("hv1", immovable).forUpdate());
         cluster.ticks(2);
         windows.role("r1", "HV2", RoleState.ONLINE);
         windows.node("HV1", WindowsNodeState.DRAINED);
         assertThat(cluster.end(drain).state()).isEqualTo(OperationState.COMPLETED);
-        store(run -> run.withStage(Maintenance.Stage.RETURNING));
+        store(run -> run.withStage(RollingUpdate.Stage.RETURNING));
     }
 
     private void resume() {
@@ -146,7 +146,7 @@ class HostAfterUpdateTest {
         cluster.until(() -> shortfall().filter(Shortfall::isFinal).isPresent(), Duration.ofMinutes(2));
         String why = shortfall().orElseThrow().why();
         assertThat(why).startsWith("VM web has failed on it");
-        store(run -> run.after(new Maintenance.Setback(Maintenance.Setback.Kind.FAILED, why))
+        store(run -> run.after(new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, why))
                 .withRunner(""));
 
         assertThat(cluster.refused(start(List.of())).why()).startsWith("hv1 did not work after its last update");
@@ -156,7 +156,7 @@ class HostAfterUpdateTest {
     }
 
     private static Request start(List<NodeId> hosts) {
-        return new Request.StartMaintenance(
+        return new Request.StartRollingUpdate(
                 Requests.DRY_RUN,
                 hosts,
                 Optional.empty(),

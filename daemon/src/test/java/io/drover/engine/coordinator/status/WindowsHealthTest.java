@@ -11,9 +11,6 @@ import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Topic;
-import io.drover.model.maintenance.HostTurn;
-import io.drover.model.maintenance.Maintenance;
-import io.drover.model.maintenance.MaintenanceLead;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultGroup;
@@ -21,6 +18,9 @@ import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedies;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.FaultTitles;
+import io.drover.model.update.HostTurn;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.RollingUpdateLead;
 import io.drover.model.vm.Vitals;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
@@ -192,9 +192,9 @@ class WindowsHealthTest {
     @Test
     void theHostOfARollingUpdateIsExpectedToBeOutAfterItsReboot() {
         NodeId host = new NodeId("hv2");
-        Maintenance run = new Maintenance(
-                1, "me", List.of(host), Maintenance.Stage.WORKING, 1, List.of(), Map.of(), false, Optional.empty());
-        MaintenanceLead lead = MaintenanceLead.NONE.withTurn(Optional.of(new HostTurn(
+        RollingUpdate run = new RollingUpdate(
+                1, "me", List.of(host), RollingUpdate.Stage.WORKING, 1, List.of(), Map.of(), false, Optional.empty());
+        RollingUpdateLead lead = RollingUpdateLead.NONE.withTurn(Optional.of(new HostTurn(
                 host,
                 new OperationId("op1"),
                 Optional.of(new HostTurn.OrderedReboot(cluster.now(), "")),
@@ -206,7 +206,7 @@ class WindowsHealthTest {
         cluster.hear();
         assertThat(keys()).containsExactly("windows_cluster_degraded/node HV2 of WIN");
 
-        cluster.settings(cluster.settings().withMaintenance(run, lead));
+        cluster.settings(cluster.settings().withRollingUpdate(run, lead));
 
         assertThat(FaultMessages.problems(windows.status())).singleElement().matches(Fault::isPlanned);
     }

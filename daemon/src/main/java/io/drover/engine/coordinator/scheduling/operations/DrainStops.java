@@ -2,8 +2,8 @@ package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
-import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.model.VmId;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
@@ -31,7 +31,7 @@ final class DrainStops {
 
     /** Returns why the operation must not stop this VM at all. */
     static Optional<String> refusal(Round round, Operation operation, VmId vm) {
-        if (new MaintenanceState(round.view()).isPastEndTime(operation)) {
+        if (new RollingUpdateState(round.view()).isPastEndTime(operation)) {
             return Optional.of("the rolling update's end time has passed");
         } else if (!operation.isRequestedDrain()) {
             return Optional.empty();

@@ -8,9 +8,9 @@ import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.scheduling.targets.WaitReasons;
 import io.drover.engine.coordinator.view.FailureHistory;
-import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
@@ -162,7 +162,7 @@ final class PlannedFailoverSteps {
     private static OperationStep ended(Round round, Operation operation, OperationStep step, PlannedFailover planned) {
         boolean hasStayed = planned.stage() == Stage.NOT_BEGUN || planned.stage() == Stage.CANCELLED;
         boolean isCalledOff = operation.cancelRequested()
-                || (!operation.emptiesNode() && new MaintenanceState(round.view()).isPastEndTime(operation));
+                || (!operation.emptiesNode() && new RollingUpdateState(round.view()).isPastEndTime(operation));
         StepState failed = hasStayed && isCalledOff ? StepState.CANCELLED : StepState.FAILED;
         return end(round, step, planned.stage() == Stage.REVERSED ? StepState.DONE : failed, "it " + planned.text());
     }

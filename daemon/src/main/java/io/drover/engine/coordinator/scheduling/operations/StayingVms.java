@@ -2,9 +2,9 @@ package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.LeavingSteps;
-import io.drover.model.maintenance.Immovable;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
+import io.drover.model.update.Immovable;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import java.util.Optional;

@@ -1,0 +1,224 @@
+package io.drover.sim.scenario;
+
+import io.drover.api.StatusResponses;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.status.Validation;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.RollingUpdateState;
+import io.drover.engine.update.ClusterSnapshot;
+import io.drover.engine.update.NextStep;
+import io.drover.engine.update.RollingUpdateFacts;
+import io.drover.engine.update.RollingUpdateRun;
+import io.drover.engine.update.RollingUpdateStep;
+import io.drover.engine.update.RollingUpdateTask;
+import io.drover.engine.update.RollingUpdateTerms;
+import io.drover.engine.update.RollingUpdateTerms.Reboots;
+import io.drover.engine.update.StepResult;
+import io.drover.model.NodeId;
+import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.RollingUpdateLead;
+import io.drover.node.seat.AcceptedRequest;
+import io.drover.node.update.StepRequest;
+import io.drover.platform.update.ClusterSnapshots;
+import io.drover.sim.kernel.Kernel;
+import io.drover.sim.shell.OperatorConsole;
+import io.drover.sim.shell.SimCluster;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Stands for one process of {@code drover rolling-update}: carries out in virtual time what {@link NextStep} decides. */
+final class RollingUpdateNight {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long ROUND_TRIP = SECOND / 20;
+
+    private static final String NOBODY = "nobody coordinates";
+
+    private final SimCluster cluster;
+    private final Kernel kernel;
+    private final Act.RollingUpdate act;
+    private final RollingUpdateTerms terms;
+    private final String name;
+    private final Map<RollingUpdateStep.Execute, StepResult> commands = new HashMap<>();
+    private int asked;
+    private boolean isOver;
+
+    /** Takes over the stored run if that has hosts left, or else begins one over all hosts that are up. */
+    RollingUpdateNight(SimCluster cluster, Act.RollingUpdate act) {
+        this.cluster = cluster;
+        this.kernel = cluster.world().kernel();
+        this.act = act;
+        this.terms = new RollingUpdateTerms(
+                DrainPolicy.DEFAULT.withImmovable(act.immovable()), act.reboots(), act.maxFailures(), act.limit());
+        cluster.updates().runInTerminal(terms);
+        this.name = "runner-" + kernel.now();
+        act.killedAfter().ifPresent(life -> after(life.toNanos(), this::kill));
+        after(SECOND, this::begin);
+    }
+
+    /** Ends the process wherever it is. The record keeps its name. */
+    void kill() {
+        isOver = true;
+    }
+
+    boolean isOver() {
+        return isOver;
+    }
+
+    private void begin() {
+        List<NodeId> hosts = snapshot() instanceof ClusterSnapshot.Seen seen ? seen.hostsInService() : List.of();
+        update(
+                last -> (last.pending().isEmpty() ? last.followedBy(hosts) : last)
+                        .ledBy(name)
+                        .revised(),
+                stored -> stored.ifPresentOrElse(this::lead, this::beginAgain));
+    }
+
+    /** An operator repeats the command, but not if a host that has failed must be dealt with first. */
+    private void beginAgain() {
+        boolean hasFailedHost = view().map(RollingUpdateState::new)
+                .filter(state ->
+                        state.run().isBeforeCommand() || state.run().pending().isEmpty())
+                .filter(state ->
+                        !state.view().settings().updateHistory().suspectHosts().isEmpty()
+                                || !state.failedAndDrained().isEmpty())
+                .isPresent();
+        after(SECOND, hasFailedHost ? this::kill : this::begin);
+    }
+
+    private void lead(RollingUpdate record) {
+        giveSignOfLife();
+        decide(RollingUpdateRun.of(terms, record), StepResult.NONE);
+    }
+
+    private void giveSignOfLife() {
+        cluster.console()
+                .submit(
+                        new Request.RunnerLives(context(false), name),
+                        answer -> after(RollingUpdateLead.SIGN_EVERY.toNanos(), this::giveSignOfLife));
+    }
+
+    private void decide(RollingUpdateRun run, StepResult result) {
+        after(ROUND_TRIP, () -> {
+            NextStep.Decided next = NextStep.next(run, new RollingUpdateFacts(kernel.now(), result, snapshot()));
+            next.notes().forEach(this::note);
+            carryOut(next.step(), outcome -> decide(next.run(), outcome));
+        });
+    }
+
+    private void carryOut(RollingUpdateStep step, Consumer<StepResult> then) {
+        if (step instanceof RollingUpdateStep.Wait || step instanceof RollingUpdateStep.Follow) {
+            after(SECOND, () -> then.accept(StepResult.NONE));
+
+        } else if (step instanceof RollingUpdateStep.Execute execute) {
+            poll(execute, then);
+        } else if (step instanceof RollingUpdateStep.End) {
+            note(step.toString());
+            update(stored -> stored.releasedBy(name), result -> kill());
+        } else {
+            StepRequest call =
+                    StepRequest.of(step, terms.limit(), this::context).orElseThrow();
+            ask(call.request(), call.result(), then);
+        }
+    }
+
+    private void poll(RollingUpdateStep.Execute step, Consumer<StepResult> then) {
+        RollingUpdateStep.Execute start = new RollingUpdateStep.Execute(step.node(), step.task(), true);
+        if (step.starts() && commands.putIfAbsent(start, new StepResult.Running()) == null) {
+            execute(start, code -> commands.put(start, StepResult.Exited.with(code)));
+        }
+        after(
+                commands.get(start) instanceof StepResult.Running ? SECOND : 0,
+                () -> then.accept(commands.getOrDefault(start, new StepResult.NotStarted())));
+    }
+
+    private void execute(RollingUpdateStep.Execute step, Consumer<Integer> exit) {
+        long updateNanos = cluster.updates().updateTime().toNanos();
+        cluster.updates().announce(step.node(), step.task());
+        if (act.failsOn().contains(step.node())) {
+            after(updateNanos, () -> exit.accept(1));
+        } else if (step.task() == RollingUpdateTask.REBOOT_COMMAND || act.reboots() == Reboots.ALWAYS) {
+            if (step.task() == RollingUpdateTask.COMMAND) {
+                cluster.world().patches().install(step.node(), true);
+            }
+            cluster.disturb();
+            cluster.rebootAsPlanned(step.node());
+            exit.accept(0);
+        } else {
+            boolean needsReboot = act.reboots() == Reboots.ON_REQUEST;
+            after(updateNanos, () -> {
+                cluster.world().patches().install(step.node(), needsReboot);
+                exit.accept(needsReboot ? 3010 : 0);
+            });
+        }
+    }
+
+    /** Passes on the stored record, or empty if the change has failed. */
+    private void update(UnaryOperator<RollingUpdate> change, Consumer<Optional<RollingUpdate>> then) {
+        Optional<RollingUpdate> stored =
+                view().map(view -> view.settings().rollingUpdateRun().orElse(RollingUpdate.NONE));
+        if (stored.isEmpty()) {
+            then.accept(stored);
+            return;
+        }
+        RollingUpdate next = change.apply(stored.get());
+        if (next.equals(stored.get())) {
+            then.accept(stored);
+        } else {
+            ask(
+                    new Request.SetRollingUpdate(context(false), next),
+                    done -> StepResult.NONE,
+                    result -> then.accept(result instanceof StepResult.Failed ? Optional.empty() : Optional.of(next)));
+        }
+    }
+
+    private void ask(Request request, Function<AcceptedRequest, StepResult> result, Consumer<StepResult> then) {
+        cluster.disturb();
+        cluster.console()
+                .ask(
+                        request,
+                        new OperatorConsole.Answers(
+                                accepted -> then.accept(result.apply(accepted)),
+                                why -> then.accept(new StepResult.Refused(why)),
+                                why -> then.accept(new StepResult.Unanswered(why))));
+    }
+
+    private Request.Context context(boolean isDryRun) {
+        return new Request.Context("operator", "as the scenario says", isDryRun, name + "-" + ++asked);
+    }
+
+    private ClusterSnapshot snapshot() {
+        return view().map(RollingUpdateNight::snapshotOf).orElse(new ClusterSnapshot.Unseen(NOBODY));
+    }
+
+    private Optional<ClusterView> view() {
+        return cluster.coordinator()
+                .filter(agent -> agent.machine().agent().isResponsive())
+                .flatMap(agent -> agent.node().seat().view());
+    }
+
+    /** The moment is planned, so that no idle time is skipped past it. */
+    private void after(long nanos, Runnable action) {
+        kernel.plan(kernel.now() + nanos, () -> {
+            if (!isOver) {
+                action.run();
+            }
+        });
+    }
+
+    private void note(String text) {
+        cluster.world().journal().note("  maintenance: " + text);
+    }
+
+    /** Goes through the status, as the command and the agent do. */
+    static ClusterSnapshot snapshotOf(ClusterView view) {
+        return ClusterSnapshots.of(StatusResponses.of(view, subject -> Optional.empty(), Validation.NONE)
+                .setCoordinator("somebody")
+                .build());
+    }
+}

@@ -1,0 +1,121 @@
+package io.drover.cli.output;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.model.text.Printable;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.TurnReport;
+import io.drover.model.update.UpdateQuestion;
+import io.drover.platform.json.ProtoJson;
+import io.drover.platform.messages.RollingUpdateCodec;
+import io.drover.platform.messages.Times;
+import io.drover.platform.messages.TurnReportCodec;
+import io.drover.proto.v1.GetConfigResponse;
+import io.drover.proto.v1.HostUpdateRecord;
+import io.drover.proto.v1.MaintenanceLead;
+import io.drover.proto.v1.MaintenanceOrder;
+import io.drover.proto.v1.MaintenanceRecord;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Shows the current or last rolling update, the next window, and each host's last update. */
+public record RollingUpdateView(GetConfigResponse config, Instant now, ZoneId zone) {
+    public JsonNode tree() {
+        ObjectNode tree = ProtoJson.tree(config.getMaintenance());
+        JsonNode whole = ProtoJson.tree(config);
+        if (config.hasMaintenanceLead()) {
+            tree.set("lead", whole.get("maintenanceLead"));
+        }
+        if (config.hasNextWindow()) {
+            tree.set("nextWindow", whole.get("nextWindow"));
+        }
+        if (config.getHostUpdatesCount() > 0) {
+            tree.set("hostUpdates", whole.get("hostUpdates"));
+        }
+        return tree;
+    }
+
+    public List<String> lines(boolean colours) {
+        MaintenanceRecord run = config.getMaintenance();
+        Table table = new Table().column("NODE").column("STATE").column("MESSAGE");
+        run.getDoneList().forEach(node -> table.row(node, "Done", ""));
+        RollingUpdate read = RollingUpdateCodec.fromProto(run);
+        read.failed()
+                .forEach((node, setback) ->
+                        table.row(node.value(), read.wasCancelledAt(node) ? "Cancelled" : "Failed", setback.why()));
+        for (int i = 0; i < run.getPendingCount(); i++) {
+            table.row(
+                    run.getPending(i),
+                    i == 0 ? StateLabels.of(run.getStage()) : "Waiting",
+                    i == 0 ? progress(run) : "");
+        }
+        List<String> lines =
+                new ArrayList<>(table.isEmpty() ? List.of("no rolling update is in progress") : table.lines(colours));
+        if (config.hasNextWindow()) {
+            lines.add("the next maintenance window opens at " + Quantities.date(config.getNextWindow(), zone));
+        }
+        if (config.getHostUpdatesCount() > 0) {
+            lines.add("");
+            lines.addAll(lastUpdates().lines(colours));
+        }
+        List<String> reports = turns().filter(turn -> turn.endedAt().isPresent())
+                .map(turn ->
+                        Quantities.date(Times.toProto(turn.endedAt().get()), zone) + "  " + Printable.line(turn.text()))
+                .toList();
+        if (!reports.isEmpty()) {
+            lines.add("");
+            lines.addAll(reports);
+        }
+        return lines;
+    }
+
+    private Stream<TurnReport> turns() {
+        return config.getHostUpdatesList().stream()
+                .filter(HostUpdateRecord::hasTurn)
+                .map(host -> TurnReportCodec.fromProto(host.getTurn()));
+    }
+
+    private Table lastUpdates() {
+        Table table = new Table().column("NODE").column("LAST UPDATED").column("MISSED UPDATE");
+        for (HostUpdateRecord host : config.getHostUpdatesList()) {
+            table.row(
+                    host.getNode(),
+                    host.hasUpdatedAt() ? Quantities.date(host.getUpdatedAt(), zone) : "not recorded",
+                    (host.getMissed().getDismissed() ? "dismissed: " : "")
+                            + host.getMissed().getWhy());
+        }
+        return table;
+    }
+
+    private String progress(MaintenanceRecord run) {
+        MaintenanceLead lead = config.getMaintenanceLead();
+        MaintenanceOrder order = lead.getOrder();
+        List<String> parts = new ArrayList<>();
+        if (run.getRunner().isEmpty()) {
+            parts.add("stopped: drover rolling-update resume" + (lead.hasOrder() ? "" : " --command C"));
+        } else {
+            parts.add("orchestrated by " + run.getRunner());
+            if (lead.hasHeardAt()) {
+                parts.add("last heartbeat at " + Quantities.date(lead.getHeardAt(), zone));
+            }
+            if (lead.hasOrder() && Quantities.instant(order.getAt()).isAfter(now)) {
+                parts.add("scheduled for " + Quantities.date(order.getAt(), zone));
+            }
+            if (order.hasUntil()) {
+                parts.add("no host starts its update after " + Quantities.date(order.getUntil(), zone));
+            }
+        }
+        parts.add(run.getPaused() ? "paused" : "");
+        parts.add(turns().flatMap(turn -> turn.question().stream())
+                .map(question -> question.kind() == UpdateQuestion.Kind.PENDING_UPDATES
+                        ? "checking for updates"
+                        : "starting a test VM")
+                .findFirst()
+                .orElse(lead.getNote()));
+        return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,5 @@
+/** Commands for rolling updates. */
+@NullMarked
+package io.drover.cli.update;
+
+import org.jspecify.annotations.NullMarked;

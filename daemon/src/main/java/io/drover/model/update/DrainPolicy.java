@@ -1,0 +1,31 @@
+package io.drover.model.update;
+
+/**
+ * What emptying a node does about the VMs that do not leave by live migration.
+ *
+ * @param force whether to stop VMs that cannot move live, and restart them elsewhere
+ * @param leavesOthers whether a drain completes although VMs that the cluster does not move still run on its node
+ * @param immovable what a drain does with the VMs that cannot leave at all
+ * @param defersPlannedFailovers whether VMs that would move by a planned failover keep running, until a later drain
+ */
+public record DrainPolicy(boolean force, boolean leavesOthers, Immovable immovable, boolean defersPlannedFailovers) {
+    /** Interrupts no VM, and fails if one is left. Operations that empty no node have it too. */
+    public static final DrainPolicy DEFAULT = new DrainPolicy(false, false, Immovable.FAIL);
+
+    /** Creates a policy that defers nothing. */
+    public DrainPolicy(boolean force, boolean leavesOthers, Immovable immovable) {
+        this(force, leavesOthers, immovable, false);
+    }
+
+    public DrainPolicy deferringPlannedFailovers() {
+        return new DrainPolicy(force, leavesOthers, immovable, true);
+    }
+
+    public DrainPolicy withForce(boolean force) {
+        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers);
+    }
+
+    public DrainPolicy withImmovable(Immovable immovable) {
+        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers);
+    }
+}

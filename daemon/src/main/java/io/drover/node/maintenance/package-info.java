@@ -1,5 +1,0 @@
-/** Maintenance runs that the cluster leads: the coordinator's part, and that of each host. */
-@NullMarked
-package io.drover.node.maintenance;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,154 @@
+package io.drover.node.update;
+
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.RollingUpdateState;
+import io.drover.engine.update.ClusterSnapshot;
+import io.drover.engine.update.NextStep;
+import io.drover.engine.update.RollingUpdateFacts;
+import io.drover.engine.update.RollingUpdateRun;
+import io.drover.engine.update.RollingUpdateStep;
+import io.drover.engine.update.RollingUpdateTerms;
+import io.drover.engine.update.StepResult;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestException;
+import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.RollingUpdateOrder;
+import io.drover.node.port.Loop;
+import io.drover.node.seat.AcceptedRequest;
+import io.drover.node.seat.CoordinatorSeat;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Carries out what {@link NextStep} decides, for one order in one coordinator's term. Runs on the node's loop. */
+final class OrchestratedRun {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final Loop loop;
+    private final CoordinatorSeat seat;
+    private final RollingUpdateLeader.Ports ports;
+    private final long epoch;
+    private final RollingUpdateOrder order;
+    private final Runnable stopped;
+
+    /** Calls {@code stopped} once it leads no more, for whatever reason. */
+    OrchestratedRun(
+            Loop loop,
+            CoordinatorSeat seat,
+            RollingUpdateLeader.Ports ports,
+            long epoch,
+            RollingUpdateOrder order,
+            Runnable stopped) {
+        this.loop = loop;
+        this.seat = seat;
+        this.ports = ports;
+        this.epoch = epoch;
+        this.order = order;
+        this.stopped = stopped;
+    }
+
+    void takeUp(RollingUpdate record) {
+        decide(RollingUpdateRun.of(RollingUpdateTerms.of(order), record), StepResult.NONE);
+    }
+
+    /** Goes on only while this node coordinates, and nobody has cancelled the run or taken it over. */
+    private void whileLeading(Consumer<ClusterView> next) {
+        seat.view()
+                .filter(view ->
+                        view.epoch() == epoch && view.settings().openOrder().equals(Optional.of(order)))
+                .ifPresentOrElse(next, stopped);
+    }
+
+    private void decide(RollingUpdateRun run, StepResult result) {
+        whileLeading(seen -> loop.when(
+                ports.snapshot(seen),
+                (snapshot, failure) -> whileLeading(view -> {
+                    ClusterSnapshot cluster = failure == null
+                            ? snapshot
+                            : new ClusterSnapshot.Unseen(failed(failure).why());
+                    boolean isLate = order.until().filter(view.now()::isAfter).isPresent();
+                    NextStep.Decided next =
+                            NextStep.next(run, new RollingUpdateFacts(loop.nanos(), result, cluster, isLate));
+                    carryOut(next, outcome -> decide(next.run(), outcome));
+                })));
+    }
+
+    private void carryOut(NextStep.Decided next, Consumer<StepResult> then) {
+        RollingUpdateStep step = next.step();
+        if (step instanceof RollingUpdateStep.Wait || step instanceof RollingUpdateStep.Follow) {
+            Runnable pause = () -> loop.pollAfter(PAUSE, () -> then.accept(StepResult.NONE));
+            next.notes().stream().reduce((earlier, later) -> later).ifPresentOrElse(why -> note(why, pause), pause);
+
+        } else if (step instanceof RollingUpdateStep.Execute execute) {
+            execute(execute, then);
+
+        } else if (step instanceof RollingUpdateStep.End end) {
+            end(end);
+        } else {
+            StepRequest call =
+                    StepRequest.of(step, order.limit(), this::context).orElseThrow();
+            ask(call.request(), call.result(), then);
+        }
+    }
+
+    private void execute(RollingUpdateStep.Execute step, Consumer<StepResult> then) {
+        loop.when(ports.task(order.id(), step), (state, failure) -> {
+            if (state instanceof StepResult.Running) {
+                note(
+                        step.node() + ": running " + step.task().text(),
+                        () -> loop.pollAfter(PAUSE, () -> then.accept(state)));
+            } else {
+                then.accept(failure == null ? state : failed(failure));
+            }
+        });
+    }
+
+    private void end(RollingUpdateStep.End end) {
+        Runnable release = () -> whileLeading(view -> ask(
+                new Request.SetRollingUpdate(
+                        context(false), new RollingUpdateState(view).run().releasedBy(RollingUpdate.CLUSTER)),
+                done -> StepResult.NONE,
+                result -> stopped.run()));
+        switch (end.ending()) {
+            // The run stays the cluster's, and is taken up again.
+            case CALL_FAILED, TAKEN_AWAY -> note("trying again, because " + end.why(), stopped);
+            case FINISHED, PAUSED -> release.run();
+            case TOO_LATE -> note("the end time has passed" + (end.why().isEmpty() ? "" : "; " + end.why()), release);
+            case SUSPECT_HOST, REPAIR_UNFINISHED -> note(end.why(), release);
+            case TOO_MANY_FAILURES -> note("too many hosts have failed", release);
+            case HOST_IS_NEEDED -> note("the cluster cannot do without this host: " + end.why(), release);
+        }
+    }
+
+    private void note(String text, Runnable then) {
+        if (seat.view()
+                .filter(view -> view.settings().rollingUpdateLead().note().equals(text))
+                .isPresent()) {
+            then.run();
+        } else {
+            ask(new Request.NoteRollingUpdate(context(false), text), done -> StepResult.NONE, result -> then.run());
+        }
+    }
+
+    private void ask(Request request, Function<AcceptedRequest, StepResult> result, Consumer<StepResult> then) {
+        loop.when(
+                seat.submit(request),
+                (accepted, failure) -> then.accept(failure == null ? result.apply(accepted) : failed(failure)));
+    }
+
+    private Request.Context context(boolean isDryRun) {
+        return new Request.Context(order.actor(), "", isDryRun, "");
+    }
+
+    static StepResult.Failed failed(Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return cause instanceof RequestException known && known.problem().kind() != ErrorKind.NO_COORDINATOR
+                ? new StepResult.Refused(
+                        known.problem().what() + ": " + known.problem().why())
+                : new StepResult.Unanswered(String.valueOf(cause.getMessage()));
+    }
+}

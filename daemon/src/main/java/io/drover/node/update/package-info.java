@@ -1,0 +1,5 @@
+/** Maintenance runs that the cluster leads: the coordinator's part, and that of each host. */
+@NullMarked
+package io.drover.node.update;
+
+import org.jspecify.annotations.NullMarked;

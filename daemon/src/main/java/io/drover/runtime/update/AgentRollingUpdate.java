@@ -1,0 +1,126 @@
+package io.drover.runtime.update;
+
+import io.drover.api.ClusterAccess;
+import io.drover.api.Observers;
+import io.drover.config.AgentConfig;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.update.ClusterSnapshot;
+import io.drover.engine.update.RollingUpdateStep;
+import io.drover.engine.update.RollingUpdateTask;
+import io.drover.engine.update.StepResult;
+import io.drover.model.update.TestStart;
+import io.drover.node.Node;
+import io.drover.node.port.Log;
+import io.drover.node.port.Loop;
+import io.drover.node.update.HostAnswers;
+import io.drover.node.update.HostTasks;
+import io.drover.node.update.RollingUpdateLeader;
+import io.drover.platform.update.ClusterSnapshots;
+import io.drover.proto.v1.ChoreServiceGrpc;
+import io.drover.proto.v1.RunChoreRequest;
+import io.drover.proto.v1.RunChoreResponse;
+import io.grpc.BindableService;
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** An agent's part in rolling updates: it serves its own host's chores, and asks for those of others. Thread-safe. */
+public final class AgentRollingUpdate extends ChoreServiceGrpc.ChoreServiceImplBase implements RollingUpdateLeader.Ports {
+    private static final Duration CALL = Duration.ofSeconds(10);
+
+    private final Loop loop;
+    private final ClusterAccess cluster;
+    private final Optional<HostTasks> tasks;
+
+    private AgentRollingUpdate(Loop loop, ClusterAccess cluster, Optional<HostTasks> tasks) {
+        this.loop = loop;
+        this.cluster = cluster;
+        this.tasks = tasks;
+    }
+
+    /** Attaches itself to a node that has not started yet, and returns the service. */
+    public static BindableService of(
+            AgentConfig config,
+            Node node,
+            Loop loop,
+            ClusterAccess cluster,
+            Supplier<CompletionStage<TestStart>> testVm,
+            Log log) {
+        Path folder = config.dataDirectory().resolve("maintenance");
+        Optional<TaskCommands> commands = config.maintenance().map(own -> new TaskCommands(own, folder, node.bootId()));
+        Optional<HostTasks> tasks = commands.map(own -> new HostTasks(config.node(), loop, own, log));
+        tasks.ifPresent(node::updateHostBy);
+        node.answerUpdatesBy(new HostAnswers(
+                config.node(),
+                loop,
+                new HostAnswers.Ports(
+                        commands.flatMap(own -> own.check(loop)),
+                        testVm,
+                        () -> commands.flatMap(TaskCommands::installed),
+                        () -> tasks.flatMap(HostTasks::applied))));
+        AgentRollingUpdate own = new AgentRollingUpdate(loop, cluster, tasks);
+        node.tellSettingsTo(new RollingUpdateLeader(loop, node.seat(), own, log)::settingsAre);
+        return own;
+    }
+
+    @Override
+    public void runChore(RunChoreRequest request, StreamObserver<RunChoreResponse> out) {
+        RollingUpdateTask task = request.getReboot() ? RollingUpdateTask.REBOOT_COMMAND : RollingUpdateTask.COMMAND;
+        Observers.answer(
+                CompletableFuture.supplyAsync(
+                        () -> response(ask(request.getRun(), task, !request.getObserveOnly())), loop::execute),
+                out);
+    }
+
+    private static RunChoreResponse response(StepResult.CommandState state) {
+        RunChoreResponse.Builder answer =
+                RunChoreResponse.newBuilder().setNotStarted(state instanceof StepResult.NotStarted);
+        if (state instanceof StepResult.Exited exit) {
+            answer.setExitCode(exit.code()).setText(exit.text());
+        }
+        return answer.build();
+    }
+
+    private static StepResult.CommandState state(RunChoreResponse answer) {
+        if (answer.hasExitCode()) {
+            return new StepResult.Exited(answer.getExitCode(), answer.getText());
+        }
+        return answer.getNotStarted() ? new StepResult.NotStarted() : new StepResult.Running();
+    }
+
+    private StepResult.CommandState ask(long run, RollingUpdateTask task, boolean starts) {
+        return tasks.map(own -> own.ask(run, task, starts))
+                .orElse(new StepResult.Exited(-1, "is not in the agent's configuration"));
+    }
+
+    @Override
+    public CompletionStage<ClusterSnapshot> snapshot(ClusterView view) {
+        return cluster.status().thenApply(ClusterSnapshots::of);
+    }
+
+    @Override
+    public CompletionStage<StepResult.CommandState> task(long run, RollingUpdateStep.Execute step) {
+        Optional<Channel> agent = cluster.agent(step.node());
+        if (agent.isEmpty()) {
+            return CompletableFuture.failedStage(
+                    Status.UNAVAILABLE.withDescription("it is unreachable").asRuntimeException());
+        }
+        CompletableFuture<RunChoreResponse> answer = new CompletableFuture<>();
+        ChoreServiceGrpc.newStub(agent.get())
+                .withDeadlineAfter(CALL)
+                .runChore(
+                        RunChoreRequest.newBuilder()
+                                .setRun(run)
+                                .setReboot(step.task() == RollingUpdateTask.REBOOT_COMMAND)
+                                .setObserveOnly(!step.starts())
+                                .build(),
+                        Observers.completing(answer));
+        return answer.thenApply(AgentRollingUpdate::state);
+    }
+}
