@@ -106,7 +106,8 @@ public record WatchdogMemory(Path folder, boolean hasMoved) {
     static WatchdogMemory prepare(Path watchdogFolder, Path inMemory) throws IOException {
         Files.createDirectories(watchdogFolder);
         Path before = find(watchdogFolder).folder();
-        // The name follows from the path, so that a watchdog process goes on with the next agent after the data folder was
+        // The name follows from the path, so that a watchdog process goes on with the next agent after the data folder
+        // was
         // emptied.
         Path next = inMemory.resolve("drover-"
                 + UUID.nameUUIDFromBytes(

@@ -149,7 +149,8 @@ final class VmStarts {
                     AutomaticAction.RECOVERY.disable(calls, here, settings);
                 }
             } catch (HypervisorException e) {
-                // It matters only for the watchdog process's last resort, which is no reason to keep a VM down. The next
+                // It matters only for the watchdog process's last resort, which is no reason to keep a VM down. The
+                // next
                 // inspection warns.
                 LOG.warn("{}", e.getMessage());
             }

@@ -83,6 +83,7 @@ final class CoordinatorWatch {
         return lease.localVoter().voters().members().contains(self)
                 && lease.localVoter().renewals().stream()
                         .filter(seen -> seen.node().equals(node))
-                        .anyMatch(seen -> seen.note().isByWatchdog() || seen.age().compareTo(timeout.get()) > 0);
+                        .anyMatch(
+                                seen -> seen.note().isByWatchdog() || seen.age().compareTo(timeout.get()) > 0);
     }
 }

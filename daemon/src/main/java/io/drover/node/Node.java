@@ -521,7 +521,8 @@ public final class Node {
                 : Set.of();
         boolean isEmpty = keeper != null && keeper.hasLooked() && staying.containsAll(guestsInMemory());
         if (keeper != null) {
-            // The watchdog process takes over the guests here. The cluster does not wait for a node that has left, so a VM
+            // The watchdog process takes over the guests here. The cluster does not wait for a node that has left, so a
+            // VM
             // assigned before the departure is recorded must not start.
             keeper.close();
         }

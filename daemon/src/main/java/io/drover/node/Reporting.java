@@ -462,8 +462,7 @@ final class Reporting {
         HostAbilities host = found.with()
                 .localFolder(localRoom.latest())
                 .failover(failoverFacts())
-                .hasTestedPlannedFailover(
-                        hasTestedPlannedFailover.getAsBoolean() || found.hasTestedPlannedFailover())
+                .hasTestedPlannedFailover(hasTestedPlannedFailover.getAsBoolean() || found.hasTestedPlannedFailover())
                 .build();
         List<ReplicaResult> planned =
                 plannedFailovers.map(PlannedFailoverTasks::results).orElse(List.of());

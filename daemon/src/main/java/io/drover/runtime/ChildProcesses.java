@@ -85,7 +85,8 @@ final class ChildProcesses {
         Path folder = WatchdogProcess.folder(agent.data().path());
         Supervisor watchdog = new Supervisor(
                 "guard", command(List.of(), "guard", agent.configFile()), folder, executor, agent.clock());
-        // The watchdog process outlives this process: guests keep running and must be paused if no agent returns in time.
+        // The watchdog process outlives this process: guests keep running and must be paused if no agent returns in
+        // time.
         agent.closing().add("guard", watchdog);
         start(watchdog, "its watchdog process", folder);
         if (memory.hasMoved()) {

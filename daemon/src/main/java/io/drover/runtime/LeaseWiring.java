@@ -85,7 +85,8 @@ record LeaseWiring(AgentBasics agent, LeaseParts parts, WatchdogMemory memory, H
         return parts.localVoter().voters().members().contains(agent.config().node());
     }
 
-    private static LeaseParts openParts(AgentBasics agent, WatchdogMemory memory, HostNetworks networks, NodeMeter meter) {
+    private static LeaseParts openParts(
+            AgentBasics agent, WatchdogMemory memory, HostNetworks networks, NodeMeter meter) {
         AgentConfig config = agent.config();
         Closing closing = agent.closing();
         LeaseMetrics metrics = agent.metrics().lease();
@@ -123,7 +124,8 @@ record LeaseWiring(AgentBasics agent, LeaseParts parts, WatchdogMemory memory, H
             closing.add("lease", () -> page.setStopped(true));
             keeper.start(agent.folder().home(config.advertisedGrpc().toString()));
             CodeInMemory.ofLease();
-            // After the first write of the deadlines, so that the watchdog process does not end this agent for the silence of the
+            // After the first write of the deadlines, so that the watchdog process does not end this agent for the
+            // silence of the
             // last.
             new ProcessMark(memory.agentProcess()).write(ProcessHandle.current());
             return new LeaseParts(localVoter, access, keeper, disk);

@@ -69,8 +69,8 @@ record NodeWiring(
                 .map(host -> closing.add(
                         "file checks",
                         new FileMoves(config, agent.configFile(), hypervisor, host, coordination.records())));
-        List<Supplier<Optional<ProbeStatus>>> warnings =
-                new CopyOnWriteArrayList<>(List.of(() -> agent.security().map(AgentTls::probe), testFailovers::warning));
+        List<Supplier<Optional<ProbeStatus>>> warnings = new CopyOnWriteArrayList<>(
+                List.of(() -> agent.security().map(AgentTls::probe), testFailovers::warning));
         AgentNode node = new AgentNode(
                 config,
                 loop,

@@ -347,8 +347,8 @@ class ConfigFileTest {
         {lease.pauseBefore: 3s}                     | 3000 | 8000
         {lease.pauseBefore: 20s, lease.blip: 10s}   | 20000 | 10000
         """)
-    void aNewHypervClusterHasSixSecondsToPauseUnlessItsFileHasOtherTerms(String given, long pauseBefore, long toleratedInterruption)
-            throws IOException {
+    void aNewHypervClusterHasSixSecondsToPauseUnlessItsFileHasOtherTerms(
+            String given, long pauseBefore, long toleratedInterruption) throws IOException {
         String hyperv = MINIMAL.replace("{type: qemu, directory: /qemu}", "{type: hyperv, address: hv1}");
 
         LeaseTerms lease = read(hyperv + "initialSettings: " + given + "\n")

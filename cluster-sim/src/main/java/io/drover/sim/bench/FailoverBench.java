@@ -161,7 +161,11 @@ final class FailoverBench extends Bench {
                     "--victim",
                     victim.name().toLowerCase(Locale.ROOT),
                     "other with simulated guests");
-            require(toleratedInterruption.equals(LeaseTerms.DEFAULTS.toleratedInterruption()), "--guests", "sim", "qemu with --blip");
+            require(
+                    toleratedInterruption.equals(LeaseTerms.DEFAULTS.toleratedInterruption()),
+                    "--guests",
+                    "sim",
+                    "qemu with --blip");
             require(!tls, "--guests", "sim", "qemu with --tls");
             LargeHost.measure(program(), folder, runs, vms, out(), figures);
             return;

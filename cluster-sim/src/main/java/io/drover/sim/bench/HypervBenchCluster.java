@@ -51,7 +51,8 @@ final class HypervBenchCluster implements AutoCloseable {
      * @param delay what the hosts add to each call
      * @param samba empty if the share is a local folder
      */
-    record Setup(Path program, int vms, long memory, Duration delay, Duration toleratedInterruption, Optional<Samba> samba) {
+    record Setup(
+            Path program, int vms, long memory, Duration delay, Duration toleratedInterruption, Optional<Samba> samba) {
 
         /** Returns after how long the work for all VMs is taken to hang. */
         Duration limit() {
@@ -117,7 +118,10 @@ final class HypervBenchCluster implements AutoCloseable {
      * cut in that time would measure this wait.
      */
     private void outlastStartup(long formedAt) {
-        Duration wait = LeaseTerms.HYPERV.withToleratedInterruption(setup.toleratedInterruption()).duration().multipliedBy(2);
+        Duration wait = LeaseTerms.HYPERV
+                .withToleratedInterruption(setup.toleratedInterruption())
+                .duration()
+                .multipliedBy(2);
         Waits.until(
                 "the cluster has settled", LOOK, wait.plus(wait), () -> System.nanoTime() - formedAt > wait.toNanos());
     }

@@ -69,7 +69,13 @@ final class QemuFailover {
 
     /** @param redfishCall what an emulated Redfish controller adds to each call */
     record Setup(
-            int vms, Fencing fencing, Duration redfishCall, Victim victim, Crash crash, boolean tls, Duration toleratedInterruption) {}
+            int vms,
+            Fencing fencing,
+            Duration redfishCall,
+            Victim victim,
+            Crash crash,
+            boolean tls,
+            Duration toleratedInterruption) {}
 
     private final Setup setup;
     private final PrintWriter out;
@@ -120,8 +126,8 @@ final class QemuFailover {
                     crash(run, true, lab, ledger, figures);
                 }
             }
-            unnoticed =
-                    new LongestInterruption(lab, ledger, names()).find(() -> choose(lab, false), setup.toleratedInterruption(), isNamespaced);
+            unnoticed = new LongestInterruption(lab, ledger, names())
+                    .find(() -> choose(lab, false), setup.toleratedInterruption(), isNamespaced);
             figures.write(figures.line("blip")
                     .put("vms", setup.vms())
                     .put("setting_ms", setup.toleratedInterruption().toMillis())
@@ -159,7 +165,10 @@ final class QemuFailover {
         }
         awaitAll(lab);
         // A cluster that has just started fences nobody for two leases, and nothing signals the end of that.
-        Waits.pass(LeaseTerms.DEFAULTS.withToleratedInterruption(setup.toleratedInterruption()).duration().multipliedBy(2));
+        Waits.pass(LeaseTerms.DEFAULTS
+                .withToleratedInterruption(setup.toleratedInterruption())
+                .duration()
+                .multipliedBy(2));
     }
 
     private List<String> names() {

@@ -91,7 +91,9 @@ record SambaFailover(Setup setup, boolean hasLeases, PrintWriter out, RawFile fi
     private Column column(String build, Path program, long memory, boolean mayCloseHandles) {
         Optional<Samba> server = Optional.of(new Samba(hasLeases, mayCloseHandles));
         return new Column(
-                build, new Setup(program, setup.vms(), memory, setup.delay(), setup.toleratedInterruption(), server), new ArrayList<>());
+                build,
+                new Setup(program, setup.vms(), memory, setup.delay(), setup.toleratedInterruption(), server),
+                new ArrayList<>());
     }
 
     private Result failOver(Path folder, int run, Column column) throws IOException, InterruptedException {

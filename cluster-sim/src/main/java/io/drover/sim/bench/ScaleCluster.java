@@ -243,7 +243,8 @@ final class ScaleCluster implements AutoCloseable {
     }
 
     private void loseMemory(String node) throws IOException {
-        BenchFolders.remove(WatchdogMemory.find(WatchdogProcess.folder(data(node))).folder());
+        BenchFolders.remove(
+                WatchdogMemory.find(WatchdogProcess.folder(data(node))).folder());
         BenchFolders.remove(guests().resolve(node));
     }
 

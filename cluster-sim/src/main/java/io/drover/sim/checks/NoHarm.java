@@ -119,7 +119,8 @@ final class NoHarm extends Invariant {
                 contact.renewedAt = now;
                 contact.renewedBy = cluster.agent(machine.id()).orElseThrow().voters();
             } else if (!machine.mayWatchdogStandIn()
-                    // A watchdog process does not renew for an empty host, which may still receive a guest before its lease ends.
+                    // A watchdog process does not renew for an empty host, which may still receive a guest before its
+                    // lease ends.
                     || !machine.hypervisor().hasGuestsInMemory()
                     || !machine.disk().isWell()
                     || machine.disk().wasWiped()
@@ -141,7 +142,8 @@ final class NoHarm extends Invariant {
         contact.since = isInTouch ? Optional.of(contact.since.orElse(now)) : Optional.empty();
         if (now - contact.since.orElse(now) >= IN_TOUCH) {
             contact.lastSure = now;
-        } else if (contact.since.orElse(now) - contact.lastSure > terms.toleratedInterruption().toNanos()) {
+        } else if (contact.since.orElse(now) - contact.lastSure
+                > terms.toleratedInterruption().toNanos()) {
             contact.outageAt = Optional.of(now);
         } else if (hasMissedLengthening(contact, now)) {
             // A slow host pauses a guest after it is in touch again.
@@ -150,7 +152,8 @@ final class NoHarm extends Invariant {
         }
         if (contact.outageAt.isPresent()) {
             HypervisorCalls calls = machine.hypervisor().calls();
-            // A watchdog process that hung through the outage learns of it only when it continues, and pauses the guests then.
+            // A watchdog process that hung through the outage learns of it only when it continues, and pauses the
+            // guests then.
             long watchdogEndsAt = machine.isWatchdogLost() ? now + calls.longestPausingTime() : 0;
             contact.callsEndAt = Math.max(contact.callsEndAt, Math.max(calls.lastEnd(), watchdogEndsAt) + SECOND);
             boolean isBack = contact.lastSure == now
@@ -290,7 +293,8 @@ final class NoHarm extends Invariant {
                         .noneMatch(excuse -> excuses(excuse.getKey(), now <= excuse.getValue()))
                 && !excuses(Excuse.LEASE_LENGTHENED, hasMissedLengthening(contact, now))) {
             broken(vm + " on " + host + " " + why + ", although the host was never out of touch for more than "
-                    + terms.toleratedInterruption().toMillis() + " ms; " + cluster.console().describe(host));
+                    + terms.toleratedInterruption().toMillis() + " ms; "
+                    + cluster.console().describe(host));
         }
     }
 

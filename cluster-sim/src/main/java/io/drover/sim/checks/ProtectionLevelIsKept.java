@@ -107,7 +107,9 @@ final class ProtectionLevelIsKept extends Invariant {
         }
         if (isForbidden && !isExcused(new Belief(change.vm(), change.host()))) {
             broken(change.vm() + " on " + change.host() + " " + change.why() + ", although it is "
-                    + effectiveLevel.map(protectionLevel -> "only " + Words.of(protectionLevel)).orElse("not in the cluster"));
+                    + effectiveLevel
+                            .map(protectionLevel -> "only " + Words.of(protectionLevel))
+                            .orElse("not in the cluster"));
         }
     }
 

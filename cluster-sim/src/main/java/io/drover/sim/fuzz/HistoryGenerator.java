@@ -451,7 +451,8 @@ final class HistoryGenerator {
     private VmSpec spec(VmId vm) {
         return VmSpec.of(vm, dice.between(1, 4) * GIB)
                 .withLiveMigratable(dice.chance(0.9))
-                .withProtectionLevel(hasProtectionLevels() ? Meddling.protectionLevel(dice) : ProtectionLevel.PROTECTED);
+                .withProtectionLevel(
+                        hasProtectionLevels() ? Meddling.protectionLevel(dice) : ProtectionLevel.PROTECTED);
     }
 
     private boolean hasProtectionLevels() {

@@ -26,7 +26,8 @@ public final class WatchdogDeadlines {
 
     private static WatchdogPage page(Path data) {
         try {
-            return DeadlineFile.existing(WatchdogMemory.find(data.resolve("guard")).deadlines(), BootMark.ofKernel());
+            return DeadlineFile.existing(
+                    WatchdogMemory.find(data.resolve("guard")).deadlines(), BootMark.ofKernel());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -228,7 +228,7 @@ public final class LivenessCheck {
                         && vm.spec().isUnleased() != isProtected
                         && vm.outsideAct().isEmpty()
                 ? Optional.empty()
-                : Optional.of(vm.id() + " is " + Words.of(vm.spec().effectiveLevel()) + ", listed " + isListed + ", unleased "
-                        + vm.spec().isUnleased() + ", outside act " + vm.outsideAct());
+                : Optional.of(vm.id() + " is " + Words.of(vm.spec().effectiveLevel()) + ", listed " + isListed
+                        + ", unleased " + vm.spec().isUnleased() + ", outside act " + vm.outsideAct());
     }
 }

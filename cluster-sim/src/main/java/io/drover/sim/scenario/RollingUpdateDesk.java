@@ -42,7 +42,8 @@ record RollingUpdateDesk(SimCluster cluster) {
     }
 
     private Request cancellation(SimAgent coordinator) {
-        RollingUpdate run = new RollingUpdateState(coordinator.node().seat().view().orElseThrow()).run();
+        RollingUpdate run =
+                new RollingUpdateState(coordinator.node().seat().view().orElseThrow()).run();
         return new Request.SetRollingUpdate(
                 context(),
                 run.pending().isEmpty()

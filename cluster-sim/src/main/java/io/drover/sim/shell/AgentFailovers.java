@@ -69,8 +69,8 @@ final class AgentFailovers {
                 queued(failoverCopies, vm, request.generation(), (task, monitor) -> {
                     DefinitionImport withDisk =
                             new DefinitionImport(task.vm(), request.generation(), request.awaitsHandOver());
-                    DefinitionImport.Result found =
-                            task.files().copyDefinition(withDisk, machine.id().value(), TestedAbility.UNTESTED, monitor);
+                    DefinitionImport.Result found = task.files()
+                            .copyDefinition(withDisk, machine.id().value(), TestedAbility.UNTESTED, monitor);
                     task.check(found);
                     return found;
                 });

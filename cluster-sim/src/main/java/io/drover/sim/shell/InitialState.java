@@ -87,8 +87,8 @@ final class InitialState {
                     .roles()
                     .add(VmSpec.of(role.id(), role.memory()), role.owner(), role.possibleOwners());
             if (role.isMonitored()) {
-                ClusterPlan.Vm watched =
-                        new ClusterPlan.Vm(spec.withProtectionLevel(ProtectionLevel.WATCHED), Optional.of(role.owner()), true);
+                ClusterPlan.Vm watched = new ClusterPlan.Vm(
+                        spec.withProtectionLevel(ProtectionLevel.WATCHED), Optional.of(role.owner()), true);
                 seedRunning(VmRecord.added(recorded(watched), DesiredState.RUNNING), role.owner());
             }
             cluster.ledger().added(role.id(), true);

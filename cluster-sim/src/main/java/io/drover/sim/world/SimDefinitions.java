@@ -113,8 +113,7 @@ public final class SimDefinitions {
                 vms,
                 HostAbilities.UNKNOWN
                         .withComputer(host.self.value())
-                        .withHasTestedPlannedFailover(
-                                host.world.replication().isUsed())
+                        .withHasTestedPlannedFailover(host.world.replication().isUsed())
                         .withReplications(host.replicas().describe()),
                 false,
                 host.replicas().bootChanges());

@@ -42,7 +42,8 @@ final class SimWatchdog {
         JournalLog log = new JournalLog(world.journal(), "guard of " + machine.id(), reason -> {});
         VirtualLoop loop = new VirtualLoop(program);
         SimRestraint restraint = new SimRestraint(machine, this::send);
-        Watchdog watchdog = new Watchdog(loop, machine.page(), restraint, HardwareWatchdog.NONE, Duration.ZERO, VERSION, log);
+        Watchdog watchdog =
+                new Watchdog(loop, machine.page(), restraint, HardwareWatchdog.NONE, Duration.ZERO, VERSION, log);
         standIn = agentHost.map(host -> new StandIn(machine.id(), loop, machine.page(), host.apply(program), log));
         loop.every(LOOK_EVERY, () -> {
             watchdog.poll();

@@ -95,7 +95,9 @@ class TestFailoverTest {
             assertThat(stage.known()).containsOnly(TestedAbility.PASSED);
         } else {
             assertThat(stage.stepsThat(FAILED)).isNotEmpty().allMatch(step -> step.matches("(takeover|retirement) .*"));
-            assertThat(stage.known()).contains(TestedAbility.FAILED).doesNotContain(TestedAbility.PASSED_WITH_CHECKPOINTS);
+            assertThat(stage.known())
+                    .contains(TestedAbility.FAILED)
+                    .doesNotContain(TestedAbility.PASSED_WITH_CHECKPOINTS);
         }
         assertThat(stage.changes()).isEmpty();
     }

@@ -30,7 +30,8 @@ class LeaseLabTest {
         lab = clusters.lab(LabNode::setProxied, 1024, 1024, 1024);
         lab.awaitVoters();
         lab.setLease(Lab.SHORT_LEASE);
-        // On a busy machine a guest takes longer to be held, and the watchdog process ends those that are not held by then.
+        // On a busy machine a guest takes longer to be held, and the watchdog process ends those that are not held by
+        // then.
         lab.setSetting("lease.pauseBefore", "2s");
         lab.nodes().forEach(node -> lab.addGuest("vm" + node.number(), node.name(), 48, 16));
     }

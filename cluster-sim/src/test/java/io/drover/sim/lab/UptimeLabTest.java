@@ -44,8 +44,7 @@ class UptimeLabTest {
         String first = lab.status().getCoordinator();
         lab.addGuest("lost", first, 32, 1);
         lab.addGuest("spared", lab.nodesBut(first).get(0).name(), 32, 1);
-        await().atMost(Lab.LIMIT)
-                .until(() -> uptime().get(0).at("/all/up").asDouble() > 3);
+        await().atMost(Lab.LIMIT).until(() -> uptime().get(0).at("/all/up").asDouble() > 3);
 
         lab.node(first).crash();
         long crashedAt = System.nanoTime();

@@ -50,7 +50,9 @@ public final class DiscoveryView {
             details.line("node", vm.getNode());
             details.line("state", StateLabels.of(vm.getState()));
             details.line("manager", StateLabels.of(vm.getManager()));
-            details.line("best protection", bestProtectionLevel(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + because(vm)));
+            details.line(
+                    "best protection",
+                    bestProtectionLevel(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + because(vm)));
             details.line("memory", vm.getMemory() == 0 ? "" : Quantities.bytes(vm.getMemory()));
             details.line("processors", vm.getCpus() == 0 ? "" : Integer.toUnsignedString(vm.getCpus()));
             vm.getDisksList().forEach(disk -> details.line("disk", disk.getPath()));

@@ -93,7 +93,8 @@ public final class Descriptions {
                 .disks(definition.disks())
                 .networks(definition.networks())
                 .traits(definition.traits())
-                .isUnleased(known.isUnleased() || definition.traits().bestProtectionLevel() != ProtectionLevel.PROTECTED);
+                .isUnleased(
+                        known.isUnleased() || definition.traits().bestProtectionLevel() != ProtectionLevel.PROTECTED);
         long memory = guest.memory() > 0 ? guest.memory() : definition.memory();
         boolean isNearEnough = guest.memory() > 0
                 && definition.traits().startupMemory() > 0

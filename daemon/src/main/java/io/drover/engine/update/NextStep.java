@@ -391,7 +391,8 @@ public final class NextStep {
 
     private RollingUpdateStep resume() {
         return new Resume(
-                node(), cluster().isEnabled() && !host().hasCriticalProbe() ? FailbackMode.IMMEDIATE : FailbackMode.NONE);
+                node(),
+                cluster().isEnabled() && !host().hasCriticalProbe() ? FailbackMode.IMMEDIATE : FailbackMode.NONE);
     }
 
     private Optional<RollingUpdateStep> awaitFailback() {

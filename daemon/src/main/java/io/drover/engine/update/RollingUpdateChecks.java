@@ -189,7 +189,8 @@ record RollingUpdateChecks(Seen cluster, NodeId node) {
             return Optional.of(condition());
         }
         // The option --reboots also stands for commands that restart only the agent.
-        return reboots == RollingUpdateTerms.Reboots.ON_REQUEST && !hasRebooted().orElse(true)
+        return reboots == RollingUpdateTerms.Reboots.ON_REQUEST
+                        && !hasRebooted().orElse(true)
                 ? Optional.of("its agent has restarted, but the host has not rebooted")
                 : Optional.empty();
     }

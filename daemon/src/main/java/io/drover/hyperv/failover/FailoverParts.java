@@ -50,7 +50,8 @@ public record FailoverParts(
         InstantSource clock = InstantSource.system();
         KnownRegistrations known =
                 new KnownRegistrations(dataFolder.map(folder -> folder.resolve("registrations")), clock);
-        return new FailoverParts(mounts, new MountedShares(mounts), known, vm -> TestedAbility.UNTESTED, clock, dataFolder);
+        return new FailoverParts(
+                mounts, new MountedShares(mounts), known, vm -> TestedAbility.UNTESTED, clock, dataFolder);
     }
 
     /** Returns the file operations on these shares, with random folder names. */

@@ -91,7 +91,8 @@ record Patience(InstantSource clock, BooleanSupplier isOver) {
 
     void check() {
         if (isOver.getAsBoolean() || Thread.currentThread().isInterrupted()) {
-            throw new TestFailoverFailure(TestFailoverFailure.Blame.INTERRUPTION, "the test failover has been interrupted");
+            throw new TestFailoverFailure(
+                    TestFailoverFailure.Blame.INTERRUPTION, "the test failover has been interrupted");
         }
     }
 }

@@ -30,8 +30,9 @@ public final class PlannedFailoverTrial {
         ReplicaEndpoint sender = examine(first);
         ReplicaEndpoint target = examine(second).sharedWith(sender);
         if (target.isClosed()) {
-            throw TestFailoverFailure.hindered(first.name() + " and " + second.name() + " accept no common authentication"
-                    + " for replication; choose one with Set-VMReplicationServer -AllowedAuthenticationType");
+            throw TestFailoverFailure.hindered(
+                    first.name() + " and " + second.name() + " accept no common authentication"
+                            + " for replication; choose one with Set-VMReplicationServer -AllowedAuthenticationType");
         }
         return new PlannedFailoverTrial(first, second, target);
     }

@@ -39,8 +39,9 @@ final class ScratchBuilder {
                 .flatMap(found -> found.text("DefaultExternalDataRoot").stream())
                 .filter(folder -> folder.matches("[A-Za-z]:\\\\.*"))
                 .findFirst()
-                .orElseThrow(() -> TestFailoverFailure.hindered("Hyper-V's default folder for VMs is not on a local drive;"
-                        + " choose one with Set-VMHost -VirtualMachinePath"))
+                .orElseThrow(
+                        () -> TestFailoverFailure.hindered("Hyper-V's default folder for VMs is not on a local drive;"
+                                + " choose one with Set-VMHost -VirtualMachinePath"))
                 .replaceFirst("\\\\+$", "");
     }
 

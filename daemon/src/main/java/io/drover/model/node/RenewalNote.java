@@ -15,7 +15,11 @@ import java.util.Optional;
  * @param isByWatchdog whether the watchdog process renews in place of the agent
  */
 public record RenewalNote(
-        String trouble, HealthLevel health, Optional<NodeHome> joiningFrom, boolean isLeavingEmpty, boolean isByWatchdog) {
+        String trouble,
+        HealthLevel health,
+        Optional<NodeHome> joiningFrom,
+        boolean isLeavingEmpty,
+        boolean isByWatchdog) {
     public static final RenewalNote NONE = new RenewalNote("", HealthLevel.HEALTHY, Optional.empty());
 
     /** Creates the note of an agent that stays. */

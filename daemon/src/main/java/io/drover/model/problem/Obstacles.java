@@ -520,14 +520,19 @@ public final class Obstacles {
                 .orElseGet(() -> of(
                         ObstacleKind.NOT_PROTECTED,
                         protectionLevel,
-                        "it is not highly available, but " + vm.protectionLevel().term(),
+                        "it is not highly available, but "
+                                + vm.protectionLevel().term(),
                         Remedy.of(Action.setVm(vm.id(), "protection", "highly-available"))))
                 .holding(vm.id());
     }
 
     /** For an unprotected VM whose other hosts lack something that it needs. */
     public static Obstacle notProtectable(VmSpec vm, String why) {
-        return of(ObstacleKind.NOT_PROTECTED, Words.of(vm.protectionLevel()), why, Remedy.of(ActionKind.EXPLAIN_VM, vm.id()))
+        return of(
+                        ObstacleKind.NOT_PROTECTED,
+                        Words.of(vm.protectionLevel()),
+                        why,
+                        Remedy.of(ActionKind.EXPLAIN_VM, vm.id()))
                 .holding(vm.id());
     }
 

@@ -159,7 +159,8 @@ public record LeaseTerms(
 
     /** Returns terms with the lease that this {@link #toleratedInterruption} needs. */
     public LeaseTerms withToleratedInterruption(Duration toleratedInterruption) {
-        return withDuration(TimeOrder.longer(toleratedInterruption.plus(aroundInterruption()).plus(pauseBefore), shortest(renewEvery)));
+        return withDuration(TimeOrder.longer(
+                toleratedInterruption.plus(aroundInterruption()).plus(pauseBefore), shortest(renewEvery)));
     }
 
     /** An outage may begin just before a renewal, and end just after another. */

@@ -60,7 +60,7 @@ public final class SettingTable<R extends Record> {
             if (component.isAnnotationPresent(Setting.class)) {
                 SettingDefinition setting = new SettingDefinition(name, component.getAccessor(), false);
                 own.put(storedName(component.getAccessor()), setting);
-ofComponent.put(component.getName(), setting);
+                ofComponent.put(component.getName(), setting);
                 all.put(name, setting);
             } else if (component.isAnnotationPresent(Setting.Group.class)) {
                 SettingTable<?> group = new SettingTable<>(component.getType().asSubclass(Record.class), name + ".");

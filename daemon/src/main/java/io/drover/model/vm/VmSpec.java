@@ -233,7 +233,9 @@ public record VmSpec(
     }
 
     public VmSpec withProtectionLevelProvisional(boolean isProtectionLevelProvisional) {
-        return VmSpecBuilder.builder(this).isProtectionLevelProvisional(isProtectionLevelProvisional).build();
+        return VmSpecBuilder.builder(this)
+                .isProtectionLevelProvisional(isProtectionLevelProvisional)
+                .build();
     }
 
     /** Returns what the cluster does for the VM: the protection level that is wanted, as far as its ties allow. */

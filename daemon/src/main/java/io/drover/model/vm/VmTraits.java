@@ -52,7 +52,8 @@ public record VmTraits(
 
     /** Returns the tie that keeps any other host from starting the VM. */
     public Optional<MobilityLimit> pin() {
-        return mobilityLimit().filter(mobilityLimit -> mobilityLimit.bestProtectionLevel() != ProtectionLevel.PROTECTED);
+        return mobilityLimit()
+                .filter(mobilityLimit -> mobilityLimit.bestProtectionLevel() != ProtectionLevel.PROTECTED);
     }
 
     /** Returns the most that the cluster can do for the VM. */

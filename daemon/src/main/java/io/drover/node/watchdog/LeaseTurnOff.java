@@ -71,7 +71,8 @@ public final class LeaseTurnOff {
     /** Whether the last listing was discarded. The next one is not, or a starved process would never act. */
     private boolean hasDiscarded;
 
-    private LeaseTurnOff(Caller caller, Optional<NodeId> host, Loop loop, WatchdogPage page, ForcedStops stops, Log log) {
+    private LeaseTurnOff(
+            Caller caller, Optional<NodeId> host, Loop loop, WatchdogPage page, ForcedStops stops, Log log) {
         this.caller = caller;
         this.host = host;
         this.loop = loop;

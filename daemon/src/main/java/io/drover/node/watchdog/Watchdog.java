@@ -301,7 +301,8 @@ public final class Watchdog {
     private void act() {
         long now = loop.nanos();
         List<WatchdogRules.Act> acts = watch.acts(checkDuty(now), now);
-        if (acts.stream().anyMatch(act -> act instanceof WatchdogRules.Act.Hold || act instanceof WatchdogRules.Act.Save)
+        if (acts.stream()
+                        .anyMatch(act -> act instanceof WatchdogRules.Act.Hold || act instanceof WatchdogRules.Act.Save)
                 && !page.isHeld()) {
             page.setHeld(true);
         }

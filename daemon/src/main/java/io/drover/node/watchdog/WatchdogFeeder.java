@@ -21,7 +21,8 @@ final class WatchdogFeeder {
      *
      * @param timeout the time from the last feed to the host reset
      */
-    WatchdogFeeder(WatchdogPage page, HardwareWatchdog hardwareWatchdog, Duration timeout, BiConsumer<Severity, String> tell) {
+    WatchdogFeeder(
+            WatchdogPage page, HardwareWatchdog hardwareWatchdog, Duration timeout, BiConsumer<Severity, String> tell) {
         this.page = page;
         this.hardwareWatchdog = hardwareWatchdog;
         this.timeout = timeout;

@@ -85,7 +85,8 @@ record SelfTestAgent(Path configFile) implements AgentUnderTest {
     public WatchdogTimes fixWatchdogTimes() {
         try {
             Path folder = WatchdogProcess.folder(ConfigFile.read(configFile).dataDirectory());
-            WatchdogPage page = DeadlineFile.existing(WatchdogMemory.find(folder).deadlines(), BootMark.ofKernel());
+            WatchdogPage page =
+                    DeadlineFile.existing(WatchdogMemory.find(folder).deadlines(), BootMark.ofKernel());
             page.standIn().forbid();
             Deadlines deadlines = page.read().orElseThrow(() -> new IOException("the agent has published none"));
             long nanos = new HostTime().getAsLong();

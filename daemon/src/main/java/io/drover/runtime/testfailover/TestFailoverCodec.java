@@ -102,7 +102,8 @@ final class TestFailoverCodec {
             case ABORTED -> new TestFailoverFailure(Blame.INTERRUPTION, text);
             case UNIMPLEMENTED ->
                 new TestFailoverFailure(Blame.INTERRUPTION, "its agent is too old for this test; upgrade it");
-            default -> new TestFailoverFailure(Blame.INTERRUPTION, "the agent of " + node + " does not answer: " + text);
+            default ->
+                new TestFailoverFailure(Blame.INTERRUPTION, "the agent of " + node + " does not answer: " + text);
         };
     }
 }

@@ -115,8 +115,8 @@ public final class TestFailoverServer extends RehearsalServiceGrpc.RehearsalServ
                 .setFirst(first.name())
                 .setSecond(second.name())
                 .setPlannedFailover(request.getPlannedFailover());
-        Consumer<TrialStep> steps =
-                step -> out.accept(report.addSteps(TestFailoverCodec.toProto(step)).build());
+        Consumer<TrialStep> steps = step ->
+                out.accept(report.addSteps(TestFailoverCodec.toProto(step)).build());
         Consumer<String> trial;
         if (request.getPlannedFailover()) {
             PlannedFailoverTrial planned = PlannedFailoverTrial.of(first, second);

@@ -31,7 +31,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** An agent's part in rolling updates: it serves its own host's chores, and asks for those of others. Thread-safe. */
-public final class AgentRollingUpdate extends ChoreServiceGrpc.ChoreServiceImplBase implements RollingUpdateLeader.Ports {
+public final class AgentRollingUpdate extends ChoreServiceGrpc.ChoreServiceImplBase
+        implements RollingUpdateLeader.Ports {
     private static final Duration CALL = Duration.ofSeconds(10);
 
     private final Loop loop;

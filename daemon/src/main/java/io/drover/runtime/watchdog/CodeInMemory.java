@@ -53,7 +53,12 @@ public final class CodeInMemory {
      */
     static void ofWatchdog(Restraint restraint) {
         load(
-                List.of(WatchdogProcess.class, Watchdog.class, ThreadedRestraint.class, restraint.getClass(), LOG.getClass()),
+                List.of(
+                        WatchdogProcess.class,
+                        Watchdog.class,
+                        ThreadedRestraint.class,
+                        restraint.getClass(),
+                        LOG.getClass()),
                 name -> !name.startsWith("io.drover.tls.")
                         && !name.startsWith("com.sun.jna.")
                         && !name.equals(LocalAgentHost.class.getName())

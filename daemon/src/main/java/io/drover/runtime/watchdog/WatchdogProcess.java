@@ -107,8 +107,8 @@ public final class WatchdogProcess {
      */
     public static void run(AgentConfig config, Supplier<AgentConfig> latest) throws IOException {
         Path folder = folder(config.dataDirectory());
-        WatchdogLock lock =
-                WatchdogLock.take(folder).orElseThrow(() -> new IOException("another watchdog process holds " + folder));
+        WatchdogLock lock = WatchdogLock.take(folder)
+                .orElseThrow(() -> new IOException("another watchdog process holds " + folder));
         try {
             LogSetup.inBackground();
             ProcessPriority.raise();
@@ -127,7 +127,8 @@ public final class WatchdogProcess {
             thread.setDaemon(true);
             return thread;
         });
-        Duration timeout = config.hardwareWatchdog().map(WatchdogProcess::timeout).orElse(Duration.ZERO);
+        Duration timeout =
+                config.hardwareWatchdog().map(WatchdogProcess::timeout).orElse(Duration.ZERO);
         HostTime time = new HostTime();
         ClusteredFile listFile = new ClusteredFile(memory.folder());
         WatchdogList list = new WatchdogList(listFile::read);
@@ -163,7 +164,8 @@ public final class WatchdogProcess {
             }
             while (!isTold && watchdog.isNeeded()) {
                 if (isAbandoned) {
-                    // No renewal arrives here any more. The agent starts a watchdog process of its own when this one has ended.
+                    // No renewal arrives here any more. The agent starts a watchdog process of its own when this one
+                    // has ended.
                     watchdog.release();
                     LOG.info("ends: the agent keeps its deadlines in {}", folder);
                     return;

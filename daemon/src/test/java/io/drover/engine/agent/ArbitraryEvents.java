@@ -149,7 +149,9 @@ final class ArbitraryEvents {
             case 5 -> old.withStopRequest(new StopRequest(OPERATION, any(StopRequest.Way.values())));
             case 6 -> old.withoutStopRequest();
             case 7 -> old.withOutsideAct(any(OutsideAct.Kind.values()), node);
-            case 8 -> old.withSpec(spec.withProtectionLevel(any(ProtectionLevel.values())).withUnleased(oneIn(2)));
+            case 8 ->
+                old.withSpec(
+                        spec.withProtectionLevel(any(ProtectionLevel.values())).withUnleased(oneIn(2)));
             default -> placed;
         };
         records.compute(vm, (id, before) -> oneIn(15) ? null : next);

@@ -130,8 +130,8 @@ class DutiesTest extends DutiesFixture {
     })
     void aPreparedVmStartsWithItsHostInASuspendedClusterButNotInSafeMode(
             boolean isPrepared, boolean hasBooted, GuestState state, boolean isSafeMode, boolean acts) {
-        VmRecord vm =
-                ADDED.withSpec(ADDED.spec().withProtectionLevel(ProtectionLevel.MOVED).withPrepareReplica(isPrepared));
+        VmRecord vm = ADDED.withSpec(
+                ADDED.spec().withProtectionLevel(ProtectionLevel.MOVED).withPrepareReplica(isPrepared));
         FailoverPolicy enabled = UsualSettings.NEWEST.failover();
         ClusterSettings settings = UsualSettings.NEWEST.withFailover(
                 isSafeMode ? enabled.inSafeMode("test") : enabled.suspended(Optional.empty(), "test"));

@@ -50,7 +50,8 @@ class NextStepTest {
     private final List<ClusterSnapshot.Vm> vms = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<String> blocking = new ArrayList<>();
-    private RollingUpdate stored = RollingUpdate.NONE.followedBy(List.of(HV1, HV2)).ledBy("me");
+    private RollingUpdate stored =
+            RollingUpdate.NONE.followedBy(List.of(HV1, HV2)).ledBy("me");
     private Optional<DrainStatus> drain = Optional.empty();
     private Optional<Boolean> hasRebooted = Optional.empty();
     private Optional<Shortfall> shortfall = Optional.empty();

@@ -365,8 +365,8 @@ class FailoverFilesTest {
     }
 
     private DefinitionImport.Result copyDefinition(CopyMonitor monitor) {
-        DefinitionImport.Result result =
-                files.copyDefinition(new DefinitionImport(vm, ++generation, false), "HV2", TestedAbility.UNTESTED, monitor);
+        DefinitionImport.Result result = files.copyDefinition(
+                new DefinitionImport(vm, ++generation, false), "HV2", TestedAbility.UNTESTED, monitor);
         vm = vm.withDefinition(result.definition());
         return result;
     }

@@ -206,6 +206,8 @@ class QemuRestraintTest {
         assertThat(executes()).isFalse();
 
         watchdog.endProcess(VM);
-        await("its process ends").atMost(LIMIT).until(() -> watchdog.guests(LISTED).isEmpty());
+        await("its process ends")
+                .atMost(LIMIT)
+                .until(() -> watchdog.guests(LISTED).isEmpty());
     }
 }

@@ -33,7 +33,8 @@ class TaskCommandsTest {
         Process process = new ProcessBuilder("cat").start();
         new TaskJournal(folder, "first")
                 .started(
-                        new TaskJournal.Entry(7, RollingUpdateTask.COMMAND, limit, Optional.empty()), process.toHandle());
+                        new TaskJournal.Entry(7, RollingUpdateTask.COMMAND, limit, Optional.empty()),
+                        process.toHandle());
         return process;
     }
 

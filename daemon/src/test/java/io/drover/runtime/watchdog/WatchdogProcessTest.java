@@ -51,8 +51,8 @@ class WatchdogProcessTest {
                 watchdog: {device: watchdog, timeout: 2s}
                 """);
         Files.createDirectories(folder.resolve("guests"));
-        Path deadlines =
-                WatchdogMemory.prepare(WatchdogProcess.folder(folder.resolve("data"))).deadlines();
+        Path deadlines = WatchdogMemory.prepare(WatchdogProcess.folder(folder.resolve("data")))
+                .deadlines();
         BootMark boot =
                 DeadlineFile.presentRun(deadlines, BootMark.ofKernel(), InstantSource.system(), System.nanoTime());
         file = DeadlineFile.open(deadlines, boot);
@@ -90,7 +90,9 @@ class WatchdogProcessTest {
         awaitFed();
 
         watchdog.destroy();
-        assertThat(watchdog.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).as(log()).isTrue();
+        assertThat(watchdog.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .as(log())
+                .isTrue();
 
         assertThat(Files.readString(device)).endsWith("V").startsWith("\0\0").containsOnlyOnce("V");
         assertThat(log()).contains("ends: told to");
@@ -115,7 +117,9 @@ class WatchdogProcessTest {
         awaitFed();
         leaseEndsIn(Duration.ofMinutes(5));
 
-        assertThat(watchdog.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).as(log()).isTrue();
+        assertThat(watchdog.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .as(log())
+                .isTrue();
         assertThat(log()).contains("ends: the agent keeps its deadlines in");
         assertThat(Files.readString(device)).doesNotContain("V");
     }

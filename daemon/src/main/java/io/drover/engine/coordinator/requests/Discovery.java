@@ -38,7 +38,11 @@ public record Discovery(List<Copy> copies, Map<NodeId, String> silent, Map<Strin
      * @param obstacle tells people why it cannot be protected; empty if it can
      */
     public record Copy(
-            FoundVm found, VmId id, boolean isClustered, Optional<ProtectionLevel> bestProtectionLevel, String obstacle) {
+            FoundVm found,
+            VmId id,
+            boolean isClustered,
+            Optional<ProtectionLevel> bestProtectionLevel,
+            String obstacle) {
         public NodeId node() {
             return found.node();
         }

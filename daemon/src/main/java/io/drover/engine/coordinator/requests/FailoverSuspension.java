@@ -53,7 +53,10 @@ public final class FailoverSuspension {
         ClusterSettings settings = round.view().settings();
         LeaseTerms lease = settings.lease();
         ClusterSettings next = settings.withFailover(settings.failover().withRaisedLease(Optional.empty()))
-                .withLease(lease.toleratedInterruption().equals(raised.raised()) ? lease.withToleratedInterruption(raised.usual()) : lease);
+                .withLease(
+                        lease.toleratedInterruption().equals(raised.raised())
+                                ? lease.withToleratedInterruption(raised.usual())
+                                : lease);
         if (SettingRequests.hindrance(round.view(), next).isEmpty()) {
             round.put(
                     next,
@@ -123,7 +126,8 @@ public final class FailoverSuspension {
                 request.context(),
                 next,
                 Severity.WARNING,
-                "has suspended automatic failover" + until.map(FailoverSuspension::until).orElse("")
+                "has suspended automatic failover"
+                        + until.map(FailoverSuspension::until).orElse("")
                         + ": automatic fencing, starts and moves are off"
                         + (request.toleratedInterruption().isPresent() ? ", and it " + tolerance(settings) : "")
                         + (reason.isEmpty() ? "" : " (" + reason + ")"));

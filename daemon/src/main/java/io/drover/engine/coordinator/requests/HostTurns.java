@@ -55,7 +55,8 @@ public final class HostTurns {
      */
     static Optional<NodeId> yieldToClusterStop(Round round) {
         RollingUpdate run = new RollingUpdateState(round.view()).run();
-        boolean yields = run.isBeforeCommand() || (run.stage() == RollingUpdate.Stage.WORKING && run.incarnation() == 0);
+        boolean yields =
+                run.isBeforeCommand() || (run.stage() == RollingUpdate.Stage.WORKING && run.incarnation() == 0);
         Optional<NodeId> host = pausedHost(round).filter(node -> yields).map(NodeRecord::id);
         if (host.isPresent()) {
             restart(round);

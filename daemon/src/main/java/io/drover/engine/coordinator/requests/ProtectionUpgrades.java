@@ -42,7 +42,8 @@ public final class ProtectionUpgrades {
 
     private static void raise(Round round, VmRecord vm, NodeView host) {
         round.put(
-                vm.withSpec(vm.spec().withProtectionLevel(ProtectionLevel.PROTECTED).withProtectionLevelProvisional(false)),
+                vm.withSpec(
+                        vm.spec().withProtectionLevel(ProtectionLevel.PROTECTED).withProtectionLevelProvisional(false)),
                 Reason.of(
                         Severity.INFO,
                         EventKind.VM_SETTINGS_CHANGED,

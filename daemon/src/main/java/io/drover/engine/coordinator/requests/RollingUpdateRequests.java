@@ -32,7 +32,8 @@ final class RollingUpdateRequests {
         Optional<RollingUpdate> stored = view.settings().rollingUpdateRun();
         RollingUpdate next = request.next().withChangedAt(stored.flatMap(RollingUpdate::changedAt));
         boolean isRepeated = stored.equals(Optional.of(next));
-        if (!isRepeated && next.revision() != stored.map(RollingUpdate::revision).orElse(0L) + 1) {
+        if (!isRepeated
+                && next.revision() != stored.map(RollingUpdate::revision).orElse(0L) + 1) {
             return Verdicts.refused(what, "somebody else has just changed it", Remedy.of(ActionKind.SHOW_UPDATE));
         }
         if (next.pending().size() + next.done().size() + next.failed().size() > Limits.NODES

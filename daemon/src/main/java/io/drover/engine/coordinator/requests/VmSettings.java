@@ -88,7 +88,8 @@ final class VmSettings {
                             view, names.stream().map(NodeId.class::cast).toList())
                     : existing(view, name, names.stream().map(VmId.class::cast).toList());
         });
-        return VmSpec.SETTINGS.with(values.containsKey("care") ? spec.withProtectionLevelProvisional(false) : spec, values);
+        return VmSpec.SETTINGS.with(
+                values.containsKey("care") ? spec.withProtectionLevelProvisional(false) : spec, values);
     }
 
     private static List<VmId> existing(ClusterView view, String setting, List<VmId> typed) {

@@ -111,8 +111,8 @@ final class ClusterProblems {
         if (state.isRunnerSilent()) {
             problems.add(FaultCatalog.rollingUpdateStopped(run, run.runner() + " is unresponsive"));
         } else if (state.isBrokenOff()) {
-            problems.add(
-                    FaultCatalog.rollingUpdateStopped(run, "its process has ended in the middle of that host's update"));
+            problems.add(FaultCatalog.rollingUpdateStopped(
+                    run, "its process has ended in the middle of that host's update"));
         } else if (state.isGivenUp() && failed.isEmpty()) {
             problems.add(FaultCatalog.rollingUpdateStopped(run, state.lead().note()));
         }

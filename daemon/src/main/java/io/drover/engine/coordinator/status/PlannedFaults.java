@@ -55,7 +55,8 @@ final class PlannedFaults {
 
     /** A host's turn does not wait for the replication of other hosts' VMs to it. */
     private static List<Fault> withCatchingUp(List<Fault> problems, ClusterView view) {
-        Optional<NodeId> updated = new RollingUpdateState(view).catchingUp().filter(node -> Reports.isHeard(view, node));
+        Optional<NodeId> updated =
+                new RollingUpdateState(view).catchingUp().filter(node -> Reports.isHeard(view, node));
         return updated.isEmpty()
                 ? problems
                 : problems.stream()

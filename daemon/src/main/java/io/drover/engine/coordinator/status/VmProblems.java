@@ -140,8 +140,8 @@ final class VmProblems {
     }
 
     private static Optional<Fault> ofProtectionLevel(VmRecord vm) {
-        boolean lacksProtectionLevel =
-                vm.spec().protectionLevel() == ProtectionLevel.PROTECTED && !vm.spec().isProtected();
+        boolean lacksProtectionLevel = vm.spec().protectionLevel() == ProtectionLevel.PROTECTED
+                && !vm.spec().isProtected();
         return lacksProtectionLevel && vm.desired() == DesiredState.RUNNING
                 ? Optional.of(FaultCatalog.vmUnprotected(vm.spec()))
                 : Optional.empty();

@@ -42,8 +42,8 @@ public record TurnQuestions(ClusterView view, NodeView host, TurnReport report) 
         Optional<Long> order = view.settings().openOrder().map(RollingUpdateOrder::id);
         TurnReport report = history.turnOf(host).orElseGet(() -> history.nextTurn(host, order.orElse(0L), view.now()));
         return report.withRun(order.orElse(report.run()))
-                .withIsTouched(
-                        report.isTouched() || !new RollingUpdateState(view).run().isBeforeCommand());
+                .withIsTouched(report.isTouched()
+                        || !new RollingUpdateState(view).run().isBeforeCommand());
     }
 
     /** Returns what the host has yet to answer at this stage. */

@@ -130,7 +130,8 @@ class PolicyRequestsTest {
                 .running("vm1", "hv1", 4)
                 .put(VmRecord.added(Specs.of("vm2", 4), DesiredState.RUNNING))
                 .off(Specs.of("vm3", 4));
-        cluster.ask(new Request.SuspendFailover(new Request.Context("ann", "network work", false, ""), Optional.empty()));
+        cluster.ask(
+                new Request.SuspendFailover(new Request.Context("ann", "network work", false, ""), Optional.empty()));
         cluster.host("hv1").health(HealthLevel.CRITICAL);
         cluster.ticks(60);
 

@@ -19,7 +19,8 @@ class ToleratedWorkTest {
     }
 
     private static Request suspend(Duration interruption) {
-        return new Request.SuspendFailover(Requests.ADMIN, Optional.of(Duration.ofSeconds(30)), Optional.of(interruption));
+        return new Request.SuspendFailover(
+                Requests.ADMIN, Optional.of(Duration.ofSeconds(30)), Optional.of(interruption));
     }
 
     @Test

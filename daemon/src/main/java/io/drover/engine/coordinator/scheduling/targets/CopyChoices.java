@@ -102,7 +102,8 @@ public final class CopyChoices {
                         .withMobilityLimits(List.of(MobilityLimit.LOCAL_FILES)));
         // No lease covers a replica, so it must not fail over.
         return report.role().isReplica()
-                ? spec.withProtectionLevel(spec.protectionLevel().atMost(ProtectionLevel.MOVED)).withProtectionLevelProvisional(false)
+                ? spec.withProtectionLevel(spec.protectionLevel().atMost(ProtectionLevel.MOVED))
+                        .withProtectionLevelProvisional(false)
                 : spec;
     }
 }
