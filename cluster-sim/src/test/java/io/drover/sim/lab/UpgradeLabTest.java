@@ -1,8 +1,11 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.drover.model.settings.FeatureLevel;
+import io.drover.platform.backup.BackupFile;
+import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
@@ -20,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Upgrades a cluster of an earlier release and downgrades it again, one agent at a time, while a guest is moving. */
+/**
+ * Upgrades a cluster of an earlier release. From today's functional level, that goes one agent at a time while a guest is
+ * moving, and back. From a lower one, all agents are stopped.
+ */
 @WithClusters
 @EnabledIfSystemProperty(named = "drover.released", matches = ".+", disabledReason = "run by deploy/check-upgrade")
 class UpgradeLabTest {
@@ -49,48 +55,79 @@ class UpgradeLabTest {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void noGuestRestartsAndNothingIsLost() throws IOException {
-        String stored = backup();
+        Backup stored = backup();
         int level = Math.max(FeatureLevel.FIRST, lab.status().getSettings().getFeatureLevel());
         assertThat(level).as("the level of the release").isEqualTo(Integer.getInteger("drover.released.level", level));
 
-        List<ProcessHandle> watchdogs = watchdogs();
-        upgrade(level);
-        assertThat(watchdogs).as("the old guards").noneMatch(ProcessHandle::isAlive);
-        assertThat(backup()).isEqualTo(stored);
-        List<OperationRecord> operations = operations();
-        watchdogs = watchdogs();
-        lab.nodes().forEach(node -> restart(node, OLD));
-        assertThat(watchdogs).as("the new guards").noneMatch(ProcessHandle::isAlive);
-        assertThat(backup()).isEqualTo(stored);
-        assertThat(operations()).containsAll(operations);
-
-        upgrade(level);
-        assertThat(lab.drover("upgrade", "status").out())
-                .contains("cluster functional level " + level + (level < FeatureLevel.NEWEST ? "; raise it" : ""));
-        succeeds(NEW, "upgrade", "commit");
-        assertThat(lab.status().getSettings().getFeatureLevel()).isEqualTo(FeatureLevel.NEWEST);
         if (level == FeatureLevel.NEWEST) {
-            // The commit has changed nothing, so the way back is still open.
-            restart(lab.nodes().get(0), OLD);
-            assertThat(backup()).isEqualTo(stored);
+            upgradeAndDowngrade(stored);
+        } else {
+            upgradeWithAllStopped();
         }
+
+        assertNothingIsLost(stored);
+        assertThat(lab.status().getSettings().getFeatureLevel()).isEqualTo(FeatureLevel.NEWEST);
+        assertThat(backup().getSettingsMap())
+                .containsEntry("failover.closeHandles", "true")
+                .containsEntry("health.emptyOnFault", "true");
+        succeeds(NEW, "upgrade", "commit");
+        succeeds(NEW, "vm", "migrate", "moving", "--wait");
         Guests.assertCounting(lab, VMS);
         Guests.assertUnharmed(lab, VMS);
     }
 
-    private List<ProcessHandle> watchdogs() {
-        return lab.nodes().stream().map(node -> node.watchdog().orElseThrow()).toList();
+    private void upgradeAndDowngrade(Backup stored) throws IOException {
+        restartAll(NEW);
+        assertNothingIsLost(stored);
+        List<OperationRecord> operations = lab.operations();
+        restartAll(OLD);
+        assertNothingIsLost(stored);
+        assertThat(lab.operations()).containsAll(operations);
+        restartAll(NEW);
     }
 
-    private void upgrade(int level) {
-        for (LabNode node : lab.nodes()) {
-            // An old coordinator that is at its own newest level answers that nothing has to change.
-            String answer = lab.drover("upgrade", "commit").all();
-            assertThat(Math.max(FeatureLevel.FIRST, lab.status().getSettings().getFeatureLevel()))
-                    .as("the level after a commit before %s is upgraded: %s", node, answer)
-                    .isEqualTo(level);
-            restart(node, NEW);
-        }
+    private void upgradeWithAllStopped() {
+        LabNode first = lab.nodes().get(0);
+        first.stopAgent();
+        first.startAgent(NEW);
+        await().untilAsserted(() -> assertThat(Files.readString(first.log()))
+                .contains("does not join", "install release 0.7", "stop all agents"));
+
+        lab.nodes().forEach(LabNode::stopAgent);
+        lab.nodes().forEach(node -> node.startAgent(NEW));
+
+        lab.awaitStatus(
+                "the cluster is upgraded",
+                status -> status.getSettings().getFeatureLevel() == FeatureLevel.NEWEST && isAtRest(status));
+    }
+
+    private static boolean isAtRest(GetStatusResponse status) {
+        return Statuses.isAllUp(status, 3)
+                && status.getHealth() == ClusterHealth.CLUSTER_HEALTH_HEALTHY
+                && status.getOperationsList().stream().allMatch(OperationRecord::hasFinishedAt);
+    }
+
+    /** A later release has more settings, and says more about each VM. */
+    private void assertNothingIsLost(Backup stored) throws IOException {
+        Backup now = backup();
+        Map<String, String> chosen = new HashMap<>(stored.getSettingsMap());
+        chosen.keySet().retainAll(List.of("failover.quarantineAfter", "migrationBandwidth", "lease.duration"));
+        assertThat(now.getSettingsMap()).containsAllEntriesOf(chosen);
+        assertThat(chosen).hasSize(3);
+        assertThat(now.getRulesList()).isEqualTo(stored.getRulesList());
+        assertThat(now.getStoppedVmsList()).containsExactly("spare");
+        assertThat(now.getVmsList())
+                .zipSatisfy(
+                        stored.getVmsList(),
+                        (vm, before) -> assertThat(vm.toString().lines())
+                                .containsSubsequence(before.toString().lines().toList()));
+    }
+
+    private void restartAll(Map<String, String> version) {
+        List<ProcessHandle> watchdogs =
+                lab.nodes().stream().map(node -> node.watchdog().orElseThrow()).toList();
+        lab.nodes().forEach(node -> restart(node, version));
+        assertThat(watchdogs).as("the other version's watchdog processes").noneMatch(ProcessHandle::isAlive);
     }
 
     /** Restarts an agent during a migration. Then both versions of the command must work against it. */
@@ -99,12 +136,7 @@ class UpgradeLabTest {
         succeeds(NEW, "vm", "migrate", "moving");
         node.stopAgent();
         node.startAgent(version);
-        lab.awaitStatus(
-                node + " is back",
-                status -> incarnation(status, node) > incarnation
-                        && Statuses.isAllUp(status, 3)
-                        && status.getHealth() == ClusterHealth.CLUSTER_HEALTH_HEALTHY
-                        && status.getOperationsList().stream().allMatch(OperationRecord::hasFinishedAt));
+        lab.awaitStatus(node + " is back", status -> incarnation(status, node) > incarnation && isAtRest(status));
         succeeds(OLD, "--agents", node.address(), "vm", "migrate", "moving", "--wait");
         succeeds(OLD, "--agents", node.address(), "status", "-o", "json");
         succeeds(NEW, "--agents", node.address(), "events");
@@ -117,21 +149,10 @@ class UpgradeLabTest {
                 .sum();
     }
 
-    /** Leaves out the purpose, which earlier releases keep in the record, but do not show. */
-    private List<OperationRecord> operations() {
-        return lab.operations().stream()
-                .map(operation -> operation.toBuilder().clearPurpose().build())
-                .toList();
-    }
-
-    private String backup() throws IOException {
+    private Backup backup() throws IOException {
         Path file = lab.root().resolve("cluster.backup");
         succeeds(NEW, "backup", file.toString());
-        // An upgraded cluster keeps its behaviour where a new one has another default, and its backup then says so.
-        return Files.readString(file)
-                .replace("settings {\n  key: \"health.emptyOnFault\"\n  value: \"false\"\n}\n", "")
-                .replace("settings {\n  key: \"failover.closeHandles\"\n  value: \"false\"\n}\n", "")
-                .replaceFirst(", checksum \\p{XDigit}+", "");
+        return BackupFile.read(file);
     }
 
     private void succeeds(Map<String, String> version, String... arguments) {

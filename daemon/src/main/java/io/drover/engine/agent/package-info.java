@@ -10,6 +10,7 @@
  *   <li>The rules are asked in order, and the first final {@link Answer} wins. It has a {@link Duty}, or a {@link Wait}
  *       with its reason. {@link DesiredStates} comes last, after all exceptions.
  *   <li>If no rule has a duty, {@link RecordUpdates} keeps the record true to the guest, even while a rule waits.
+ *       {@link Housekeeping} comes after that.
  *   <li>{@link StartConditions} may delay a start, or put the work on the VM's files in its place.
  *   <li>{@link DutyDispatch} begins the duty, once the lease and the age of the record allow it.
  * </ol>
@@ -21,7 +22,7 @@
  *
  * <ul>
  *   <li>What does a VM's record ask of its guest? {@link Duties}.
- *   <li>What happens to guests when the lease expires? {@link SelfFencing}.
+ *   <li>What happens to guests when the lease expires? {@link SelfFencing}, and {@link HeldGuests} once it is back.
  *   <li>Which guests does the lease cover? {@link ClusteredGuests}, by each VM's protection level.
  *       {@link io.drover.model.vm.ProtectedGuests ProtectedGuests} tells them from other guests.
  *   <li>What if the record names a definition that no longer exists? {@link LostDefinitions}.
