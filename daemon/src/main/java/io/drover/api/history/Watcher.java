@@ -9,6 +9,8 @@ import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.event.OutageCause;
+import io.drover.model.vm.OtherCopy;
+import io.drover.model.vm.VmRecord;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetGuestLogResponse;
 import io.drover.proto.v1.GuestRun;
@@ -93,24 +95,32 @@ public final class Watcher {
                 soFar.setConfirmedUntil(Times.toProto(confirmedUntil)).build());
     }
 
-    /** Of the guests that no record gave to their hosts, only monitored roles count. Their names there may differ. */
+    /** Of the guests that no record gave to their hosts, only some count. Their names there may differ. */
     private static List<GuestRun> named(List<GuestRun> runs, ClusterView view) {
         if (runs.isEmpty()) {
             return runs;
         }
-        Map<String, VmId> roles = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        view.vms().values().stream()
-                .filter(vm -> vm.spec().isRole())
-                .forEach(vm -> roles.put(vm.spec().hypervisorId(), vm.id()));
+        Map<String, VmRecord> byGuestId = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        view.vms().values().forEach(vm -> byGuestId.put(vm.spec().hypervisorId(), vm));
         return runs.stream()
                 .flatMap(run -> run.getGuestId().isEmpty()
                         ? Stream.of(run)
-                        : Stream.ofNullable(roles.get(run.getGuestId()))
-                                .map(role -> run.toBuilder()
-                                        .setVm(role.value())
+                        : Stream.ofNullable(byGuestId.get(run.getGuestId()))
+                                .filter(vm -> vm.spec().isRole() || wasLostAsTheVm(run, vm))
+                                .map(vm -> run.toBuilder()
+                                        .setVm(vm.id().value())
                                         .clearGuestId()
                                         .build()))
                 .toList();
+    }
+
+    /** Today's old copy was the VM until its host was lost, also if that host's agent never got to read the record. */
+    private static boolean wasLostAsTheVm(GuestRun run, VmRecord vm) {
+        return run.getEnd().equals(OutageCause.HOST_LOST.label())
+                && vm.copyOn(new NodeId(run.getHost()))
+                        .filter(copy -> copy.state() == OtherCopy.State.OUTDATED)
+                        .filter(copy -> Times.fromProto(run.getUntil()).isBefore(copy.since()))
+                        .isPresent();
     }
 
     /** A watch has room for one addition or removal of each name. */

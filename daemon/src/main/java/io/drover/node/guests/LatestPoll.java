@@ -60,7 +60,9 @@ final class LatestPoll {
             Optional<VmRecord> own = core.facts()
                     .record(known.vm())
                     .map(SeenVm::record)
-                    .filter(vm -> vm.phase().nodes().contains(self));
+                    // A start that comes through after the VM was given back runs that VM all the same.
+                    .filter(vm -> vm.phase().nodes().contains(self)
+                            || vm.phase().node().equals(Optional.of(self)));
             if (found != null) {
                 guests.put(
                         known.vm(),
