@@ -238,7 +238,8 @@ class ArchitectureTest {
     void servicesStartOtherProgramsAtNormalPriority() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(inDrover("cli.."), inDrover("platform.supervision"))
+                .resideOutsideOfPackages(
+                        inDrover("cli.."), inDrover("shell"), inDrover("trial"), inDrover("platform.supervision"))
                 .should()
                 .callConstructor(ProcessBuilder.class, List.class)
                 .orShould()

@@ -2,10 +2,19 @@ package io.drover.sim.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.sim.scenario.Play;
+import io.drover.sim.scenario.Scenario;
+import io.drover.sim.scenario.ScenarioReader;
 import io.drover.sim.shell.Defect;
+import io.drover.sim.shell.Defects;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +41,6 @@ class DefectsTest {
                 "LEASE_BY_ONE_VOTER",
                 "START_WITHOUT_LEASE",
                 "NO_GUARD",
-                "TURN_OFF_UNREAD",
                 "STARTED_BY_ITSELF_AFTER_BOOT",
                 "SUSPECTED_IS_FENCED",
                 "TAKEN_BEFORE_PROOF",
@@ -48,10 +56,21 @@ class DefectsTest {
                 "TAKE_BACK_BEFORE_COMMIT",
                 "HOLD_MARK_FORGOTTEN"
             })
-    void aWatchdogThatIsLeftOutIsMissed(Defect defect) {
+    void aSafeguardThatIsLeftOutIsMissed(Defect defect) {
         DefectHunt hunt = new DefectHunt(defect, OptionalInt.empty(), Optional.empty());
         assertThat(hunt.search(1, SEEDS).found())
                 .as(defect + " in " + SEEDS + " histories of " + hunt.profile())
                 .isPresent();
+    }
+
+    /** Random histories hardly reach this, because the watchdog process renews the lease for a frozen agent. */
+    @Test
+    void aTurnOffThatDoesNotReadTheGuestAgainIsFound() throws IOException {
+        Path file =
+                Path.of("src/test/resources/scenarios/fencing/thawed-agent-reads-its-guests-before-a-turn-off.yaml");
+        Scenario scenario = ScenarioReader.read(Files.readString(file), file);
+
+        assertThat(new Play(scenario, new Defects(Set.of(Defect.TURN_OFF_UNREAD)), 0).run())
+                .isNotEmpty();
     }
 }

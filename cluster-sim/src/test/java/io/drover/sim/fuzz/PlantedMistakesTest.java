@@ -456,21 +456,21 @@ class PlantedMistakesTest {
         return Stream.of(
                 mistake(
                         "a turn-off for the lease is not noted",
-                        "node.guard.TurnOffNotes",
+                        "node.watchdog.TurnOffNotes",
                         ".forEach(noted::add)",
                         ".skip(1).forEach(noted::add)",
                         Profile.RELEASES,
                         500),
                 mistake(
                         "the guard turns guests off without having tried to pause them",
-                        "engine.guard.WatchdogRules",
+                        "engine.watchdog.WatchdogRules",
                         "if (needsPause(vm, now) &&",
                         "if (needsPause(vm, now) && isAssumed &&",
                         Profile.FREEZES,
                         60),
                 mistake(
                         "the guard looks for guests once and never again",
-                        "node.guard.Guard",
+                        "node.watchdog.Watchdog",
                         "            listing = 0;\n            guests",
                         "            guests",
                         Profile.FREEZES,
@@ -534,14 +534,14 @@ class PlantedMistakesTest {
                         500),
                 mistake(
                         "a guard turns off a paused guest that nobody asks for",
-                        "engine.guard.PausedGuest",
+                        "engine.watchdog.PausedGuest",
                         "isWanted && isHopeless",
                         "isHopeless",
                         Profile.MEMORY,
                         500),
                 mistake(
                         "a drain restarts a VM elsewhere without being forced",
-                        "engine.coordinator.scheduling.targets.MovePlanner",
+                        "engine.coordinator.scheduling.targets.LeavingSteps",
                         "if (operation.policy().force()",
                         "if (true",
                         Profile.MOVES,

@@ -9,7 +9,7 @@
  *   <li>May a further host get a patch after one has failed? {@link PatchGuard}, and for requests {@code
  *       engine.coordinator.requests.FailedHosts}.
  *   <li>Is a host skipped, and does its test VM count against it? {@code engine.coordinator.view.TurnQuestions} and {@code
- *       model.maintenance.TurnReport}.
+ *       model.update.TurnReport}.
  *   <li>Does the cluster begin one, and may a host reboot? {@code engine.coordinator.requests.RollingUpdateOrders} and
  *       {@code engine.coordinator.requests.HostTurns}.
  * </ul>
