@@ -72,7 +72,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns the configuration as the folder's guard must read it; see {@link #named(AgentConfig)}. */
+    /** Returns the configuration as the folder's watchdog process must read it; see {@link #named(AgentConfig)}. */
     public static AgentConfig namedByFolder(AgentConfig config) throws IOException {
         return FolderIdentity.read(config.dataDirectory())
                 .map(found -> named(config, found))

@@ -16,9 +16,9 @@ public final class DeadlineFile {
 
     /**
      * Returns the mark for this host's current boot. If the kernel has no boot id, this file carries the mark, and a
-     * guard that is still alive proves that the host has not rebooted. Clocks are compared only if no watchdog process is alive.
+     * watchdog process that is still alive proves that the host has not rebooted. Clocks are compared only if no watchdog process is alive.
      * The file records when the monotonic clock was zero as the last watchdog process saw it, so clock drift is harmless while a
-     * guard runs.
+     * watchdog process runs.
      *
      * @param kernels {@link BootMark#ofKernel}
      * @param nanoTime the monotonic clock

@@ -140,7 +140,7 @@ public final class AgentProcess {
     }
 
     /**
-     * Runs an agent's guard until there is nothing to guard or the process is asked to stop.
+     * Runs an agent's watchdog process until there is nothing to guard or the process is asked to stop.
      *
      * @return the exit code
      */

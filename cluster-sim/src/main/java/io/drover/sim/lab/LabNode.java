@@ -364,7 +364,7 @@ final class LabNode {
         return living(root.resolve(name).resolve("zookeeper").resolve("server.pid"));
     }
 
-    /** Returns the node's watchdog process process, if any. */
+    /** Returns the node's watchdog process, if any. */
     Optional<ProcessHandle> watchdog() {
         return living(root.resolve(name).resolve("guard").resolve("server.pid"));
     }

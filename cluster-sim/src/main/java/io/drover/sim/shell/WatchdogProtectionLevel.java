@@ -4,7 +4,7 @@ import io.drover.node.watchdog.WatchdogCheck;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.Machine;
 
-/** Supervises an agent's guard as on a real host: restarts it if it dies and replaces it if it hangs. */
+/** Supervises an agent's watchdog process as on a real host: restarts it if it dies and replaces it if it hangs. */
 final class WatchdogProtectionLevel {
     private static final long LOOK_EVERY = 1_000_000_000L;
 

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A host's watchdog process process: the production guard. */
+/** A host's watchdog process: the production code. */
 final class SimWatchdog {
     /** Less frequent than on a real host, where the cost of a poll is negligible. */
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);

@@ -19,7 +19,7 @@ public interface Services {
     int witness(Path config);
 
     /**
-     * Runs an agent's guard until it is stopped or has no guests to guard, and returns the process exit code.
+     * Runs an agent's watchdog process until it is stopped or has no guests to guard, and returns the process exit code.
      *
      * @param config the agent's configuration file
      */

@@ -18,11 +18,9 @@ final class DefinitionImports {
     private static final int TRIES_FOR_HAND_OVER = 5;
 
     private final CoreState core;
-    private final Actions actions;
 
-    DefinitionImports(CoreState core, Actions actions) {
+    DefinitionImports(CoreState core) {
         this.core = core;
-        this.actions = actions;
     }
 
     /** Returns what has to be done before a start, or else that start. */

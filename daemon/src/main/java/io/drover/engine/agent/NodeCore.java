@@ -82,7 +82,7 @@ public final class NodeCore {
         Recoveries recoveries = new Recoveries(core, actions);
         closing = new HandleClosing(core, actions);
         StartObstacles obstacles = new StartObstacles(core, closing);
-        DefinitionImports imports = new DefinitionImports(core, actions);
+        DefinitionImports imports = new DefinitionImports(core);
         starts = new StartQueue(core);
         results = new ActionResults(core, recoveries, reads, polls, actions, obstacles, imports, starts);
         held = new HeldGuests(core, clustered);

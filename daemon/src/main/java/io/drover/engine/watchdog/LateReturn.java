@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * Decides when running guests may still be paused, rather than turned off, long after their lease has ended: agent and
- * guard were both absent through the deadline, while the host ran. Haste cannot meet that deadline any more, and the
+ * watchdog process were both absent through the deadline, while the host ran. Haste cannot meet that deadline any more, and the
  * cluster leaves such a host its VMs. A host that slept showed no sign of life, so its VMs may be running elsewhere.
  *
  * <p>Agent and watchdog process share this state, so that neither turns off what the other is pausing, and a restart gains no

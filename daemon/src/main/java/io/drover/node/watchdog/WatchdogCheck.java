@@ -10,7 +10,7 @@ public final class WatchdogCheck {
     /** A watchdog process polls forty times a second, but may have to wait for a busy processor. */
     static final Duration SILENCE = Duration.ofSeconds(2);
 
-    /** How long a silent guard has to start or wake up before it is replaced. */
+    /** How long a silent watchdog process has to start or wake up before it is replaced. */
     static final Duration SILENCE_LIMIT = Duration.ofSeconds(30);
 
     /** The longest time that a watchdog process gets to start. */
@@ -26,7 +26,7 @@ public final class WatchdogCheck {
     private Duration grace = SILENCE_LIMIT;
 
     /**
-     * Creates a check for a page's guard, discarding any earlier watchdog process's heartbeat and version.
+     * Creates a check for a page's watchdog process, discarding any earlier watchdog process's heartbeat and version.
      *
      * @param version the agent's version
      * @param nanos the monotonic clock shared by all processes on the host
@@ -55,7 +55,7 @@ public final class WatchdogCheck {
     }
 
     /**
-     * Returns why the watchdog process process must be restarted, or empty. The caller that restarts it should ask about once a
+     * Returns why the watchdog process must be restarted, or empty. The caller that restarts it should ask about once a
      * second. The next watchdog process's grace period starts when a reason is returned.
      */
     public synchronized Optional<String> reasonToReplace() {

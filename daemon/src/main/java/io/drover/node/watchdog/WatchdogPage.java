@@ -366,7 +366,7 @@ public final class WatchdogPage {
         set(AT_LIST, listVersion() + 1);
     }
 
-    /** Returns whether the last watchdog process to poll has this version. Guards before 0.2 report none and never match. */
+    /** Returns whether the last watchdog process to poll has this version. */
     public boolean isWatchdogOf(String version) {
         return get(AT_VERSION) == mark(version);
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Freezes a QEMU process with SIGSTOP, which works while its monitor is blocked. The kernel holds all state, so agent and
- * guard see each other's work, also after a restart and without a disk. Thread-safe.
+ * watchdog process see each other's work, also after a restart and without a disk. Thread-safe.
  *
  * <p>A pending SIGTTIN distinguishes Drover's freeze from somebody else's SIGSTOP, which may end at any time. That signal
  * stays pending while the process is stopped, and SIGCONT discards it.
