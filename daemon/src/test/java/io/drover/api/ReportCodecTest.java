@@ -22,7 +22,6 @@ import io.drover.model.report.StorageFacts;
 import io.drover.model.report.StorageFacts.ShareFacts;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Vitals;
-import io.drover.proto.v1.ReportRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,14 +33,6 @@ import org.junit.jupiter.api.Test;
 
 class ReportCodecTest {
     private static final NodeId NODE = new NodeId("hv1");
-
-    private static ReportRequest.Builder ofOlderAgent() {
-        return ReportRequest.newBuilder().setNode(NODE.value());
-    }
-
-    private static NodeReport read(ReportRequest.Builder message) {
-        return ReportCodec.fromProto(message.build());
-    }
 
     @Test
     void whatAnAgentSaysOfItsHypervisorOutranksTheGuess() {

@@ -6,11 +6,9 @@ import java.util.Optional;
 
 /** Counts and reports the cases of one {@link FileRule}. */
 final class FileInvariant extends Invariant {
-    private final FileRule rule;
 
     FileInvariant(FileRule rule, SimCluster cluster, Judgements judgements) {
         super(rule.title(), cluster, judgements);
-        this.rule = rule;
     }
 
     void check(Optional<String> violation, boolean isLate) {

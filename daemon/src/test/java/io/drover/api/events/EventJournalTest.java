@@ -15,6 +15,7 @@ import io.drover.model.event.Severity;
 import io.drover.model.problem.RequestException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -339,7 +340,8 @@ class EventJournalTest {
     }
 
     private void awaitWritten(int lines) {
-        await().atMost(TIMEOUT).until(() -> {
+        // The file is missing for a moment while it is replaced.
+        await().atMost(TIMEOUT).ignoreException(NoSuchFileException.class).until(() -> {
             try (var all = Files.lines(current())) {
                 return all.count() == lines;
             }
