@@ -52,13 +52,13 @@ class PlantedMistakesTest {
     }
 
     private static Stream<Arguments> mistakesInPreviews() {
-        return Stream.of(mistake(
-                "a drain chooses its hosts anew instead of keeping to its preview",
-                "engine.coordinator.scheduling.automatic.JointPlan",
-                "if (previewed.isEmpty())",
-                "if (!hosts.isEmpty())",
-                Profile.MOVES,
-                200));
+        return Stream.of(Arguments.of(
+                new PlantedMistake(
+                        "a drain chooses its hosts anew instead of keeping to its preview",
+                        "engine.coordinator.scheduling.automatic.JointPlan",
+                        "if (previewed.isEmpty())",
+                        "if (!hosts.isEmpty())"),
+                "drain-keeps-to-its-preview.yaml"));
     }
 
     private static Stream<Arguments> mistakesInHistory() {

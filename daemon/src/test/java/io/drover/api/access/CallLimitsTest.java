@@ -114,10 +114,11 @@ class CallLimitsTest {
     void callOverTheRateWaitsItsTurn() throws IOException {
         serve(new Quota(4, 1, LONG, 100, LONG));
         Channel script = as("script", AccessRole.VIEWER);
-        assertThat(status(script)).contains(ADMITTED);
-
+        // The turn counts from the first call, however long a busy machine takes for that.
         long before = System.nanoTime();
         assertThat(status(script)).contains(ADMITTED);
+        assertThat(status(script)).contains(ADMITTED);
+
         assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThanOrEqualTo(Duration.ofMillis(250));
     }
 
