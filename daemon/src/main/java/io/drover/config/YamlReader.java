@@ -34,6 +34,9 @@ public final class YamlReader {
     /** The most documents of a file, items of a list, and rows of a table. */
     static final int ITEMS_MAX = 40_000;
 
+    /** One in the indentation or after a key looks like a blank, and YAML's own message would not tell. */
+    private static final Pattern NON_BREAKING_SPACE = Pattern.compile("(?m)^[ -]*+(?:[\\w.-]++:)?\u00a0");
+
     private static final Pattern PLACE = Pattern.compile("line (\\d{1,9}), column (\\d{1,9})");
 
     private final ConfigProblems problems;
@@ -55,6 +58,16 @@ public final class YamlReader {
 
     /** Parses any number of documents. After a syntax error, which it reports, there are none. */
     static List<YamlNode> readAll(String text, ConfigProblems problems) {
+        Matcher pasted = NON_BREAKING_SPACE.matcher(text);
+        if (pasted.find()) {
+            int line = text.substring(0, pasted.end()).split("\n", -1).length;
+            problems.add(
+                    new Place(line, pasted.group().length()),
+                    "",
+                    "is a non-breaking space, as from a web page",
+                    "a plain space");
+            return List.of();
+        }
         YAMLFactory factory = YAMLFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxNestingDepth(NESTING_MAX)

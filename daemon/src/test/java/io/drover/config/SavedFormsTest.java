@@ -61,6 +61,12 @@ class SavedFormsTest {
     }
 
     @Test
+    void aNonBreakingSpaceIsRefusedByName() {
+        assertThatThrownBy(() -> read(USUAL.replace("node: ", "node:\u00a0")))
+                .hasMessageContainingAll("a.yaml:3:6:", "non-breaking space");
+    }
+
+    @Test
     void keysAndWordsAreReadInAnyCase() throws IOException {
         String typed = USUAL.replace("dataDirectory", "data-directory")
                 .replace("type: qemu", "Type: QEMU")
