@@ -106,12 +106,17 @@ public final class Watcher {
                 .flatMap(run -> run.getGuestId().isEmpty()
                         ? Stream.of(run)
                         : Stream.ofNullable(byGuestId.get(run.getGuestId()))
-                                .filter(vm -> vm.spec().isRole() || wasLostAsTheVm(run, vm))
+                                .filter(vm -> vm.spec().isRole() || hasBecomeTheVm(run, vm) || wasLostAsTheVm(run, vm))
                                 .map(vm -> run.toBuilder()
                                         .setVm(vm.id().value())
                                         .clearGuestId()
                                         .build()))
                 .toList();
+    }
+
+    /** Somebody has moved the guest, and the record has followed only later. With a copy about, it may be that one's. */
+    private static boolean hasBecomeTheVm(GuestRun run, VmRecord vm) {
+        return vm.otherCopies().isEmpty() && vm.phase().nodes().contains(new NodeId(run.getHost()));
     }
 
     /** Today's old copy was the VM until its host was lost, also if that host's agent never got to read the record. */
