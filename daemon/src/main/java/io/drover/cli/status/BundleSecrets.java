@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.drover.config.FencingConfig;
 import io.drover.model.text.KnownSecrets;
+import io.drover.platform.files.SecretText;
 import io.drover.platform.files.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +30,6 @@ import java.util.stream.Stream;
  */
 final class BundleSecrets {
     private static final String LEFT_OUT = "(left out)";
-    private static final int FILE_BYTES_MAX = 4096;
 
     /** A flag, a word or a number would match all over a log, so it is a secret only where its name says so. */
     private static final Pattern ORDINARY = Pattern.compile("-*[a-z_-]*|[0-9.]{1,5}|.{1,3}");
@@ -128,7 +128,10 @@ final class BundleSecrets {
         }
         if (Files.isRegularFile(found.get())) {
             try (InputStream in = Files.newInputStream(found.get())) {
-                remember(TextFiles.decode(in.readNBytes(FILE_BYTES_MAX)));
+                byte[] bytes = in.readNBytes(SecretText.BYTES_MAX);
+                // A file in an ANSI code page cannot be decoded, but a program may still repeat it.
+                remember(new String(bytes, StandardCharsets.ISO_8859_1));
+                remember(TextFiles.decode(bytes));
             } catch (IOException e) {
                 // Only the agent's account may be able to read it, and the agent does not log it.
             }

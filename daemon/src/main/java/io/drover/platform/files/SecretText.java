@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 /** Reads a file that holds one secret, as editors and shells save it. */
 public final class SecretText {
-    private static final int BYTES_MAX = 8192;
+    public static final int BYTES_MAX = 8192;
 
     /** How the text begins that ConvertFrom-SecureString and Export-Clixml write. */
     private static final String ENCRYPTED = "(?is)(01000000d08c9ddf|76492d1116743f04|<Objs ).*";
