@@ -468,13 +468,14 @@ class PlantedMistakesTest {
                         "if (needsPause(vm, now) && isAssumed &&",
                         Profile.FREEZES,
                         60),
-                mistake(
-                        "the guard looks for guests once and never again",
-                        "node.watchdog.Watchdog",
-                        "            listing = 0;\n            guests",
-                        "            guests",
-                        Profile.FREEZES,
-                        500),
+                // In random histories, a guest hardly ever begins to run after the lease while its agent hangs.
+                Arguments.of(
+                        new PlantedMistake(
+                                "the watchdog process looks for guests once and never again",
+                                "node.watchdog.Watchdog",
+                                "            listing = 0;\n            guests",
+                                "            guests"),
+                        "regressions/watchdog-process-goes-on-looking-for-guests.yaml"),
                 mistake(
                         "a guest that somebody has moved here is taken for a copy",
                         "engine.agent.OutsideActs",
