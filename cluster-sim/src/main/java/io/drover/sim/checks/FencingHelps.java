@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /**
  * A host is powered off only on request, or if it holds the disks or the configuration of a highly available VM that
- * another host could start. If it runs other VMs, it must have had the time to save its highly available ones. Handles are closed only for a VM that another host is to start, and never under a guest whose host shows signs
+ * another host could start, or if no other host can check those disks. If it runs other VMs, it must have had the time to save its highly available ones. Handles are closed only for a VM that another host is to start, and never under a guest whose host shows signs
  * of life.
  */
 final class FencingHelps extends Invariant {
@@ -135,7 +135,20 @@ final class FencingHelps extends Invariant {
     }
 
     private boolean blocks(NodeId host, VmRecord vm) {
-        return (hasDisks(host, vm) || hasConfiguration(host, vm)) && new Seating(cluster).couldFailOver(vm.id(), host);
+        return (hasDisks(host, vm) || hasConfiguration(host, vm) || isUncheckable(host, vm))
+                && new Seating(cluster).couldFailOver(vm.id(), host);
+    }
+
+    /** If no other agent can look at a VM's disks, only its host's power shows that they are free. */
+    private boolean isUncheckable(NodeId host, VmRecord vm) {
+        return vm.phase().nodes().contains(host)
+                && cluster.plan().nodes().stream()
+                        .filter(other ->
+                                !other.isWitness() && !other.id().equals(host) && cluster.isRenewing(other.id()))
+                        .noneMatch(other -> cluster.machine(other.id())
+                                .hypervisor()
+                                .shares()
+                                .canCheck(vm.spec()));
     }
 
     /** The VM's new owner cannot import a configuration in place while the host has that registered. */

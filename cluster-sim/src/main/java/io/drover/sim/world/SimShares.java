@@ -165,13 +165,20 @@ public final class SimShares {
         if (way == Way.HUNG) {
             int life = caller.life();
             hungLooks.add(() -> caller.run(life, () -> diskUse(caller, vm, answer)));
-        } else if (way != Way.REACHED || !host.localDisks().reachesAll(vm)) {
+        } else if (!canCheck(vm)) {
             answer.accept(DiskUse.UNKNOWN);
         } else {
             boolean isOpen =
                     host.world.storage().openFor(vm.id(), host.kernel.now()).isPresent();
             answer.accept(isOpen ? DiskUse.OPEN : DiskUse.FREE);
         }
+    }
+
+    /** Returns whether the host's agent can find out if a VM's disks are free. */
+    public boolean canCheck(VmSpec vm) {
+        return host.machine.reachesStorage()
+                && way(vm) == Way.REACHED
+                && host.localDisks().reachesAll(vm);
     }
 
     private boolean isOpenElsewhere(String disk) {
