@@ -11,7 +11,7 @@ timeline:
   - {at: 20s, startMaintenance: {limit: 3m}}
 until: 10m
 expect:
-  update: {done: [node1, node2, node3], failed: []}
+  update: {done: [node1, node2, node3], failed: [], migratedBack: [node1, node2, node3]}
   vms:
     vm1: {node: node1, state: running, restarts: 0, migrations: 2}
     vm2: {node: node2, state: running, restarts: 0, migrations: 2}

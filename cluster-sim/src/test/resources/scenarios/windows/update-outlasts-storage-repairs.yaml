@@ -15,6 +15,6 @@ timeline:
   - {at: 20s, startMaintenance: {limit: 5m}}
 until: 15m
 expect:
-  update: {done: [node1, node2, node3], failed: []}
+  update: {done: [node1, node2, node3], failed: [], migratedBack: [node1, node2, node3]}
   vms: {sql: {state: running, restarts: 0}, web: {restarts: 0}, mail: {state: running, restarts: 0}}
   windowsNodes: {node1: up, node2: up, node3: up}

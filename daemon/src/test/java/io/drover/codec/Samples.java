@@ -408,6 +408,7 @@ final class Samples {
                                                 4,
                                                 true,
                                                 true,
+                                                true,
                                                 Optional.of("b007"))))),
                         Optional.of(AT)))
                 .build()

@@ -5,6 +5,7 @@ import io.drover.engine.update.RollingUpdateTask;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.TestStart;
 import io.drover.model.vm.DesiredState;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.BadPatches;
@@ -17,8 +18,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A rolling update installs a bad patch on at most one more host than it may fail on. A patch that only breaks migrations
- * counts on the hosts to which a VM has to return.
+ * A rolling update installs a bad patch on at most one more host than it may fail on. A host counts unless its report says
+ * "not checked" about what the patch breaks, and it really had no test VM, or no VM that had to return.
  */
 final class BadPatchIsContained extends Invariant {
     private final BadPatches patches;
@@ -99,11 +100,22 @@ final class BadPatchIsContained extends Invariant {
             patched.add(host);
             boolean hasFailed = setback.filter(found -> found.kind() != RollingUpdate.Setback.Kind.LEFT_ALONE)
                     .isPresent();
-            if (hasFailed || isDefectDue(host)) {
+            if (hasFailed || isDefectDue(host) || isReportedAsWorking(host)) {
                 exposed.add(host);
             }
         }
         turn = Optional.empty();
+    }
+
+    private boolean isReportedAsWorking(NodeId host) {
+        return cluster.world()
+                .ensemble()
+                .truth(RecordKey.CONFIG)
+                .flatMap(settings -> settings.updateHistory().of(host).turn())
+                .filter(report -> (patches.has(host, BadPatches.Effect.NO_MIGRATION) && report.hasTakenAMigration())
+                        || (patches.has(host, BadPatches.Effect.NO_START)
+                                && report.after().equals(Optional.of(TestStart.STARTED))))
+                .isPresent();
     }
 
     private boolean isDefectDue(NodeId host) {

@@ -8,6 +8,7 @@ import io.drover.model.problem.FaultKind;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.text.Words;
 import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.TurnReport;
 import io.drover.model.windows.WindowsState;
 import io.drover.sim.world.World;
 import java.time.Duration;
@@ -69,6 +70,8 @@ public final class ExpectationCheck {
         update.patched()
                 .ifPresent(wanted ->
                         verdicts.exactly("patched", wanted, world.patches().hosts()));
+        update.migratedBack()
+                .ifPresent(wanted -> verdicts.exactly("migrated back to", wanted, migratedBackTo(world, run)));
         expected.windowsNodes()
                 .forEach((node, state) -> verdicts.state(
                         "Windows node " + node, state, world.windows().state(node)));
@@ -176,5 +179,13 @@ public final class ExpectationCheck {
         return Optional.ofNullable(vms.get(vm))
                 .filter(found -> found.state().equals("running"))
                 .flatMap(Result.OfVm::node);
+    }
+
+    private static Set<NodeId> migratedBackTo(World world, RollingUpdate run) {
+        return world.ensemble().truth(RecordKey.CONFIG).stream()
+                .flatMap(settings -> settings.updateHistory().turnsOf(run).stream())
+                .filter(TurnReport::hasTakenAMigration)
+                .map(TurnReport::node)
+                .collect(Collectors.toSet());
     }
 }

@@ -39,9 +39,15 @@ public record Expectations(
      *
      * @param failed also those that it has left alone
      * @param patched those that have a bad patch
+     * @param migratedBack those whose report says that a VM or a role has migrated back
      */
-    public record OfUpdate(Optional<Set<NodeId>> done, Optional<Set<NodeId>> failed, Optional<Set<NodeId>> patched) {
-        static final OfUpdate ANY = new OfUpdate(Optional.empty(), Optional.empty(), Optional.empty());
+    public record OfUpdate(
+            Optional<Set<NodeId>> done,
+            Optional<Set<NodeId>> failed,
+            Optional<Set<NodeId>> patched,
+            Optional<Set<NodeId>> migratedBack) {
+        static final OfUpdate ANY =
+                new OfUpdate(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**

@@ -307,7 +307,10 @@ public final class ScenarioReader {
 
     private static Expectations.OfUpdate ofUpdate(Section section, ValueKind<NodeId> node) {
         Expectations.OfUpdate update = new Expectations.OfUpdate(
-                setOf(section, "done", node), setOf(section, "failed", node), setOf(section, "patched", node));
+                setOf(section, "done", node),
+                setOf(section, "failed", node),
+                setOf(section, "patched", node),
+                setOf(section, "migratedBack", node));
         section.finish();
         return update;
     }

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param before the test VM's start before the update command
  * @param after its start after the commands
  * @param testedAs the host's incarnation at that second start
+ * @param hasTakenAMigration whether a VM or a role has migrated live to the host since
  * @param isDone whether the turn has succeeded, or a person has dismissed its failure
  * @param isApplied whether the update command has succeeded, also if that was after the turn had ended
  * @param rebootPendingIn while the update needs a reboot, the host's boot id at its installation
@@ -38,6 +39,7 @@ public record TurnReport(
         Optional<TestStart> before,
         Optional<TestStart> after,
         long testedAs,
+        boolean hasTakenAMigration,
         boolean isDone,
         boolean isApplied,
         Optional<String> rebootPendingIn)
@@ -56,6 +58,7 @@ public record TurnReport(
                 Optional.empty(),
                 Optional.empty(),
                 0,
+                false,
                 false,
                 false,
                 Optional.empty());
@@ -125,6 +128,7 @@ public record TurnReport(
         }
         return node + " took " + DurationText.format(took().orElse(Duration.ZERO)) + ", installed: " + installedText()
                 + (rebootPendingIn.isPresent() && !isDone ? ", reboot pending" : "")
-                + (isTouched ? ", test VM: " + testText() : "");
+                + (isTouched ? ", test VM: " + testText() : "")
+                + (isTouched ? ", migration back: " + (hasTakenAMigration ? "worked" : "not checked") : "");
     }
 }

@@ -38,6 +38,7 @@ public final class TurnReportCodec {
                 .setBegunAt(Times.toProto(report.begunAt()))
                 .setTouched(report.isTouched())
                 .setTestedAs(report.testedAs())
+                .setMigratedBack(report.hasTakenAMigration())
                 .setDone(report.isDone())
                 .setApplied(report.isApplied());
         report.rebootPendingIn().ifPresent(message::setRebootPendingIn);
@@ -68,6 +69,7 @@ public final class TurnReportCodec {
                 given(message.hasTestBefore(), message.getTestBefore()).map(TurnReportCodec::fromProto),
                 given(message.hasTestAfter(), message.getTestAfter()).map(TurnReportCodec::fromProto),
                 message.getTestedAs(),
+                message.getMigratedBack(),
                 message.getDone(),
                 message.getApplied(),
                 given(message.hasRebootPendingIn(), message.getRebootPendingIn()));

@@ -94,19 +94,26 @@ function testVmOf({ touched, testBefore, testAfter }) {
   return html`<span>${hasStarted && testAfter?.outcome === "Failed" ? badge("Failed") : badge("NotChecked", "idle")} ${why}</span>`;
 }
 
+/** @param {api.TurnReportRecord} turn */
+function migrationOf({ touched, migratedBack }) {
+  if (!touched) return "";
+  return migratedBack ? badge("Worked", "good") : badge("NotChecked", "idle");
+}
+
 /** @param {api.HostUpdateRecord[]} updates */
 function lastTurns(updates) {
   const turns = updates.flatMap(({ turn }) => (turn?.endedAt ? [{ ...turn, endedAt: turn.endedAt }] : []));
   if (turns.length === 0) return nothing;
   return table(
     "Report of each host's last turn",
-    ["Host", "Ended", "Took", "Installed", "Test VM"],
+    ["Host", "Ended", "Took", "Installed", "Test VM", "Migration back"],
     turns.map((turn) => [
       hostLink(turn.node),
       dateAndTime(turn.endedAt),
       duration(Math.max(0, Date.parse(turn.endedAt) - Date.parse(turn.begunAt)) / 1000),
       installedIn(turn),
       testVmOf(turn),
+      migrationOf(turn),
     ]),
   );
 }

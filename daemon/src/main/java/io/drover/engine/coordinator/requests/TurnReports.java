@@ -2,10 +2,15 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HostFailback;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.TurnQuestions;
+import io.drover.engine.coordinator.view.UpdatedHost;
+import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.TimeOrder;
 import io.drover.model.report.UpdateFacts;
 import io.drover.model.update.PendingUpdates;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.TestStart;
 import io.drover.model.update.TurnReport;
 import io.drover.model.update.UpdateHistory;
@@ -34,7 +39,8 @@ public final class TurnReports {
         ClusterView view = round.view();
         UpdateHistory history = view.settings().updateHistory();
         Optional<TurnQuestions> current = TurnQuestions.of(view);
-        UpdateHistory next = current.map(turn -> history.withTurn(asked(turn, withInstalled(turn, answered(turn)))))
+        UpdateHistory next = current.map(turn ->
+                        history.withTurn(asked(turn, withFailback(turn, withInstalled(turn, answered(turn))))))
                 .orElse(history)
                 .withTurnsBrokenOff(current.map(turn -> turn.host().id()), view.now());
         if (!next.equals(history)) {
@@ -91,6 +97,16 @@ public final class TurnReports {
                         .cut(titles))
                 .map(all -> report.withInstalled(Optional.of(all)))
                 .orElse(report);
+    }
+
+    private static TurnReport withFailback(TurnQuestions turn, TurnReport report) {
+        boolean isReturning = new RollingUpdateState(turn.view()).run().stage() == RollingUpdate.Stage.RETURNING;
+        return report.withHasTakenAMigration(isReturning
+                && new UpdatedHost(turn.view(), turn.host())
+                        .turn()
+                        .map(stored -> new HostFailback(new WindowsHost(turn.view(), turn.host()), stored))
+                        .filter(HostFailback::hasTakenAMigration)
+                        .isPresent());
     }
 
     private static TurnReport asked(TurnQuestions turn, TurnReport report) {

@@ -6,20 +6,17 @@ import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HostFailback;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
-import io.drover.engine.coordinator.view.Resumes;
 import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.TurnQuestions;
 import io.drover.engine.coordinator.view.UpdatedHost;
-import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.engine.placement.Choice;
 import io.drover.model.node.NodeMode;
-import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
-import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Words;
 import io.drover.model.update.HostTurn;
 import io.drover.model.update.RollingUpdate;
@@ -33,7 +30,6 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmState;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -53,12 +49,14 @@ public final class HostAfterUpdate {
     private final NodeView host;
     private final HostTurn turn;
     private final WindowsHost windows;
+    private final HostFailback failback;
 
     private HostAfterUpdate(ClusterView view, NodeView host, HostTurn turn) {
         this.view = view;
         this.host = host;
         this.turn = turn;
         this.windows = new WindowsHost(view, host);
+        this.failback = new HostFailback(windows, turn);
     }
 
     /**
@@ -140,8 +138,7 @@ public final class HostAfterUpdate {
 
     /** A migration that fails in its blackout leaves the guest paused, until its host can resume it. */
     private boolean hasFailedToMigrateBack(VmRecord vm) {
-        return failback().stream()
-                .flatMap(resume -> resume.steps().stream())
+        return failback.steps().stream()
                 .anyMatch(step -> step.vm().equals(vm.id())
                         && step.attempts() > 0
                         && step.result().isEmpty());
@@ -149,16 +146,17 @@ public final class HostAfterUpdate {
 
     /** A failure during the drain says nothing about the update, which came later. */
     private Optional<VmFailure> failureOnHost(VmRecord vm) {
-        return drain().flatMap(drain -> vm.failures().stream()
-                .filter(failure -> !failure.isFailover()
-                        && failure.node().equals(host.id())
-                        && failure.at().isAfter(drain.finishedAt().orElse(drain.createdAt())))
-                .reduce((earlier, later) -> later));
+        return failback.drain()
+                .flatMap(drain -> vm.failures().stream()
+                        .filter(failure -> !failure.isFailover()
+                                && failure.node().equals(host.id())
+                                && failure.at().isAfter(drain.finishedAt().orElse(drain.createdAt())))
+                        .reduce((earlier, later) -> later));
     }
 
     /** One VM that fails to move back is no fault of the host, if another has arrived. */
     private Optional<Shortfall> ofFailback() {
-        List<OperationStep> steps = failback().map(Operation::steps).orElse(List.of());
+        List<OperationStep> steps = failback.steps();
         if (steps.stream()
                 .anyMatch(step ->
                         step.result().isPresent() || (step.isPlannedFailover() && step.state() == StepState.DONE))) {
@@ -196,9 +194,7 @@ public final class HostAfterUpdate {
                 .filter(role ->
                         groups.contains(role.group()) && !windows.windows().isStoppedOnPurpose(role))
                 .toList();
-        List<WindowsCluster.Role> here = windows.allRoles().stream()
-                .filter(role -> role.owner().equalsIgnoreCase(WindowsClusters.nameOf(host)))
-                .toList();
+        List<WindowsCluster.Role> here = failback.rolesHere();
         Optional<Shortfall> notRunning = roles.stream()
                 .filter(role -> role.state() != RoleState.ONLINE)
                 .map(role -> role.state() == RoleState.FAILED && here.contains(role)
@@ -208,34 +204,9 @@ public final class HostAfterUpdate {
                 .min(Comparator.comparing(shortfall -> !shortfall.isFinal()));
 
         // Windows does not say that a failback has failed, so only the time limit ends this wait.
-        boolean isFailbackMissing =
-                failback().isPresent() && !roles.isEmpty() && expectsRoles() && !hasTakenAMigration(here);
+        boolean isFailbackMissing = failback.expectsRoles() && !roles.isEmpty() && !failback.hasTakenARole();
         return notRunning.or(() -> isFailbackMissing
                 ? Optional.of(Shortfall.notYet("none of its roles has migrated back to it"))
                 : Optional.empty());
-    }
-
-    /** Roles that have left by themselves between two drains of a turn do not come back. */
-    private boolean expectsRoles() {
-        return Stream.concat(drain().stream(), failback().stream())
-                .anyMatch(operation -> !operation.roles().isEmpty());
-    }
-
-    /** A role that has failed over to the host was started there, which a patch that breaks migrations allows. */
-    private boolean hasTakenAMigration(List<WindowsCluster.Role> here) {
-        Instant begun = drain().map(Operation::createdAt).orElse(Instant.MIN);
-        Set<String> restarted = windows.rolesLostSince(begun);
-        return !windows.hasUnseenRebootSince(begun, turn.otherBootIds())
-                && here.stream()
-                        .anyMatch(role -> role.state() == RoleState.ONLINE && !restarted.contains(role.group()));
-    }
-
-    private Optional<Operation> drain() {
-        return Optional.ofNullable(view.operations().get(turn.drain()));
-    }
-
-    private Optional<Operation> failback() {
-        return Resumes.after(view, host.id(), turn.drain())
-                .filter(resume -> resume.failback() == FailbackMode.IMMEDIATE);
     }
 }
