@@ -7,13 +7,19 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.drover.api.events.EventJournal;
+import io.drover.api.history.LoadFolder;
+import io.drover.api.history.StoredEvents;
 import io.drover.api.history.StoredWatches;
 import io.drover.codec.RecordCodec;
 import io.drover.config.ConfigFile;
 import io.drover.coordination.RecordKey;
 import io.drover.disk.BootMark;
+import io.drover.disk.CheckedFile;
+import io.drover.disk.ClusteredFile;
 import io.drover.disk.FolderIdentity;
+import io.drover.disk.LeaseFile;
 import io.drover.disk.NodeDisk;
+import io.drover.disk.VoterFile;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
@@ -23,22 +29,30 @@ import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.OldDefaults;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Phase;
+import io.drover.model.vm.ProtectedGuests;
 import io.drover.platform.backup.BackupFile;
 import io.drover.proto.v1.AssignmentsRecord;
 import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.EpochRecord;
+import io.drover.proto.v1.Event;
+import io.drover.proto.v1.EventSegment;
+import io.drover.proto.v1.LeaseMemoryFile;
 import io.drover.proto.v1.LiveRecord;
+import io.drover.proto.v1.LoadPoint;
+import io.drover.proto.v1.LoadSample;
 import io.drover.proto.v1.NodeRecord;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.VmRecord;
 import io.drover.proto.v1.VmSpec;
+import io.drover.proto.v1.VoterMemoryFile;
 import io.drover.proto.v1.VoterSetRecord;
 import io.drover.proto.v1.Watch;
 import io.drover.qemu.files.GuestFolder;
 import io.drover.runtime.watchdog.WatchdogProcess;
 import io.drover.zookeeper.PathLayout;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -103,7 +117,9 @@ class ReleasesTest {
         assertTheUnfinishedWorkIsThere(release);
         assertOnlyChosenSettingsStay();
         assertTheLeaseAndTheVoteAreRemembered(data);
+        assertTheLeaseAndTheVoteSurviveARewrite(data);
         assertTheHistoryIsKept(data);
+        assertTheArchiveAndTheLoadAreKept(data);
         assertTheGuestIsKnown(data);
         assertThat(ConfigFile.read(folder.resolve("node1.yaml")).node()).isEqualTo(NODE);
         if (Files.exists(data.resolve("identity"))) {
@@ -160,10 +176,11 @@ class ReleasesTest {
     }
 
     private static List<String> fields(RecordKey<?> key, byte[] bytes) throws IOException {
-        return TextFormat.printer()
-                .printToString(TYPES.get(key.kind().folder()).getParserForType().parseFrom(bytes))
-                .lines()
-                .toList();
+        return fields(TYPES.get(key.kind().folder()).getParserForType().parseFrom(bytes));
+    }
+
+    private static List<String> fields(Message message) {
+        return TextFormat.printer().printToString(message).lines().toList();
     }
 
     private void assertTheUnfinishedWorkIsThere(String release) {
@@ -206,6 +223,49 @@ class ReleasesTest {
         }
     }
 
+    private static void assertTheLeaseAndTheVoteSurviveARewrite(Path data) throws IOException {
+        var lease = new CheckedFile<>(data.resolve("lease"), LeaseMemoryFile.parser(), Long.MAX_VALUE);
+        var vote = new CheckedFile<>(data.resolve("voter"), VoterMemoryFile.parser(), Long.MAX_VALUE);
+        LeaseMemoryFile storedLease = lease.read().orElseThrow();
+        VoterMemoryFile storedVote = vote.read().orElseThrow();
+        LeaseFile leaseFile = new LeaseFile(data, new BootMark(storedLease.getBoot()));
+        VoterFile voterFile = new VoterFile(data);
+
+        leaseFile.write(leaseFile.read());
+        voterFile.write(voterFile.read());
+
+        assertThat(fields(lease.read().orElseThrow())).containsSubsequence(fields(storedLease));
+        assertThat(fields(vote.read().orElseThrow())).containsSubsequence(fields(storedVote));
+    }
+
+    private static void assertTheArchiveAndTheLoadAreKept(Path data) throws IOException {
+        List<Event> events = new ArrayList<>();
+        for (Path file : filesIn(data.resolve("event-archive"))) {
+            events.addAll(EventSegment.parseFrom(Files.readAllBytes(file)).getEventsList());
+        }
+        assertThat(StoredEvents.in(data.resolve("event-archive")))
+                .containsExactlyInAnyOrderElementsOf(events)
+                .allMatch(event -> event.getUnknownFields().asMap().isEmpty());
+
+        List<LoadPoint> points = new ArrayList<>();
+        for (Path file : filesIn(data.resolve("load"))) {
+            try (InputStream in = Files.newInputStream(file)) {
+                while (in.available() > 0) {
+                    points.add(LoadSample.parseDelimitedFrom(in).getHost());
+                }
+            }
+        }
+        assertThat(new LoadFolder(data.resolve("load")).lastDay("", Instant.EPOCH))
+                .isEqualTo(points);
+    }
+
+    /** The first releases lack some folders. */
+    private static List<Path> filesIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.exists(folder) ? Files.list(folder) : Stream.empty()) {
+            return files.sorted().toList();
+        }
+    }
+
     private static void assertTheHistoryIsKept(Path data) throws IOException {
         List<String> texts = new ArrayList<>();
         for (String line : Files.readAllLines(data.resolve("events/events.jsonl"))) {
@@ -219,11 +279,9 @@ class ReleasesTest {
         }
         Path uptime = data.resolve("availability");
         if (Files.exists(uptime)) {
-            long stored;
-            try (Stream<Path> files = Files.list(uptime)) {
-                stored =
-                        files.filter(file -> file.toString().endsWith(".watch")).count();
-            }
+            long stored = filesIn(uptime).stream()
+                    .filter(file -> file.toString().endsWith(".watch"))
+                    .count();
             List<Watch> watches = StoredWatches.in(uptime, Instant.parse("2027-02-01T00:00:00Z"));
             assertThat(watches)
                     .hasSize((int) stored)
@@ -239,6 +297,9 @@ class ReleasesTest {
         guest.keep(guest.spec().orElseThrow(), Instant.parse(stored.get("since").asText()));
 
         assertHasEveryField(JSON.readTree(file.toFile()), stored);
+        if (Files.exists(WatchdogProcess.folder(data).resolve("clustered"))) {
+            assertThat(new ClusteredFile(WatchdogProcess.folder(data)).read()).contains(ProtectedGuests.named(MOVING));
+        }
     }
 
     private static void assertHasEveryField(JsonNode rewritten, JsonNode stored) {
