@@ -1,6 +1,7 @@
 package io.drover.cli;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -26,8 +27,9 @@ final class FormerNames {
                 today.addAll(0, name);
             }
         });
-        if (today.indexOf("vm") == 0) {
-            today.replaceAll(word -> {
+        if (Collections.indexOfSubList(today, List.of("vm", "add")) == 0) {
+            int options = today.contains("--") ? today.indexOf("--") : today.size();
+            today.subList(0, options).replaceAll(word -> {
                 String option = word.split("=", 2)[0];
                 return OF_VM_ADD.getOrDefault(option, option) + word.substring(option.length());
             });

@@ -103,11 +103,7 @@ public final class PolicyCodec {
                 .setKind(Enums.AFFINITY_KIND.toProto(rule.kind()))
                 .addAllVms(rule.vms().stream().map(VmId::value).toList())
                 .setEnforced(rule.enforced())
-                // Older agents refuse a request with a scope, and a restore sends stored rules back.
-                .setScopeValue(
-                        rule.scope() == RuleScope.HOST
-                                ? 0
-                                : Enums.RULE_SCOPE.toProto(rule.scope()).getNumber())
+                .setScope(Enums.RULE_SCOPE.toProto(rule.scope()))
                 .build();
     }
 
@@ -150,11 +146,8 @@ public final class PolicyCodec {
         return nodes;
     }
 
-    /** Encodes the health in a renewal. Older agents get no field that they do not know while all is well. */
     public static io.drover.proto.v1.HealthLevel healthOf(RenewalNote note) {
-        return note.health() == HealthLevel.HEALTHY
-                ? io.drover.proto.v1.HealthLevel.HEALTH_LEVEL_UNSPECIFIED
-                : Enums.HEALTH_LEVEL.toProto(note.health());
+        return Enums.HEALTH_LEVEL.toProto(note.health());
     }
 
     /** Decodes a note. A level that this version does not know proves nothing, and must not cost the renewal. */

@@ -218,7 +218,8 @@ public final class VmCodec {
         FIELDS.write(VmSpec.SETTINGS.values(spec), message);
         spec.disks().forEach(disk -> message.addDisks(DeviceCodec.toProto(disk)));
         spec.machine().ifPresent(machine -> message.setMachine(DeviceCodec.toProto(machine)));
-        // Older agents refuse a request with a field that they do not know, and the usual values need none.
+        // The usual values are absent, as the JSON reference says. A VM that is added without a level gets the best
+        // one.
         if (spec.protectionLevel() == ProtectionLevel.PROTECTED) {
             message.clearCare();
         }

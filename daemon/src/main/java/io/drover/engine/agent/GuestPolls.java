@@ -152,7 +152,7 @@ final class GuestPolls {
         boolean wasThere =
                 before != null && (before.state() == GuestState.RUNNING || before.state() == GuestState.PAUSED);
         if (wasThere && vm.isOff() && (core.lease.isMarked() || !core.lease.isHeld())) {
-            // A watchdog process of 0.6.0 or earlier does not note its turn-offs. This is not a VM failure.
+            // Self-fencing has turned it off, and may have had no room for a note. This is not a VM failure.
             vm.memory = vm.memory.withStartable(true);
         }
         if (vm.startWait.isWaiting() && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED))) {

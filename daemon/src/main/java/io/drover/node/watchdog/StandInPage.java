@@ -63,7 +63,7 @@ public final class StandInPage {
         page.set(AT_STEADY, at);
     }
 
-    /** Returns how often a working agent writes its deadlines. Zero for agents up to 0.5.0. */
+    /** Returns how often a working agent writes its deadlines. Zero until one has started. */
     public Duration renewEvery() {
         return Duration.ofNanos(page.get(AT_RENEW_EVERY));
     }

@@ -141,8 +141,7 @@ public final class WatchdogPage {
     /**
      * Reads the latest deadlines, as postponed by the watchdog process's own renewals.
      *
-     * @return empty if none were written yet or they are not whole, as when an agent up to 0.5.0 stalls during a write;
-     *     the deadlines read earlier then still apply
+     * @return empty if none were written yet or they are not whole; the deadlines read earlier then still apply
      */
     public Optional<Deadlines> read() {
         for (int tries = 0; tries < READ_TRIES; tries++) {

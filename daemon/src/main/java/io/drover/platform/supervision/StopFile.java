@@ -41,7 +41,7 @@ public final class StopFile {
         thread.start();
     }
 
-    /** Returns false for a process that is still starting, or is of a release up to 0.5.0. */
+    /** Returns false for a process that is still starting, or that an agent up to 0.5.0 has left running. */
     boolean isWatchedBy(ProcessHandle process) throws IOException {
         return new ProcessMark(listening)
                 .findInSameBoot()

@@ -124,7 +124,7 @@ public final class EnsembleServer {
             stopOnce.run();
             Runtime.getRuntime().halt(0);
         });
-        // After a downgrade, an agent of a release up to 0.5.0 may adopt this process and send a signal.
+        // A host that shuts down sends a signal.
         Runtime.getRuntime().addShutdownHook(new Thread(stopOnce, "drover-zookeeper-stop"));
         if (server.isManaged()) {
             PrivateFiles.write(files.secret(), membership.secret());

@@ -225,11 +225,10 @@ public final class Voters {
     }
 
     /**
-     * Knowing the new voters is not enough, because a host's guests may run on under its previous agent's lease. Older agents
-     * may not report where their lease is from, but with them only an operator starts an era.
+     * Knowing the new voters is not enough, because a host's guests may run on under its previous agent's lease. A witness has none.
      */
     private static boolean hasLeftEarlierEra(NodeRecord node, NodeReport report, VoterSet voters) {
-        if (node.readsVotersOnJoin() && !node.witness()) {
+        if (!node.witness()) {
             return report.lease().leaseVotersVersion() >= voters.version();
         }
         VoterSet used = report.lease().voters();
