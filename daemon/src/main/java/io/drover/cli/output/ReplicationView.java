@@ -10,13 +10,12 @@ import io.drover.proto.v1.VmStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Renders the state of Hyper-V Replica. */
 public final class ReplicationView {
     private ReplicationView() {}
 
-    /** Returns a blank line and a table of the replicated VMs; nothing if there are none. */
+    /** Returns a table of those VMs that are replicated. */
     public static List<String> table(List<VmStatus> vms, boolean colours) {
         Table table = new Table()
                 .column("VM")
@@ -38,9 +37,11 @@ public final class ReplicationView {
                             status.getPeer(),
                             lastCopy(status));
                 });
-        return table.isEmpty()
-                ? List.of()
-                : Stream.concat(Stream.of(""), table.lines(colours).stream()).toList();
+        return table.lines(colours);
+    }
+
+    static boolean needsAttention(VmStatus vm) {
+        return health(vm.getReplication()) != ReplicationHealth.OK;
     }
 
     /** Returns each finding with its remedy. */

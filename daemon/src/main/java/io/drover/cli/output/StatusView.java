@@ -2,6 +2,7 @@ package io.drover.cli.output;
 
 import com.google.protobuf.ProtocolMessageEnum;
 import com.google.protobuf.Timestamp;
+import io.drover.cli.output.Shortlist.Length;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
@@ -10,7 +11,6 @@ import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.Protection;
 import io.drover.platform.messages.FaultMessages;
-import io.drover.platform.messages.VmHosts;
 import io.drover.platform.messages.VmProtection;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.FailoverPolicy;
@@ -33,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,12 +43,25 @@ public final class StatusView {
     private static final Set<FaultKind> OF_A_NODE = EnumSet.of(
             FaultKind.NODE_DOWN, FaultKind.NODE_QUARANTINED, FaultKind.DRAIN_FAILED, FaultKind.NODE_UNHEALTHY);
 
+    private static final Length NODES = new Length(8, 5);
+    private static final Length VMS = new Length(20, 8);
+
+    /** Of problems, operations and the other lists whose items all need attention. */
+    private static final Length FEW = new Length(4, 3);
+
     private final GetStatusResponse status;
     private final Instant at;
     private final boolean colours;
+    private final boolean isWhole;
 
     /** Ages are relative to the status's own timestamp. */
     public StatusView(GetStatusResponse status, boolean colours) {
+        this(status, colours, false);
+    }
+
+    /** @param isWhole whether long lists are shown whole */
+    public StatusView(GetStatusResponse status, boolean colours, boolean isWhole) {
+        this.isWhole = isWhole;
         this.status = status;
         this.at = Quantities.instant(status.getAt());
         this.colours = colours;
@@ -69,26 +84,69 @@ public final class StatusView {
                 + (status.hasKnownAt() ? ", of " + Quantities.duration(age) + " ago" : "");
     }
 
-    /** Renders the full status. */
+    /** Renders the verdict, and then the tables. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>(verdict());
-        lines.add("");
-        lines.addAll(nodes(toldAbove()));
-        if (status.getVmsCount() > 0) {
-            lines.add("");
-            lines.addAll(vms());
-            lines.addAll(ReplicationView.table(status.getVmsList(), colours));
-        }
+        Shortlist<NodeStatus> nodes = shortlist(status.getNodesList(), NODES, StatusTables::needsAttention);
+        addTable(lines, nodes, "node", shown -> StatusTables.nodes(shown, toldAbove(), colours));
+        addTable(
+                lines,
+                shortlist(sortedVms(), VMS, StatusTables::needsAttention),
+                "VM",
+                shown -> StatusTables.vms(shown, at, colours));
+        List<VmStatus> replicated =
+                sortedVms().stream().filter(VmStatus::hasReplication).toList();
+        addTable(
+                lines,
+                shortlist(replicated, VMS, ReplicationView::needsAttention),
+                "replicated VM",
+                shown -> ReplicationView.table(shown, colours));
         for (WindowsCluster windows : status.getWindowsClustersList()) {
-            lines.add("");
-            lines.addAll(WindowsView.lines(windows, colours));
+            addTable(
+                    lines,
+                    shortlist(WindowsView.partsOf(windows), VMS, WindowsView::needsAttention),
+                    "Windows cluster part",
+                    shown -> WindowsView.table(windows.getName(), shown).lines(colours));
         }
         return lines;
     }
 
+    private <T> Shortlist<T> shortlist(List<T> all, Length length, Predicate<T> needsAttention) {
+        return Shortlist.of(all, isWhole ? Length.ANY : length, needsAttention);
+    }
+
+    private static <T> void addTable(
+            List<String> lines, Shortlist<T> list, String noun, Function<List<T>, List<String>> table) {
+        if (!list.shown().isEmpty() || list.omitted() > 0) {
+            lines.add("");
+            lines.addAll(list.shown().isEmpty() ? List.of() : table.apply(list.shown()));
+            list.rest(noun).ifPresent(lines::add);
+        }
+    }
+
+    /** Renders the first few items under one label. */
+    private <T> List<String> few(String label, List<T> all, String noun, Function<T, List<String>> text) {
+        Shortlist<T> list = shortlist(all, FEW, item -> true);
+        List<String> lines = new ArrayList<>();
+        Stream.concat(list.shown().stream().map(text).flatMap(List::stream), list.rest(noun).stream())
+                .forEach(each -> lines.add(line(lines.isEmpty() ? label : "", each)));
+        return lines;
+    }
+
+    /** Renders one row per VM. */
+    public List<String> vms() {
+        return StatusTables.vms(sortedVms(), at, colours);
+    }
+
+    private List<VmStatus> sortedVms() {
+        return status.getVmsList().stream()
+                .sorted(Comparator.comparing(VmStatus::getName, NameOrder::compare))
+                .toList();
+    }
+
     /** Renders one row per node. */
     public List<String> nodes() {
-        return nodes(Set.of());
+        return StatusTables.nodes(status.getNodesList(), Set.of(), colours);
     }
 
     /** Returns the nodes whose message is the text of a problem that the verdict tells in full. */
@@ -98,92 +156,6 @@ public final class StatusView {
                 .filter(lead -> OF_A_NODE.contains(lead.kind()))
                 .map(Fault::subject)
                 .collect(Collectors.toSet());
-    }
-
-    private List<String> nodes(Set<String> toldAbove) {
-        Table table = new Table()
-                .column("NODE")
-                .column("STATE")
-                .column("DRAIN")
-                .column("LEASE")
-                .column("VOTE")
-                .column("HEARD")
-                .numbers("VMS")
-                .numbers("CPU")
-                .numbers("MEMORY")
-                .column("MESSAGE");
-        for (NodeStatus node : status.getNodesList()) {
-            boolean known = node.getMemoryTotal() > 0;
-            table.row(
-                    node.getName(),
-                    StateLabels.state(node.getState()),
-                    StateLabels.drain(node.getDrainStatus()),
-                    StateLabels.lease(node.getLease()),
-                    node.getVoter() ? (node.getWitness() ? "witness" : "yes") : "no",
-                    node.hasHeardAgo() ? Quantities.age(node.getHeardAgo()) : "",
-                    node.getWitness() ? "" : vmCount(node),
-                    known ? Quantities.percent(node.getCpuLoad()) : "",
-                    known
-                            ? Quantities.share(node.getMemoryTotal() - node.getMemoryAvailable(), node.getMemoryTotal())
-                            : "",
-                    toldAbove.contains(node.getName()) ? "see above" : node.getMessage());
-        }
-        return table.lines(colours);
-    }
-
-    /** Counts a role once, whether or not it is monitored. */
-    private static long vmCount(NodeStatus node) {
-        return Stream.concat(node.getVmsList().stream(), node.getWindows().getRolesList().stream())
-                .distinct()
-                .count();
-    }
-
-    /** Renders one row per VM. */
-    public List<String> vms() {
-        Table table = new Table()
-                .column("VM")
-                .column("STATE")
-                .column("NODE")
-                .numbers("MEMORY")
-                .numbers("CPUS")
-                .column("PRIORITY")
-                .column("SINCE")
-                .column("MESSAGE");
-        for (VmStatus vm : status.getVmsList().stream()
-                .sorted(Comparator.comparing(VmStatus::getName, NameOrder::compare))
-                .toList()) {
-            table.row(
-                    vm.getName(),
-                    StateLabels.state(vm.getState()),
-                    vm.hasMove()
-                            ? vm.getMove().getSource() + " -> " + vm.getMove().getTarget()
-                            : VmHosts.of(vm),
-                    Quantities.bytes(vm.getMemory()),
-                    vm.getCpus(),
-                    StateLabels.priority(vm),
-                    vm.hasSince() ? Quantities.duration(Quantities.between(vm.getSince(), at)) : "",
-                    message(vm));
-        }
-        return table.lines(colours);
-    }
-
-    private static String message(VmStatus vm) {
-        String protection = switch (vm.getCare()) {
-            case CARE_WATCHED ->
-                vm.getWindowsRole() && vm.getMessage().isEmpty()
-                        ? "monitor only, Windows fails it over"
-                        : "monitor only";
-            case CARE_MOVED ->
-                VmProtection.of(vm) == Protection.REPLICA ? "recoverable from a replica" : "migration only";
-            default -> "";
-        };
-        // The message comes last, because it may end with a command.
-        return Stream.of(
-                        protection,
-                        vm.hasMove() ? vm.getMove().getPercent() + " %" : "",
-                        OperationView.withRemedy(vm.getMessage(), vm.getRemedy()))
-                .filter(part -> !part.isEmpty())
-                .collect(Collectors.joining(", "));
     }
 
     private List<String> verdict() {
@@ -207,16 +179,10 @@ public final class StatusView {
             lines.add(line("windows", WindowsView.summary(windows)));
             windows.getNoticesList().forEach(notice -> lines.add(line("note", notice)));
         }
-        for (NodeStatus node : status.getNodesList()) {
-            if (node.getOtherVmsCount() > 0) {
-                boolean isSilent = node.getState() == NodeState.NODE_STATE_DOWN
-                        || node.getState() == NodeState.NODE_STATE_ISOLATED;
-                lines.add(line(
-                        "unclustered",
-                        (isSilent ? "last seen on " : "on ") + node.getName() + ": "
-                                + Summaries.names(node.getOtherVmsList())));
-            }
-        }
+        List<NodeStatus> withOthers = status.getNodesList().stream()
+                .filter(node -> node.getOtherVmsCount() > 0)
+                .toList();
+        lines.addAll(few("unclustered", withOthers, "host", node -> List.of(unclustered(node))));
         if (status.getOpenNodesCount() > 0) {
             lines.add(line(
                     "access",
@@ -227,27 +193,22 @@ public final class StatusView {
                             + " controls the cluster"));
         }
         rollingUpdate().ifPresent(text -> lines.add(line("update", text + "   see: drover rolling-update status")));
-        String label = "now";
-        OperationRecord last = OperationRecord.getDefaultInstance();
-        for (OperationRecord operation : status.getOperationsList()) {
-            if (operation.getState() == OperationState.OPERATION_STATE_RUNNING) {
-                lines.add(line(label, OperationView.summary(operation, at)));
-                label = "";
-            } else if (later(operation, last)) {
-                last = operation;
-            }
-        }
-        if (last.hasFinishedAt()) {
-            lines.add(line("last", ended(last)));
-        }
-        lines.addAll(problems());
-        label = "lately";
-        for (Fault news : FaultMessages.news(status).toList()) {
-            lines.add(line(label, Colour.YELLOW.paint(FaultTitles.of(new FaultGroup(news, List.of())), colours)));
-            FaultTitles.details(news).forEach(detail -> lines.add(line("", "  " + detail)));
-            label = "";
-        }
-        status.getAdviceList().forEach(advice -> lines.add(line("advice", advice)));
+        Map<Boolean, List<OperationRecord>> operations = status.getOperationsList().stream()
+                .collect(Collectors.partitioningBy(
+                        operation -> operation.getState() == OperationState.OPERATION_STATE_RUNNING));
+        lines.addAll(few(
+                "now",
+                operations.getOrDefault(true, List.of()),
+                "operation",
+                operation -> List.of(OperationView.summary(operation, at))));
+        operations.getOrDefault(false, List.of()).stream()
+                .filter(OperationRecord::hasFinishedAt)
+                .max(Comparator.comparing(operation -> Quantities.instant(operation.getFinishedAt())))
+                .ifPresent(last -> lines.add(line("last", ended(last))));
+        List<FaultGroup> groups = FaultGroup.of(FaultMessages.problems(status).toList());
+        lines.addAll(few(groups.size() == 1 ? "problem" : "problems", groups, "problem", this::problem));
+        lines.addAll(few("lately", FaultMessages.news(status).toList(), "event", this::news));
+        lines.addAll(few("advice", status.getAdviceList(), "hint", List::of));
         return lines;
     }
 
@@ -283,27 +244,36 @@ public final class StatusView {
         return VmProtection.count(status.getVmsList(), protection);
     }
 
-    /** Tells each cause in full, and what follows from it in short. */
-    private List<String> problems() {
-        List<FaultGroup> groups = FaultGroup.of(FaultMessages.problems(status).toList());
+    private static String unclustered(NodeStatus node) {
+        boolean isSilent =
+                node.getState() == NodeState.NODE_STATE_DOWN || node.getState() == NodeState.NODE_STATE_ISOLATED;
+        return (isSilent ? "last seen on " : "on ") + node.getName() + ": " + Summaries.names(node.getOtherVmsList());
+    }
+
+    private List<String> news(Fault news) {
         List<String> lines = new ArrayList<>();
-        for (FaultGroup group : groups) {
-            String label = !lines.isEmpty() ? "" : groups.size() == 1 ? "problem" : "problems";
-            Colour colour = group.isCritical() ? Colour.RED : Colour.YELLOW;
-            String title = FaultTitles.severity(group.isCritical()) + ": " + FaultTitles.of(group);
-            if (group.isOfEquals()) {
-                String names = group.vms().isEmpty() ? "" : ": " + Summaries.names(group.vms());
-                lines.add(line(label, colour.paint(title + names, colours)));
-                lines.add(line("", "  for example: " + group.lead().text()));
-            } else {
-                lines.add(line(label, colour.paint(title, colours)));
-                FaultTitles.details(group.lead()).forEach(detail -> lines.add(line("", "  " + detail)));
-                FaultTitles.effects(group).forEach(effect -> lines.add(line("", "  effect: " + effect)));
-            }
-            int at = status.getProblemsList().indexOf(group.lead().text());
-            if (at < status.getToDoCount() && !status.getToDo(at).isEmpty()) {
-                lines.add(line("", "  to do: " + status.getToDo(at)));
-            }
+        lines.add(Colour.YELLOW.paint(FaultTitles.of(new FaultGroup(news, List.of())), colours));
+        FaultTitles.details(news).forEach(detail -> lines.add("  " + detail));
+        return lines;
+    }
+
+    /** Tells a cause in full, and what follows from it in short. */
+    private List<String> problem(FaultGroup group) {
+        List<String> lines = new ArrayList<>();
+        Colour colour = group.isCritical() ? Colour.RED : Colour.YELLOW;
+        String title = FaultTitles.severity(group.isCritical()) + ": " + FaultTitles.of(group);
+        if (group.isOfEquals()) {
+            String names = group.vms().isEmpty() ? "" : ": " + Summaries.names(group.vms());
+            lines.add(colour.paint(title + names, colours));
+            lines.add("  for example: " + group.lead().text());
+        } else {
+            lines.add(colour.paint(title, colours));
+            FaultTitles.details(group.lead()).forEach(detail -> lines.add("  " + detail));
+            FaultTitles.effects(group).forEach(effect -> lines.add("  effect: " + effect));
+        }
+        int at = status.getProblemsList().indexOf(group.lead().text());
+        if (at < status.getToDoCount() && !status.getToDo(at).isEmpty()) {
+            lines.add("  to do: " + status.getToDo(at));
         }
         return lines;
     }
@@ -355,12 +325,6 @@ public final class StatusView {
         return StateLabels.title(operation) + who + why + " " + StateLabels.of(operation.getState()) + " "
                 + Quantities.duration(Quantities.between(operation.getFinishedAt(), at)) + " ago   see: drover op show "
                 + operation.getId();
-    }
-
-    private static boolean later(OperationRecord one, OperationRecord other) {
-        return one.hasFinishedAt()
-                && (!other.hasFinishedAt()
-                        || Quantities.instant(one.getFinishedAt()).isAfter(Quantities.instant(other.getFinishedAt())));
     }
 
     private String counts(List<? extends ProtocolMessageEnum> states) {

@@ -2,6 +2,9 @@ package io.drover.cli.output;
 
 import io.drover.model.text.Summaries;
 import io.drover.model.windows.Clearance;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.VolumeState;
+import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsState;
 import io.drover.proto.v1.NodeWindowsStatus;
 import io.drover.proto.v1.WindowsCluster;
@@ -10,10 +13,16 @@ import io.drover.proto.v1.WindowsNodeLoss;
 import io.drover.proto.v1.WindowsRuling;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A Windows failover cluster that nodes belong to. */
 public final class WindowsView {
+    private static final String NODE = "node";
+    private static final String VOLUME = "volume";
+    private static final String ROLE = "role";
+
     private WindowsView() {}
 
     /** Sums a cluster up in one line. */
@@ -43,8 +52,33 @@ public final class WindowsView {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Renders one row for each of its nodes, volumes and roles. */
-    static List<String> lines(WindowsCluster cluster, boolean colours) {
+    /** Returns its nodes, volumes, other parts and roles, each with its kind. */
+    static List<WindowsClusterPart> partsOf(WindowsCluster cluster) {
+        return Stream.of(
+                        as(NODE, cluster.getNodesList()),
+                        as(VOLUME, cluster.getVolumesList()),
+                        cluster.getOthersList().stream(),
+                        as(ROLE, cluster.getRolesList()))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private static Stream<WindowsClusterPart> as(String kind, List<WindowsClusterPart> parts) {
+        return parts.stream().map(part -> part.toBuilder().setKind(kind).build());
+    }
+
+    /** What is wrong with any other part is a problem of the status. */
+    static boolean needsAttention(WindowsClusterPart part) {
+        return switch (part.getKind()) {
+            case NODE -> WindowsState.parse(part.getState(), WindowsNodeState.UNKNOWN) != WindowsNodeState.UP;
+            case VOLUME -> WindowsState.parse(part.getState(), VolumeState.UNKNOWN) != VolumeState.ONLINE;
+            case ROLE -> WindowsState.parse(part.getState(), RoleState.UNKNOWN) != RoleState.ONLINE;
+            default -> false;
+        };
+    }
+
+    /** Has one row for each part. */
+    static Table table(String cluster, List<WindowsClusterPart> parts) {
         Table table = new Table()
                 .column("WINDOWS CLUSTER")
                 .column("PART")
@@ -52,11 +86,9 @@ public final class WindowsView {
                 .column("STATE")
                 .column("OWNER")
                 .column("USE");
-        rows(table, cluster.getName(), "node", cluster.getNodesList());
-        rows(table, cluster.getName(), "volume", cluster.getVolumesList());
-        cluster.getOthersList().forEach(part -> rows(table, cluster.getName(), part.getKind(), List.of(part)));
-        rows(table, cluster.getName(), "role", cluster.getRolesList());
-        return table.lines(colours);
+        parts.forEach(part ->
+                table.row(cluster, part.getKind(), part.getName(), part.getState(), part.getOwner(), use(part)));
+        return table;
     }
 
     /** Renders what the loss of each node would mean for its roles. */
@@ -88,10 +120,6 @@ public final class WindowsView {
     /** Returns the first reason, and counts the others. */
     public static String reasons(WindowsRuling ruling) {
         return Summaries.names(ruling.getReasonsList(), 1);
-    }
-
-    private static void rows(Table table, String cluster, String kind, List<WindowsClusterPart> parts) {
-        parts.forEach(part -> table.row(cluster, kind, part.getName(), part.getState(), part.getOwner(), use(part)));
     }
 
     private static String use(WindowsClusterPart part) {

@@ -35,6 +35,11 @@ public final class StatusCommand extends BaseCommand.Client {
             description = "Refresh the status, every 2s by default, until Ctrl-C.")
     private @Nullable Duration watch;
 
+    @Option(
+            names = "--all",
+            description = "List everything. By default, a large cluster shows only what needs attention.")
+    private boolean isWhole;
+
     @Override
     protected ExitCode run(ClusterClient client) {
         return watch == null ? once(client, program().printer()) : watch(client, watch);
@@ -44,7 +49,7 @@ public final class StatusCommand extends BaseCommand.Client {
         GetStatusResponse status = client.status();
         printer.print(
                 () -> ProtoJson.tree(status),
-                () -> program().inLocalTime(new StatusView(status, printer.colours()).lines()));
+                () -> program().inLocalTime(new StatusView(status, printer.colours(), isWhole).lines()));
         return verdict(status);
     }
 
@@ -63,7 +68,7 @@ public final class StatusCommand extends BaseCommand.Client {
                 }
                 printer.printNext(
                         () -> ProtoJson.tree(status),
-                        () -> program().inLocalTime(new StatusView(status, printer.colours()).lines()));
+                        () -> program().inLocalTime(new StatusView(status, printer.colours(), isWhole).lines()));
                 if (printer.forPeople() && !redraw) {
                     out.println();
                 }

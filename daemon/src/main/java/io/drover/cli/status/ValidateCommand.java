@@ -236,7 +236,10 @@ public final class ValidateCommand extends BaseCommand.Client {
                 lines.addAll(table.lines(program().printer().colours()));
             }
         }
-        lines.addAll(ReplicationView.table(vms, program().printer().colours()));
+        if (vms.stream().anyMatch(VmStatus::hasReplication)) {
+            lines.add("");
+            lines.addAll(ReplicationView.table(vms, program().printer().colours()));
+        }
         lines.addAll(ReplicationView.findings(vms));
         lines.addAll(
                 new RecoveryView(now, program().surroundings().zone(), program().colours()).hosts(vms));

@@ -7,8 +7,11 @@ import io.drover.model.node.NodeState;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.platform.messages.FaultMessages;
+import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.OperationState;
+import io.drover.proto.v1.VmState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -26,5 +29,57 @@ class StatusViewTest {
 
         assertThat(String.join("\n", view.lines())).containsOnlyOnce(MESSAGE);
         assertThat(String.join("\n", view.nodes())).containsOnlyOnce(MESSAGE);
+    }
+
+    @Test
+    void aLargeClusterShowsWhatNeedsAttentionAndCountsTheRest() {
+        GetStatusResponse.Builder status = cluster(64, 2_000);
+        status.getVmsBuilder(7).setState(VmState.VM_STATE_FAILED);
+        status.getVmsBuilder(8).setState(VmState.VM_STATE_OFF).setDesired(DesiredState.DESIRED_STATE_OFF);
+
+        List<String> lines = new StatusView(status.build(), false).lines();
+
+        assertThat(lines)
+                .filteredOn(line -> line.matches("(vm|hv)\\d.*"))
+                .singleElement()
+                .asString()
+                .startsWith("vm7 ");
+        assertThat(lines).contains("64 nodes   see: drover status --all", "1999 more VMs   see: drover status --all");
+        assertThat(new StatusView(status.build(), false, true).lines())
+                .filteredOn(line -> line.matches("(vm|hv)\\d.*"))
+                .hasSize(2_064);
+    }
+
+    @Test
+    void aLargeClusterInWhichEverythingFailsStillFitsOnAScreen() {
+        GetStatusResponse.Builder status = cluster(64, 2_000);
+        status.getVmsBuilderList().forEach(vm -> vm.setState(VmState.VM_STATE_FAILED));
+        status.getNodesBuilderList().forEach(node -> node.setMessage(MESSAGE).addOtherVms("other"));
+        status.getVmsList()
+                .forEach(vm -> status.addOperationsBuilder().setState(OperationState.OPERATION_STATE_RUNNING));
+        FaultMessages.setProblems(
+                status,
+                status.getNodesList().stream()
+                        .map(node -> FaultCatalog.ofNode(
+                                FaultKind.DRAIN_FAILED, new NodeId(node.getName()), NodeState.PAUSED, MESSAGE))
+                        .toList());
+
+        assertThat(new StatusView(status.build(), false).lines())
+                .hasSizeLessThanOrEqualTo(50)
+                .contains("1992 more VMs   see: drover status --all");
+    }
+
+    private static GetStatusResponse.Builder cluster(int nodes, int vms) {
+        GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
+        for (int node = 0; node < nodes; node++) {
+            status.addNodesBuilder().setName("hv" + node).setState(io.drover.proto.v1.NodeState.NODE_STATE_UP);
+        }
+        for (int vm = 0; vm < vms; vm++) {
+            status.addVmsBuilder()
+                    .setName("vm" + vm)
+                    .setState(VmState.VM_STATE_RUNNING)
+                    .setDesired(DesiredState.DESIRED_STATE_RUNNING);
+        }
+        return status;
     }
 }
