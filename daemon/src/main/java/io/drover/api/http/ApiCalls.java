@@ -1,6 +1,7 @@
 package io.drover.api.http;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.google.common.hash.Hashing;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.sun.net.httpserver.HttpExchange;
@@ -71,11 +72,18 @@ final class ApiCalls {
                 // The service has seen only the agent's certificate.
                 access.orElseThrow().restrictToken().accept(created.getToken(), visitor.isStillValid());
             }
-            return Page.of(answer);
+            return isKnown(answer, exchange) ? new Page(304, Page.JSON, new byte[0]) : Page.of(answer);
         } catch (StatusRuntimeException e) {
             Problem problem = problem(e);
             return new Page(status(problem.getKind()), Page.JSON, ProtoJson.prettyBytes(problem));
         }
+    }
+
+    /** Tags the answer, and returns whether the caller has it already. The web UI repeats its queries. */
+    private static boolean isKnown(Message answer, HttpExchange exchange) {
+        String tag = "\"" + Hashing.murmur3_128().hashBytes(answer.toByteArray()) + "\"";
+        exchange.getResponseHeaders().set("ETag", tag);
+        return tag.equals(exchange.getRequestHeaders().getFirst("If-None-Match"));
     }
 
     /** Names the caller in the events, whatever the request says. */

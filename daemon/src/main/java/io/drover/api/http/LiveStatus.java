@@ -34,9 +34,10 @@ final class LiveStatus {
         this.nanoTime = nanoTime;
     }
 
-    /** Sends the selection until the server's time limit. The browser then connects again by itself. */
+    /** Sends the selection, and then what changes, until the server's time limit. The browser then connects again by itself. */
     void stream(Selection selection, Visitor visitor, String scheme, Page.Events events) throws IOException {
         long end = nanoTime.getAsLong() + PageServer.ANSWER_LIMIT.toNanos();
+        ObjectNode sent = null;
         do {
             GetStatusResponse status = status();
             ObjectNode tree = selection
@@ -46,7 +47,8 @@ final class LiveStatus {
                     .put("name", visitor.name())
                     .put("hasLogin", visitor.hasLogin());
             others(status, scheme).forEach(tree.putArray("others")::add);
-            events.send("message", tree);
+            events.send(sent == null ? "message" : "changes", sent == null ? tree : JsonChanges.between(sent, tree));
+            sent = tree;
         } while (Poll.pause(EVERY) && nanoTime.getAsLong() - end < 0);
     }
 

@@ -105,16 +105,21 @@ export function follow(place) {
     clearTimeout(watchdog);
     watchdog = setTimeout(() => lose(place), millis);
   };
-  // Only a snapshot is a sign of life: an agent that hangs still accepts connections.
-  stream.onmessage = (event) => {
+  /**
+   * Only a snapshot is a sign of life: an agent that hangs still accepts connections.
+   * @param {() => Snapshot} read
+   */
+  const take = (read) => {
     hasFailed = hasReopened = false;
     const begun = performance.now();
-    Object.assign(live, { snapshot: JSON.parse(event.data), view: place.view, isLost: false });
+    Object.assign(live, { snapshot: read(), view: place.view, isLost: false });
     expect(SILENCE_MILLIS);
     changed();
     performance.clearMeasures("update");
     performance.measure("update", { start: begun });
   };
+  stream.onmessage = (event) => take(() => JSON.parse(event.data));
+  stream.addEventListener("changes", (event) => take(() => withChanges(live.snapshot, JSON.parse(event.data))));
   // The agent ends each stream after a while, so one error is no failure yet.
   stream.onerror = () => {
     if (!hasFailed) expect(FAILURE_MILLIS);
@@ -127,6 +132,24 @@ export function follow(place) {
     hasReopened = true;
   };
   expect(SILENCE_MILLIS);
+}
+
+/**
+ * Returns a copy of a snapshot with the changes that JsonChanges.java has listed.
+ * @param {Snapshot | undefined} snapshot
+ * @param {[(string | number)[], unknown?][]} changes
+ * @returns {Snapshot}
+ */
+function withChanges(snapshot, changes) {
+  /** @type {any} */
+  const next = structuredClone(snapshot);
+  for (const [path, value] of changes) {
+    const parent = path.slice(0, -1).reduce((node, name) => node[name], next);
+    const last = path[path.length - 1];
+    if (value === undefined) delete parent[last];
+    else parent[last] = value;
+  }
+  return next;
 }
 
 /**
@@ -152,15 +175,25 @@ async function lose(place) {
  * Calls a method of the API. Resolves to {answer} or {problem}; never rejects.
  * @type {<Method extends keyof Answers>(method: Method, request: object, key?: string) => Promise<Result<Answers[Method]>>}
  */
-export async function call(method, request, key) {
+export const call = (method, request, key) => send(method, request, key ? { "Idempotency-Key": key } : {});
+
+/**
+ * @param {string} method
+ * @param {object} request
+ * @param {Record<string, string>} headers
+ * @param {{answer?: object, tag?: string}} [known] the last answer to the same request, which is not sent again
+ * @returns {Promise<any>}
+ */
+async function send(method, request, headers, known = {}) {
   try {
     const response = await fetch("api/v1/" + method, {
       method: "POST",
-      headers: { "Content-Type": "application/json", ...(key && { "Idempotency-Key": key }) },
+      headers: { "Content-Type": "application/json", ...headers, ...(known.tag && { "If-None-Match": known.tag }) },
       body: JSON.stringify(request),
     }).then(leaveIfLoggedOut);
+    if (response.status === 304) return known;
     const body = await response.json();
-    return response.ok ? { answer: body } : { problem: body };
+    return response.ok ? { answer: body, tag: response.headers.get("ETag") } : { problem: body };
   } catch {
     return {
       problem: {
@@ -187,7 +220,7 @@ export function load(method, request = {}, { key = JSON.stringify(request), relo
   loaded.set(method + slot, entry);
   if (performance.now() - entry.at > reloadMillis) {
     entry.at = Infinity;
-    call(method, request).then((result) => {
+    send(method, request, {}, entry.result).then((result) => {
       Object.assign(entry, { result, at: performance.now() });
       changed();
     });

@@ -110,6 +110,18 @@ class ApiCallsTest {
     }
 
     @Test
+    void anAnswerThatTheCallerHasIsNotSentAgain() throws Exception {
+        String tag = post("GetBackup", "{}").headers().firstValue("ETag").orElseThrow();
+
+        HttpResponse<String> again = post("GetBackup", "{}", "If-None-Match", tag);
+
+        assertThat(again.statusCode()).isEqualTo(304);
+        assertThat(again.body()).isEmpty();
+        assertThat(post("GetBackup", "{}", "If-None-Match", "\"other\"").statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
     void aKeyStandsForOneRequest() throws Exception {
         for (String nodeAndKey : List.of("hv1 k1", "hv1 k1", "hv2 k1", "hv1 k2")) {
             String[] parts = nodeAndKey.split(" ", 2);
