@@ -37,9 +37,9 @@ function ConvertTo-DroverObject {
 
 # Returns the items of one list, from all pages of an answer.
 function Get-Listed {
-    param([string] $Method, [string] $List)
+    param([string] $Method, [string] $List, [hashtable] $Request = @{})
 
-    $request = @{ pageSize = 2000 }
+    $request.pageSize = 2000
     do {
         $page = Invoke-Method -Method $Method -Request $request
         if ($page.health -eq 'NoCoordinator' -and -not $request.pageToken) {
@@ -77,7 +77,7 @@ function Get-DroverCluster {
     [OutputType('Drover.Cluster')]
     param()
 
-    $status = Invoke-Query -Caller $PSCmdlet -Method 'GetStatus' -Request @{ pageSize = 1 }
+    $status = Invoke-Query -Caller $PSCmdlet -Method 'GetStatus' -Request @{ pageSize = 1; only = @{} }
     $toDo = for ($at = 0; $at -lt @($status.toDo).Count; $at++) {
         ConvertTo-RemedyText -Steps $status.problemDetails[$at].remedySteps -Text $status.toDo[$at]
     }
@@ -109,7 +109,7 @@ function Get-DroverNode {
 
     begin {
         try {
-            $nodes = @(Get-Listed -Method 'GetStatus' -List 'nodes')
+            $nodes = @(Get-Listed -Method 'GetStatus' -List 'nodes' -Request @{ only = @{} })
         } catch {
             $PSCmdlet.ThrowTerminatingError($_)
         }
@@ -142,8 +142,10 @@ function Get-DroverVM {
     )
 
     begin {
+        $hasPattern = $Name | Where-Object { [WildcardPattern]::ContainsWildcardCharacters($_) -or $_.Contains('`') }
+        $request = if ($hasPattern) { @{} } else { @{ only = @{ names = $Name } } }
         try {
-            $all = @(Get-Listed -Method 'GetStatus' -List 'vms')
+            $all = @(Get-Listed -Method 'GetStatus' -List 'vms' -Request $request)
         } catch {
             $PSCmdlet.ThrowTerminatingError($_)
         }

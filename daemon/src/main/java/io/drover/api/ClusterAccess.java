@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.VmId;
 import io.drover.model.problem.RequestError;
 import io.drover.model.report.FoundVm;
 import io.drover.proto.v1.ExplainVmResponse;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The API's view of the agent. Thread-safe. Stages fail with {@link io.drover.model.problem.RequestException}; calls that only
@@ -40,6 +42,9 @@ public interface ClusterAccess {
 
     /** Returns the cluster status as the coordinator sees it. */
     CompletionStage<GetStatusResponse> status();
+
+    /** Returns the status with only some of its VMs. */
+    CompletionStage<GetStatusResponse> status(Predicate<VmId> isListed);
 
     /** Returns the status that this node can give without a coordinator. */
     CompletionStage<GetStatusResponse> lastKnown();

@@ -4,10 +4,12 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.drover.api.ClusterAccess.Submitted;
 import io.drover.api.history.HistoryQueries;
+import io.drover.model.VmId;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
+import io.drover.model.text.NameMatch;
 import io.drover.platform.backup.BackupFile;
 import io.drover.platform.update.Interruption;
 import io.drover.proto.v1.CancelMaintenanceResponse;
@@ -45,9 +47,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The operator service. Status, events and uptime are served by every node, all else by the coordinator. Thread-safe. */
 public final class ClusterServiceServer implements BindableService {
@@ -253,7 +258,18 @@ public final class ClusterServiceServer implements BindableService {
                 request,
                 Optional.of(STATUS_LIMIT),
                 orLastKnown,
-                () -> Observers.answer(cluster.status().thenApply(paging::of), orLastKnown));
+                () -> Observers.answer(statusHere(request).thenApply(paging::of), orLastKnown));
+    }
+
+    private CompletionStage<GetStatusResponse> statusHere(GetStatusRequest request) {
+        if (!request.hasOnly()) {
+            return cluster.status();
+        }
+        Set<String> wanted = request.getOnly().getNamesList().stream()
+                .flatMap(name -> Stream.of(name, VmId.of(name).value()))
+                .map(NameMatch::fold)
+                .collect(Collectors.toSet());
+        return cluster.status(vm -> !wanted.isEmpty() && wanted.contains(NameMatch.fold(vm.value())));
     }
 
     private void watch(WatchOperationRequest request, StreamObserver<WatchOperationResponse> out) {
@@ -309,7 +325,7 @@ public final class ClusterServiceServer implements BindableService {
     }
 
     private CompletionStage<GetQuorumResponse> quorum() {
-        return cluster.status()
+        return cluster.status(vm -> false)
                 .thenApply(status -> GetQuorumResponse.newBuilder()
                         .setQuorum(status.getQuorum())
                         .build());

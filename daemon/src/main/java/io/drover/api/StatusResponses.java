@@ -30,6 +30,7 @@ import io.drover.engine.coordinator.view.ReversalSteps;
 import io.drover.engine.coordinator.view.TurnQuestions;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.node.LeaseState;
 import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeState;
@@ -70,6 +71,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Builds status responses from the coordinator's view. Pure. */
@@ -93,16 +95,21 @@ public final class StatusResponses {
     /** Builds the full status with a validation that may be a little older than the view. */
     public static GetStatusResponse.Builder of(
             ClusterView view, Function<String, Optional<Instant>> since, Validation validation) {
-        return of(view, since, validation, List.of(), List.of());
+        return of(view, since, validation, List.of(), List.of(), vm -> true);
     }
 
-    /** Also lists problems that the view does not show, and takes the history's recent failovers. */
+    /**
+     * Also lists problems that the view does not show, and takes the history's recent failovers.
+     *
+     * @param isListed chooses the VMs of the list. The problems are always those of all VMs
+     */
     public static GetStatusResponse.Builder of(
             ClusterView view,
             Function<String, Optional<Instant>> since,
             Validation validation,
             List<Fault> more,
-            List<RecordedFailover> failovers) {
+            List<RecordedFailover> failovers,
+            Predicate<VmId> isListed) {
         GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
                 .setEpoch(view.epoch())
                 .setCoordinatorSince(Times.toProto(view.since()))
@@ -131,7 +138,7 @@ public final class StatusResponses {
         });
         Arrivals arrivals = new Arrivals(view);
         Replications replications = new Replications(view);
-        view.vms().values().forEach(vm -> {
+        view.vms().values().stream().filter(vm -> isListed.test(vm.id())).forEach(vm -> {
             VmStatus.Builder status = vm(
                     vm, diagnosis.condition(vm.id()), diagnosis.vmRemedies().getOrDefault(vm.id(), Remedy.NONE), view);
             since.apply("vm/" + vm.id())

@@ -8,6 +8,7 @@ import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.Problem;
 import io.drover.proto.v1.ProblemKind;
+import io.drover.proto.v1.VmSelection;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import io.grpc.InsecureChannelCredentials;
@@ -68,9 +69,20 @@ public final class ClusterClient implements AutoCloseable {
      * @throws CommandException if no agent answers
      */
     public GetStatusResponse status() {
+        return status(GetStatusRequest.getDefaultInstance());
+    }
+
+    /** Like {@link #status()}, but the answer may lack all VMs with other names. */
+    public GetStatusResponse statusOf(String... vms) {
+        return status(GetStatusRequest.newBuilder()
+                .setOnly(VmSelection.newBuilder().addAllNames(List.of(vms)))
+                .build());
+    }
+
+    private GetStatusResponse status(GetStatusRequest request) {
         List<Problem> problems = new ArrayList<>();
         return round(
-                        stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()),
+                        stub -> stub.getStatus(request),
                         READ_TRY,
                         problems,
                         status -> status.getHealth() != ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR)

@@ -20,6 +20,7 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.VmId;
 import io.drover.model.operation.Operation;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.Fault;
@@ -54,6 +55,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Serves the API from the coordinator's seat, or from the records if there is no coordinator. */
@@ -82,6 +84,7 @@ final class AgentAccess implements ClusterAccess {
     private final SurvivorWatch survivor;
     private final Validations validations = new Validations();
     private final SharedAnswer<GetStatusResponse> statuses = new SharedAnswer<>(this::buildStatus);
+    private final Turns partialStatuses = new Turns();
     private final Turns staleStatuses = new Turns();
     private volatile Supplier<List<RecordedFailover>> failovers = List::of;
     private volatile boolean coordinates;
@@ -165,6 +168,11 @@ final class AgentAccess implements ClusterAccess {
         return statuses.get();
     }
 
+    @Override
+    public CompletionStage<GetStatusResponse> status(Predicate<VmId> isListed) {
+        return partialStatuses.next(() -> orLastRound(view()).thenApplyAsync(view -> picture(view, isListed)));
+    }
+
     /**
      * Waits for the status; empty unless this node coordinates. In an idle cluster, its ages and measurements may be half
      * a minute old. For one thread.
@@ -180,14 +188,14 @@ final class AgentAccess implements ClusterAccess {
                     Built status = built.filter(
                                     last -> view.now().isBefore(last.view.now().plus(IDLE_STATUS_KEPT))
                                             && view.isIdleSince(last.view))
-                            .orElseGet(() -> new Built(view, picture(view)));
+                            .orElseGet(() -> new Built(view, picture(view, vm -> true)));
                     built = Optional.of(status);
                     return status.status;
                 });
     }
 
     private CompletionStage<GetStatusResponse> buildStatus() {
-        return orLastRound(view()).thenApplyAsync(this::picture);
+        return orLastRound(view()).thenApplyAsync(view -> picture(view, vm -> true));
     }
 
     /** Falls back on the view of this node's last round if the fresh view is late and that round is recent. */
@@ -204,13 +212,14 @@ final class AgentAccess implements ClusterAccess {
         failovers = source;
     }
 
-    private GetStatusResponse picture(ClusterView view) {
+    private GetStatusResponse picture(ClusterView view, Predicate<VmId> isListed) {
         GetStatusResponse.Builder status = StatusResponses.of(
                 view,
                 states::since,
                 validations.of(view),
                 security.map(AgentTls::expiringCredentials).orElse(List.of()),
-                failovers.get());
+                failovers.get(),
+                isListed);
         security.ifPresent(tls -> MissedReplacements.correct(status, tls::hasMissedReplacement));
         return status.setCluster(cluster)
                 .setCoordinator(self.value())

@@ -40,12 +40,17 @@ public final class Lookup {
     }
 
     /** Returns the status for a command that only shows a part of it, and warns if it is not current. */
-    public static GetStatusResponse shown(ClusterClient client, RootCommand program) {
-        GetStatusResponse status = known(client.status());
-        if (status.getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR) {
+    public static GetStatusResponse shown(GetStatusResponse status, RootCommand program) {
+        if (known(status).getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR) {
             program.warn("the cluster has no coordinator; " + StatusView.age(status));
         }
         return status;
+    }
+
+    /** Returns a status that has this VM. If there is none, it has all, so that a refusal can name the nearest. */
+    public static GetStatusResponse statusWith(ClusterClient client, String vm) {
+        GetStatusResponse status = client.statusOf(vm);
+        return status.getVmsCount() > 0 ? status : client.status();
     }
 
     public static NodeStatus node(GetStatusResponse status, String name) {

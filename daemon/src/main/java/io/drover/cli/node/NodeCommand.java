@@ -57,7 +57,7 @@ public final class NodeCommand {
     static final class ListNodes extends BaseCommand.Client {
         @Override
         protected ExitCode run(ClusterClient client) {
-            GetStatusResponse status = Lookup.shown(client, program());
+            GetStatusResponse status = Lookup.shown(client.statusOf(), program());
             Printer printer = program().printer();
             printer.print(
                     () -> ProtoJson.array(status.getNodesList()),
@@ -74,7 +74,7 @@ public final class NodeCommand {
 
         @Override
         protected ExitCode run(ClusterClient client) {
-            GetStatusResponse status = Lookup.shown(client, program());
+            GetStatusResponse status = Lookup.shown(client.statusOf(), program());
             NodeStatus node = Lookup.node(status, name);
             Printer printer = program().printer();
             printer.print(
@@ -174,8 +174,8 @@ public final class NodeCommand {
                             stub.resumeNode(request.clone().setContext(context).build()));
             if (wait && !isDryRun() && code == ExitCode.DONE) {
                 // A failback is offered only once this operation has ended.
-                String remedy =
-                        Lookup.node(Lookup.shown(client, program()), name).getRemedy();
+                String remedy = Lookup.node(Lookup.shown(client.statusOf(), program()), name)
+                        .getRemedy();
                 if (!remedy.isEmpty()) {
                     program().warn(remedy);
                 }

@@ -97,7 +97,7 @@ public final class ReplicaCommand {
     static final class Reversal extends BaseCommand.Client {
         @Override
         protected ExitCode run(ClusterClient client) {
-            GetStatusResponse status = Lookup.shown(client, program());
+            GetStatusResponse status = Lookup.shown(client.status(), program());
             List<HostScript> scripts = status.getNodesList().stream()
                     .flatMap(node -> node.getReversalList().stream())
                     .toList();

@@ -56,7 +56,7 @@ public final class VmCommand {
     static final class ListVms extends BaseCommand.Client {
         @Override
         protected ExitCode run(ClusterClient client) {
-            GetStatusResponse status = Lookup.shown(client, program());
+            GetStatusResponse status = Lookup.shown(client.status(), program());
             Printer printer = program().printer();
             printer.print(
                     () -> ProtoJson.array(status.getVmsList()), () -> new StatusView(status, printer.colours()).vms());
@@ -72,7 +72,7 @@ public final class VmCommand {
 
         @Override
         protected ExitCode run(ClusterClient client) {
-            GetStatusResponse status = Lookup.shown(client, program());
+            GetStatusResponse status = Lookup.shown(Lookup.statusWith(client, name), program());
             VmStatus vm = Lookup.vm(status, name);
             Printer printer = program().printer();
             printer.print(

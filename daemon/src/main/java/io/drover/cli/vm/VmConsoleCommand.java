@@ -43,7 +43,7 @@ final class VmConsoleCommand extends BaseCommand.Client {
 
     @Override
     protected ExitCode run(ClusterClient client) {
-        VmStatus vm = Lookup.vm(client.status(), name);
+        VmStatus vm = Lookup.vm(Lookup.statusWith(client, name), name);
         Services.SerialConsole console = configurations(vm)
                 .map(file -> AgentFile.read(file).file())
                 .flatMap(file -> RootCommand.services().console(file, vm.getName()).stream())

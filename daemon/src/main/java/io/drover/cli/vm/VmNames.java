@@ -46,7 +46,7 @@ record VmNames(List<String> given) {
             return act.apply(
                     VmId.of(typed).value().equals(typed)
                             ? typed
-                            : Lookup.byNameOnHost(client.status(), typed).orElse(typed));
+                            : Lookup.byNameOnHost(client.statusOf(typed), typed).orElse(typed));
         }
         // A mistyped name is found before anything is changed.
         List<String> names = in(client.status());

@@ -81,7 +81,8 @@ public final class WatchedCluster {
                         key -> Optional.empty(),
                         Validation.of(view),
                         List.of(),
-                        uptimes().outages().failovers())
+                        uptimes().outages().failovers(),
+                        vm -> true)
                 .build();
     }
 }
