@@ -1,10 +1,14 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.VmSelection;
 import io.drover.proto.v1.VmState;
+import io.drover.proto.v1.VmStatus;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
 import io.drover.sim.hyperv.host.VmTemplate;
@@ -13,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +67,7 @@ class DrainAndFailoverTest {
         assertThat(Statuses.on(lab.status(), drained.name())).isEmpty();
         assertHistory(0, drained, coordinator);
         assertHistory(0, coordinator);
+        assertAQuestionAboutOneVmGetsOnlyThat(vmOf(drained), coordinator);
         lab.succeeds("node", "resume", drained.name(), "--failback", "none", "--yes");
         awaitProtected();
 
@@ -78,6 +84,18 @@ class DrainAndFailoverTest {
         assertHistory(0, bystander);
         assertThat(hosts.truth().doubles()).isEmpty();
         assertThat(hosts.losses()).isEmpty();
+    }
+
+    private void assertAQuestionAboutOneVmGetsOnlyThat(VmTemplate vm, LabNode host) {
+        GetStatusResponse part = lab.ask(stub -> stub.getStatus(GetStatusRequest.newBuilder()
+                .setOnly(VmSelection.newBuilder().addNames(vm.name().toUpperCase(Locale.ROOT)))
+                .build()));
+
+        assertThat(part.getVmsList())
+                .extracting(VmStatus::getName, VmStatus::getNode)
+                .containsExactly(tuple(vm.name(), host.name()));
+        assertThat(part.getNodesCount()).isEqualTo(3);
+        assertThat(lab.drover("vm", "show", vm.name() + "x").err()).contains("did you mean '" + vm.name() + "'");
     }
 
     private void awaitProtected() {
