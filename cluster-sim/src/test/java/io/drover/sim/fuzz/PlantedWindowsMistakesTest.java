@@ -71,7 +71,7 @@ class PlantedWindowsMistakesTest {
                         new PlantedMistake(
                                 "an update does not wait for its last repair",
                                 TURN,
-                                "stage.equals(Optional.of(Maintenance.Stage.RETURNING))",
+                                "stage.equals(Optional.of(RollingUpdate.Stage.RETURNING))",
                                 "false"),
                         "file last-repair-is-awaited",
                         TRUTH),
