@@ -198,7 +198,10 @@ final class NoHarm extends Invariant {
                 .orElse(VoterSet.NONE);
         int missing = voters.majority();
         for (NodeId voter : voters.members()) {
-            if (missing > 0 && granting.contains(voter) && reaches(machine, voter)) {
+            if (missing > 0
+                    && granting.contains(voter)
+                    && cluster.agent(voter).orElseThrow().knowsEraOf(voters)
+                    && reaches(machine, voter)) {
                 missing--;
             }
         }

@@ -216,6 +216,11 @@ public final class SimAgent {
         return lease.localVoter().votersOnDisk() > 0 && isOpen;
     }
 
+    /** Returns whether its voter has been told of this set's era. Until then it lacks the revocations, and must not grant. */
+    public boolean knowsEraOf(VoterSet voters) {
+        return VoterSet.eraOf(lease.localVoter().votersOnDisk()) >= voters.era();
+    }
+
     /** Returns the version of the voter set that its lease relies on; 0 if it has none of its own. */
     public long leaseVotersVersion() {
         return lease.keeper().votersVersion();
