@@ -6,6 +6,7 @@ import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.text.Summaries;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +31,7 @@ final class Deliveries {
     private final NotifyingAgent agent;
     private Optional<Failure> failure = Optional.empty();
     private volatile Optional<String> trouble = Optional.empty();
+    private List<String> refused = List.of();
     private int failures;
     private Instant notBefore = Instant.MIN;
 
@@ -65,7 +67,8 @@ final class Deliveries {
             forget();
         } catch (RecipientsRefused e) {
             // A retry would reach the other recipients again and again.
-            failed(e, e.refused);
+            refused = e.refused;
+            failed(e, courier.only(refused).orElse(sender));
         } catch (IOException e) {
             failed(e, sender);
             return false;
@@ -80,8 +83,23 @@ final class Deliveries {
         return trouble;
     }
 
+    /** Returns the recipients whom the server has refused since they last got a message. */
+    List<String> refused() {
+        return refused;
+    }
+
+    /** Takes on the recipients that an earlier sender has not reached, unless the target no longer has them. */
+    void inherit(List<String> recipients) {
+        courier.only(recipients).ifPresent(missed -> {
+            refused = recipients;
+            String why = "its server refuses " + Summaries.names(recipients);
+            failure = Optional.of(new Failure(why, agent.now().minus(TOLERATED), missed));
+        });
+    }
+
     /** Forgets the failures, because they have passed or concern another agent now. */
     void forget() {
+        refused = List.of();
         failure = Optional.empty();
         trouble = Optional.empty();
         failures = 0;

@@ -26,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Date;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
@@ -65,6 +66,14 @@ record MailSender(Email email, ServerTrust trust, WebClient client, Secrets secr
         }
     }
 
+    @Override
+    public Optional<NotificationSender> only(List<String> recipients) {
+        List<String> left = email.to().stream().filter(recipients::contains).toList();
+        return left.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new MailSender(email.withTo(left), trust, client, secrets));
+    }
+
     private RecipientsRefused refusal(SendFailedException partly) {
         List<String> refused = Stream.of(partly.getInvalidAddresses(), partly.getValidUnsentAddresses())
                 .filter(Objects::nonNull)
@@ -73,7 +82,7 @@ record MailSender(Email email, ServerTrust trust, WebClient client, Secrets secr
                 .toList();
         return new RecipientsRefused(
                 email.server() + " refuses " + Summaries.names(refused) + ": " + ServerTrust.explain(partly),
-                new MailSender(email.withTo(refused), trust, client, secrets),
+                refused,
                 partly);
     }
 

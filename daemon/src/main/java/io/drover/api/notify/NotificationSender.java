@@ -7,6 +7,8 @@ import io.drover.tls.ServerTrust;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** Sends notifications to one target. For one thread at a time. */
 public interface NotificationSender {
@@ -19,6 +21,11 @@ public interface NotificationSender {
      * @throws IOException with a reason for people that holds no secret, also if only some recipients are refused
      */
     void deliver(Notification notification) throws IOException;
+
+    /** Returns a sender to these of the target's recipients alone; empty if it has none of them. */
+    default Optional<NotificationSender> only(List<String> recipients) {
+        return Optional.empty();
+    }
 
     /** Reads files that hold one secret. They are read for each attempt, so a new secret needs no restart. */
     interface Secrets {

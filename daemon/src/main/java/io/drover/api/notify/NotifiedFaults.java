@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -27,15 +28,18 @@ import org.slf4j.LoggerFactory;
  * file keeps the agents and what has been sent meanwhile. Blocks; for one thread.
  *
  * <p>The board has one fault on each line: its text, kind, subject, cause, nodes and remedy, with tabs between them. Earlier
- * releases stored fewer of these. The file has a line with the agents, then the same.
+ * releases stored fewer of these. A line that begins with a tab is a recipient that the server refuses. The file has a line
+ * with the agents, then the faults.
  */
 public final class NotifiedFaults {
     private static final Logger LOG = LoggerFactory.getLogger(NotifiedFaults.class);
+    private static final String RECIPIENT = "\t";
 
     private final NoticeBoard board;
     private final Path file;
     private final Map<String, Fault> unsharedBegun = new TreeMap<>();
     private final Set<String> unsharedOver = new HashSet<>();
+    private Optional<List<String>> unsharedRefused = Optional.empty();
     private String shared = "";
     private String saved = "";
     private List<String> agents = List.of();
@@ -60,7 +64,11 @@ public final class NotifiedFaults {
     boolean refresh(String agent) {
         try {
             agents = board.enrol(agent);
-            shared = board.update(before -> lines(withUnshared(before)));
+            shared = board.update(before -> lines(withUnshared(before))
+                    + unsharedRefused.orElseGet(() -> refused(before)).stream()
+                            .map(recipient -> RECIPIENT + recipient + "\n")
+                            .collect(Collectors.joining()));
+            unsharedRefused = Optional.empty();
             unsharedBegun.clear();
             unsharedOver.clear();
             return true;
@@ -82,6 +90,23 @@ public final class NotifiedFaults {
         return withUnshared(shared);
     }
 
+    /** Returns the recipients that the first sender, whoever that was, has not reached. */
+    List<String> refused() {
+        return refused(shared);
+    }
+
+    private static List<String> refused(String text) {
+        return text.lines()
+                .filter(line -> line.startsWith(RECIPIENT))
+                .map(String::strip)
+                .toList();
+    }
+
+    /** Replaces the refused recipients. The next {@link #refresh} stores them. */
+    void refuse(List<String> recipients) {
+        unsharedRefused = Optional.of(recipients);
+    }
+
     /** Notes a delivery. The next {@link #refresh} stores it. */
     void add(News news) {
         for (Fault fault : news.begun()) {
@@ -96,7 +121,10 @@ public final class NotifiedFaults {
 
     private Map<String, Fault> withUnshared(String text) {
         Map<String, Fault> faults = new TreeMap<>();
-        text.lines().map(NotifiedFaults::fault).forEach(fault -> faults.put(fault.key(), fault));
+        text.lines()
+                .filter(line -> !line.startsWith(RECIPIENT))
+                .map(NotifiedFaults::fault)
+                .forEach(fault -> faults.put(fault.key(), fault));
         faults.keySet().removeAll(unsharedOver);
         faults.putAll(unsharedBegun);
         return faults;

@@ -72,6 +72,9 @@ public final class Notifier {
             // The wait that follows gives the former sender time to store what it has told.
             tracker.clear();
             deliveries.forget();
+            if (rank == 0) {
+                deliveries.inherit(told.refused());
+            }
         }
         if (rank >= 0 && rank <= STAND_INS) {
             List<Fault> problems = agent.problems().orElseGet(() -> List.of(FaultCatalog.coordinatorSilent()));
@@ -79,6 +82,7 @@ public final class Notifier {
         }
         if (rank == 0) {
             deliveries.follow();
+            told.refuse(deliveries.refused());
         }
     }
 

@@ -1,15 +1,15 @@
 package io.drover.api.notify;
 
 import java.io.IOException;
+import java.util.List;
 
 /** A message has reached some recipients, and the server has refused the others. */
 final class RecipientsRefused extends IOException {
     private static final long serialVersionUID = 1;
 
-    /** Sends to the refused recipients alone. */
-    final transient NotificationSender refused;
+    final transient List<String> refused;
 
-    RecipientsRefused(String message, NotificationSender refused, Throwable cause) {
+    RecipientsRefused(String message, List<String> refused, Throwable cause) {
         super(message, cause);
         this.refused = refused;
     }

@@ -151,7 +151,8 @@ class CouriersTest {
     @Test
     void oneBadRecipientIsNamedAndDoesNotCostTheOthersTheirMail() throws IOException {
         assertThatThrownBy(() -> mail(Encryption.NONE, Encryption.NONE, "nobody@example.org", "a@example.org"))
-                .isInstanceOf(RecipientsRefused.class)
+                .isInstanceOfSatisfying(
+                        RecipientsRefused.class, e -> assertThat(e.refused).containsExactly("nobody@example.org"))
                 .hasMessageContainingAll("refuses nobody@example.org: ", "550 no such user");
         assertThat(Files.readAllLines(folder.resolve("inbox"))).startsWith("a@example.org anonymous");
         assertThatThrownBy(() -> mail(Encryption.NONE, Encryption.NONE, "nobody@example.org"))

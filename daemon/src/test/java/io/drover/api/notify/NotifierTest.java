@@ -60,6 +60,7 @@ class NotifierTest {
     private String firewalled = "";
     private boolean isCriticalOnly;
     private boolean isRecipientRefused;
+    private String configured = "typo";
 
     @TempDir
     private Path folder;
@@ -143,6 +144,39 @@ class NotifierTest {
         last(300);
         assertThat(troubles()).isEmpty();
         assertThat(received).hasSize(3).endsWith("typo has it");
+    }
+
+    @Test
+    void refusedRecipientStaysATroubleWhoeverSendsNext() {
+        isRecipientRefused = true;
+        last(60, DISARMED);
+        kill("hv1");
+        last(2, DISARMED);
+        assertThat(troubles()).containsExactly("hv2 refuses typo");
+
+        List.of("hv1", "hv2", "hv3").forEach(this::start);
+        last(2, DISARMED);
+        assertThat(troubles()).containsExactly("hv1 refuses typo");
+
+        isRecipientRefused = false;
+        last(300, DISARMED);
+        start("hv1");
+        last(300, DISARMED);
+        assertThat(troubles()).isEmpty();
+        assertThat(received).containsExactly("hv1 +disarmed/", "typo has it");
+    }
+
+    @Test
+    void refusedRecipientIsNoTroubleOnceTheTargetIsCorrected() {
+        isRecipientRefused = true;
+        last(60, DISARMED);
+
+        configured = "admin";
+        start("hv1");
+        last(2, DISARMED);
+
+        assertThat(troubles()).isEmpty();
+        assertThat(board).doesNotContain("typo");
     }
 
     private List<String> troubles() {
@@ -415,7 +449,7 @@ class NotifierTest {
         Target target = new Target("chat", isCriticalOnly, Optional.empty(), Optional.empty(), route);
         FakeAgent agent = new FakeAgent(node);
         NotifiedFaults told = new NotifiedFaults(agent, folder.resolve(node));
-        agents.put(node, new Notifier(target, Duration.ofSeconds(10), this::deliver, told, agent));
+        agents.put(node, new Notifier(target, Duration.ofSeconds(10), new Server(), told, agent));
     }
 
     private void deliver(Notification notification) throws IOException {
@@ -433,7 +467,7 @@ class NotifierTest {
                                 notification.over().stream().map(fault -> " -" + fault.key()))
                         .collect(Collectors.joining()));
         if (isRecipientRefused) {
-            throw new RecipientsRefused("refuses typo", this::deliverToTypo, new IOException());
+            throw new RecipientsRefused("refuses typo", List.of("typo"), new IOException());
         }
     }
 
@@ -442,6 +476,18 @@ class NotifierTest {
             throw new IOException("refuses typo");
         }
         received.add("typo has it");
+    }
+
+    private final class Server implements NotificationSender {
+        @Override
+        public void deliver(Notification notification) throws IOException {
+            NotifierTest.this.deliver(notification);
+        }
+
+        @Override
+        public Optional<NotificationSender> only(List<String> recipients) {
+            return recipients.contains(configured) ? Optional.of(NotifierTest.this::deliverToTypo) : Optional.empty();
+        }
     }
 
     private final class FakeAgent implements NotifyingAgent, NoticeBoard {
