@@ -46,10 +46,9 @@ public final class FaultRemedies {
         return Remedy.later(text, Action.of(ActionKind.FAIL_OVER_NODE, host));
     }
 
-    /** The cluster keeps a copy only while the others are off. */
     static Remedy chooseCopy(Object vm, List<NodeId> hosts) {
         return hosts.stream()
-                .map(host -> Remedy.later(
+                .map(host -> Remedy.of(
                         "to keep the copy on " + host,
                         Action.of(ActionKind.KEEP_VM, vm).with(ActionOption.ON, host)))
                 .reduce(Remedy.of("turn off the copy that you do not want"), Remedy::and);
@@ -110,8 +109,7 @@ public final class FaultRemedies {
                 Remedy.of(
                         "check its cluster networks and its cluster service; unless it is back within a few minutes, Windows"
                                 + " restarts its roles elsewhere");
-            case FREE_ROLE ->
-                Remedy.later("remove what keeps the role there, then", Action.of(ActionKind.DRAIN_NODE, subject));
+            case FREE_ROLE -> Remedy.of("remove what keeps the role there, then", ActionKind.DRAIN_NODE, subject);
             case START_ROLE ->
                 Remedy.of(
                         "see the role's critical events in Failover Cluster Manager, fix the cause, and start the role there");
@@ -159,7 +157,8 @@ public final class FaultRemedies {
                                 "fix the host or remove the patch; to allow rolling updates again",
                                 ActionKind.DISMISS_UPDATE,
                                 subject)
-                        : Remedy.later("fix the cause, then", Action.of(ActionKind.START_UPDATE))
+                        : Remedy.of("fix the cause")
+                                .and(Remedy.of("then", ActionKind.START_UPDATE))
                                 .or(Remedy.of("accept it", ActionKind.DISMISS_UPDATE, subject));
             case CHOOSE_COPY -> chooseCopy(subject, fault.nodes());
             case MEND_RULE -> Remedy.of("free some capacity, or change the rule", ActionKind.LIST_RULES);

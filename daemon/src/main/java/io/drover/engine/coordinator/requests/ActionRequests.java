@@ -33,7 +33,7 @@ public final class ActionRequests {
     private static @Nullable Request ofCluster(Action action) {
         return switch (action.kind()) {
             case RESUME_FAILOVER -> new Request.ResumeFailover(CONTEXT);
-
+            case START_UPDATE -> RollingUpdateOrders.ofAllHosts(CONTEXT, Optional.empty());
             case RESUME_UPDATE -> new Request.ResumeRollingUpdate(CONTEXT, false);
             case STOP_CLUSTER -> new Request.StopCluster(CONTEXT, Optional.empty());
             case SET_SETTINGS ->

@@ -125,12 +125,24 @@ final class FencingRequests {
     }
 
     static Verdict confirmDead(ClusterView view, Request.ConfirmDead request) {
+        Optional<Verdict> refusal = refusalOnceOff(view, request)
+                .or(() ->
+                        confirmRefusal(view, request, view.node(request.node()).orElseThrow()));
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        String proof = "confirmed dead by " + request.context().actor() + Verdicts.because(request.context());
+        NodeRecord confirmed = confirmed(view.node(request.node()).orElseThrow().record(), proof, view);
+        return Verdicts.put(view, request.context(), confirmed, Fencing.told(confirmed));
+    }
+
+    /** Returns the refusal that switching the host off would not end. */
+    static Optional<Verdict> refusalOnceOff(ClusterView view, Request.ConfirmDead request) {
         Optional<NodeView> found = view.node(request.node());
         if (found.isEmpty()) {
-            return Verdicts.unknownNode(view, request.node());
+            return Optional.of(Verdicts.unknownNode(view, request.node()));
         }
         NodeRecord record = found.get().record();
-        String what = "node '" + record.id() + "' is not confirmed dead";
         // A node that is down keeps the VMs that are unprotected or saved, or that wait for it or for their storage.
         // Other VMs may wait for its handles.
         boolean isNews = !record.isConfirmedOff()
@@ -138,15 +150,11 @@ final class FencingRequests {
                         || ObservationPlan.isObserved(found.get(), view)
                         || !view.vms().on(record.id()).isEmpty()
                         || Replicas.canRecoverAny(view, record.id()));
-        Optional<Verdict> refusal = settled(record, what)
-                .filter(unused -> !isNews)
-                .or(() -> confirmRefusal(view, request, found.get(), what));
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
-        String proof = "confirmed dead by " + request.context().actor() + Verdicts.because(request.context());
-        NodeRecord confirmed = confirmed(record, proof, view);
-        return Verdicts.put(view, request.context(), confirmed, Fencing.told(confirmed));
+        return settled(record, notConfirmed(record.id())).filter(unused -> !isNews);
+    }
+
+    private static String notConfirmed(NodeId node) {
+        return "node '" + node + "' is not confirmed dead";
     }
 
     /**
@@ -161,9 +169,9 @@ final class FencingRequests {
                 .build();
     }
 
-    private static Optional<Verdict> confirmRefusal(
-            ClusterView view, Request.ConfirmDead request, NodeView node, String what) {
+    private static Optional<Verdict> confirmRefusal(ClusterView view, Request.ConfirmDead request, NodeView node) {
         NodeId id = node.id();
+        String what = notConfirmed(id);
         if (request.context().reason().isBlank()) {
             return Optional.of(new Verdict.Refused(RequestError.of(
                     ErrorKind.USAGE,

@@ -27,16 +27,27 @@ final class KeepRequests {
     private KeepRequests() {}
 
     static Verdict keep(ClusterView view, Request.KeepVm request) {
+        return unknownName(view, request)
+                .orElseGet(() -> choose(view, view.vm(request.vm()).orElseThrow(), request));
+    }
+
+    /** Returns the only refusals that hold whatever the operator does with the copies first. */
+    static Optional<Verdict> unknownName(ClusterView view, Request.KeepVm request) {
         VmRecord vm = view.vms().get(request.vm());
         if (vm == null) {
-            return Verdicts.unknownVm(view, request.vm());
+            return Optional.of(Verdicts.unknownVm(view, request.vm()));
         }
         NodeId node = request.node();
-        boolean isCopy = vm.copyOn(node).isPresent();
-        if (!isCopy && view.node(node).isEmpty() && !vm.phase().node().equals(Optional.of(node))) {
-            return Verdicts.unknownNode(view, node);
-        }
-        String what = "VM '" + vm.id() + "' is not kept on " + node;
+        return vm.copyOn(node).isEmpty()
+                        && view.node(node).isEmpty()
+                        && !vm.phase().node().equals(Optional.of(node))
+                ? Optional.of(Verdicts.unknownNode(view, node))
+                : Optional.empty();
+    }
+
+    private static Verdict choose(ClusterView view, VmRecord vm, Request.KeepVm request) {
+        boolean isCopy = vm.copyOn(request.node()).isPresent();
+        String what = "VM '" + vm.id() + "' is not kept on " + request.node();
         if (vm.conflictingHosts().isEmpty() && vm.otherCopies().stream().noneMatch(OtherCopy::isRejected)) {
             return Verdicts.refused(what, "it has no conflicting copy", Remedy.of(ActionKind.SHOW_VM, vm.id()));
         }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Takes the actions out of remedies that the cluster would refuse now. It asks the code that decides the requests, so no
+ * Takes the actions out of remedies that the cluster would refuse, now or after what their text asks for. It asks the code that decides the requests, so no
  * remedy repeats their conditions. Used by one thread, for one view.
  */
 public final class Offers {
@@ -20,7 +20,13 @@ public final class Offers {
     private static final int QUESTIONS_MAX = 100;
 
     private final ClusterView view;
-    private final Map<Action, Optional<RequestError>> refusals = new HashMap<>();
+    private final Map<Question, Optional<RequestError>> refusals = new HashMap<>();
+
+    private record Question(Action action, boolean isLater) {
+        static Question of(Remedy.Step step) {
+            return new Question(step.action().orElseThrow(), step.isLater());
+        }
+    }
 
     public Offers(ClusterView view) {
         this.view = view;
@@ -37,7 +43,7 @@ public final class Offers {
         Remedy open = of(all);
         return fault.withToDo(
                 open.isEmpty() && !all.isEmpty()
-                        ? instead(all.actions().findFirst().orElseThrow())
+                        ? instead(Question.of(all.steps().get(0)))
                         : open);
     }
 
@@ -63,23 +69,36 @@ public final class Offers {
     }
 
     private boolean isOpen(Remedy.Step step) {
-        Optional<Request> request =
-                step.action().filter(unused -> !step.isLater()).flatMap(ActionRequests::of);
+        Optional<Request> request = step.action().flatMap(ActionRequests::of);
         if (request.isEmpty()) {
             return true;
         }
-        Action action = step.action().orElseThrow();
-        if (!refusals.containsKey(action) && refusals.size() < QUESTIONS_MAX) {
+        Question question = Question.of(step);
+        if (!refusals.containsKey(question) && refusals.size() < QUESTIONS_MAX) {
+            Optional<Verdict> verdict =
+                    step.isLater() ? later(request.get()) : Optional.of(Intake.decide(view, request.get()));
             refusals.put(
-                    action,
-                    Intake.decide(view, request.get()) instanceof Verdict.Refused refused
+                    question,
+                    verdict.flatMap(found -> found instanceof Verdict.Refused refused
                             ? Optional.of(refused.problem())
-                            : Optional.empty());
+                            : Optional.empty()));
         }
-        return Optional.empty().equals(refusals.get(action));
+        return Optional.empty().equals(refusals.get(question));
     }
 
-    private Remedy instead(Action refused) {
+    /** Decides a request as if the operator had switched its host off, or had started its copy. Empty if nothing is against it. */
+    private Optional<Verdict> later(Request request) {
+        if (request instanceof Request.ConfirmDead confirm) {
+            return FencingRequests.refusalOnceOff(view, confirm);
+        } else if (request instanceof Request.FailOverReplicas failover) {
+            return Optional.of(ReplicaRequests.answerOnceOff(view, failover));
+        } else if (request instanceof Request.KeepVm keep) {
+            return KeepRequests.unknownName(view, keep);
+        }
+        return Optional.of(Intake.decide(view, request));
+    }
+
+    private Remedy instead(Question refused) {
         return refusals.getOrDefault(refused, Optional.empty())
                 .map(error -> error.remedies().stream()
                         // Nobody has made the request that such a remedy would repeat.

@@ -26,6 +26,7 @@ import io.drover.model.vm.VmSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Handles requests to fail over to Hyper-V replicas, to test them, and to prepare a VM for that. */
@@ -36,10 +37,29 @@ final class ReplicaRequests {
     private ReplicaRequests() {}
 
     static Verdict answer(ClusterView view, Request.FailOverReplicas request) {
+        return answer(
+                view,
+                request,
+                (round, vms) -> request.isTest()
+                        ? vms.stream()
+                                .map(vm -> ReplicaPreview.ofTest(round, vm))
+                                .toList()
+                        : ReplicaPreview.ofFailover(round, vms, request.node().isEmpty()));
+    }
+
+    /** Returns what a failover would be answered once the VMs' host is confirmed to be off. */
+    static Verdict answerOnceOff(ClusterView view, Request.FailOverReplicas request) {
+        return answer(view, request, ReplicaPreview::ofHostLoss);
+    }
+
+    private static Verdict answer(
+            ClusterView view,
+            Request.FailOverReplicas request,
+            BiFunction<Round, List<VmRecord>, List<ReplicaRecovery>> previews) {
         String what = request.isTest() ? "no replica is tested" : "nothing fails over";
         return unknownName(view, request)
                 .or(() -> Verdicts.unlessRunning(view, what))
-                .orElseGet(() -> decide(new Round(view), request, what));
+                .orElseGet(() -> decide(new Round(view), request, previews, what));
     }
 
     private static Optional<Verdict> unknownName(ClusterView view, Request.FailOverReplicas request) {
@@ -52,7 +72,11 @@ final class ReplicaRequests {
                         .map(vm -> Verdicts.unknownVm(view, vm)));
     }
 
-    private static Verdict decide(Round round, Request.FailOverReplicas request, String what) {
+    private static Verdict decide(
+            Round round,
+            Request.FailOverReplicas request,
+            BiFunction<Round, List<VmRecord>, List<ReplicaRecovery>> previews,
+            String what) {
         List<VmRecord> vms = chosen(round.view(), request);
         if (vms.isEmpty()) {
             return Verdicts.refused(
@@ -65,9 +89,7 @@ final class ReplicaRequests {
                     vms.size() + " VMs are chosen (expected: at most " + Limits.VMS_PER_NODE + ")",
                     "name fewer VMs");
         }
-        List<ReplicaRecovery> preview = request.isTest()
-                ? vms.stream().map(vm -> ReplicaPreview.ofTest(round, vm)).toList()
-                : ReplicaPreview.ofFailover(round, vms, request.node().isEmpty());
+        List<ReplicaRecovery> preview = previews.apply(round, vms);
         Plan plan = Plan.EMPTY.withReplicas(preview);
         return unlessIdle(round, request, vms, what)
                 .or(() -> unlessAnyIsPossible(preview, what).map(refusal -> Previews.showing(plan, refusal)))

@@ -28,6 +28,7 @@ import io.drover.model.update.RollingUpdateLead;
 import io.drover.model.update.RollingUpdateOrder;
 import io.drover.model.vm.DesiredState;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -53,15 +54,12 @@ public final class RollingUpdateOrders {
                         .openOrder()
                         .filter(order -> order.at().isBefore(span.until()))
                         .isEmpty())
-                .map(span -> new Request.StartRollingUpdate(
-                        context,
-                        List.of(),
-                        Optional.empty(),
-                        Optional.of(span.until()),
-                        Optional.empty(),
-                        Optional.empty(),
-                        0,
-                        Optional.empty()));
+                .map(span -> ofAllHosts(context, Optional.of(span.until())));
+    }
+
+    static Request.StartRollingUpdate ofAllHosts(Request.Context context, Optional<Instant> until) {
+        return new Request.StartRollingUpdate(
+                context, List.of(), Optional.empty(), until, Optional.empty(), Optional.empty(), 0, Optional.empty());
     }
 
     /** Returns why a run of all hosts would be refused now. */

@@ -13,6 +13,8 @@ import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.FaultRemedies;
 import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
@@ -85,6 +87,47 @@ class OfferedRemediesTest {
         assertThat(toDo(pair.cluster))
                 .contains("start the host")
                 .doesNotContain("a decision is needed", "replica failover");
+    }
+
+    @Test
+    void noFailoverIsOfferedForLaterToAHostWithoutRoom() {
+        ReplicaPairModel pair = new ReplicaPairModel(3);
+        pair.cluster.running(ReplicaPairModel.local("large", 14), "hv2");
+        pair.cluster.host(HV1).powerOff();
+        pair.cluster.ticks(60);
+
+        assertThat(toDo(pair.cluster)).contains("Start the host").doesNotContain("replica failover");
+
+        pair.cluster.end(pair.cluster.begin(Requests.stop("large")));
+        assertThat(toDo(pair.cluster.ticks(3))).contains("drover replica failover db");
+        pair.cluster.ask(Requests.confirmDead("hv1", false));
+        pair.failOver("db");
+    }
+
+    @Test
+    void aConfirmationIsOfferedForLaterUntilItIsGiven() {
+        ClusterModel cluster = ClusterModel.of(3)
+                .running(ReplicaPairModel.local("db", 4), "hv1")
+                .ticks(25);
+        Remedy confirmation = FaultRemedies.confirmDead("switch it off, then", HV1);
+        assertThat(new Offers(cluster.view()).of(confirmation)).isEqualTo(confirmation);
+
+        cluster.host(HV1).powerOff();
+        cluster.ticks(60).ask(Requests.confirmDead("hv1", false));
+
+        assertThat(new Offers(cluster.view()).of(confirmation)).isEqualTo(Remedy.NONE);
+    }
+
+    @Test
+    void noUpdateIsOfferedThatWouldBeRefused() {
+        ClusterModel cluster = ClusterModel.of(3).ticks(25);
+        cluster.begin(new Request.StopCluster(Requests.ADMIN, Optional.empty()));
+
+        Fault missed = Fault.of(FaultKind.UPDATE_MISSED, HV1, "hv1 has missed an update");
+
+        assertThat(missed.toDo().actions()).contains(Action.of(ActionKind.START_UPDATE));
+        assertThat(new Offers(cluster.view()).of(missed).toDo().actions())
+                .containsExactly(Action.of(ActionKind.DISMISS_UPDATE, HV1));
     }
 
     @ParameterizedTest
