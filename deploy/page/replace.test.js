@@ -87,7 +87,7 @@ test("a running host is not evicted, and the VMs that are off there are listed",
   await open("Hosts");
   await open(dead);
   await button(`Evict ${dead}`).click();
-  await shows("dialog .refusal", "it is running");
+  await shows("dialog .refusal", "the node is not down");
   assert.deepEqual(await remainingVms(), ["archive", "template"]);
   await button("Close").click();
 });

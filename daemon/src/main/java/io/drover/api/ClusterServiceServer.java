@@ -32,6 +32,7 @@ import io.drover.proto.v1.SetVmResponse;
 import io.drover.proto.v1.WatchEventsResponse;
 import io.drover.proto.v1.WatchOperationRequest;
 import io.drover.proto.v1.WatchOperationResponse;
+import io.drover.tls.CertificateLedger;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
@@ -51,6 +52,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -74,6 +76,7 @@ public final class ClusterServiceServer implements BindableService {
             EventFeed events,
             HistoryQueries history,
             IntegrationCalls integrations,
+            Supplier<Optional<CertificateLedger>> ledger,
             InstantSource clock) {
         this.cluster = cluster;
         coordinate(ClusterServiceGrpc.getMigrateVmMethod(), new VmMoves(cluster)::migrate);
@@ -105,6 +108,9 @@ public final class ClusterServiceServer implements BindableService {
                 .filter(method -> !unary.containsKey(method))
                 .forEach(this::decide);
         addQueries(history);
+        query(
+                ClusterServiceGrpc.getPlanEvictionMethod(),
+                request -> cluster.withView(view -> EvictionPlans.of(view, ledger.get(), request)));
         add(
                 ClusterServiceGrpc.getParseTimeMethod(),
                 (request, out) -> Observers.answer(TimeQuery.answer(request, clock.instant()), out));

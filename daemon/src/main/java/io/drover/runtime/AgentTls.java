@@ -33,6 +33,7 @@ import io.drover.runtime.process.EventLoop;
 import io.drover.runtime.process.Reasons;
 import io.drover.tls.AccessRole;
 import io.drover.tls.AuthorityChange;
+import io.drover.tls.CertificateLedger;
 import io.drover.tls.CertificateSubject;
 import io.drover.tls.NodeCertificates;
 import io.drover.tls.NodeTls;
@@ -161,8 +162,12 @@ final class AgentTls implements AutoCloseable {
         return credentials.problems();
     }
 
+    CertificateLedger ledger() {
+        return tls.keys().ledger();
+    }
+
     boolean hasMissedReplacement(NodeId node) {
-        return tls.keys().ledger().hasMissedReplacement(node.value(), tls.keys().trusted());
+        return ledger().hasMissedReplacement(node.value(), tls.keys().trusted());
     }
 
     ProbeStatus probe() {

@@ -52,6 +52,7 @@ record ApiWiring(
                 new EventFeed(config.node(), agent.journal(), archive, agent.clock()),
                 histories.queries(),
                 integrations.changes(),
+                () -> agent.security().map(AgentTls::ledger),
                 agent.clock());
         ApiWiring api = new ApiWiring(access, histories, integrations, service, ensemble);
         closing.add("grpc", GrpcPort.open(config.grpc(), agent.tls(), api.services(agent, lease, host)));

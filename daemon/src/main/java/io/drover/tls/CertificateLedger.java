@@ -338,6 +338,28 @@ public final class CertificateLedger {
                         node));
     }
 
+    /** Returns the nodes that have or had a certificate. */
+    public List<String> nodes() {
+        return lines.values().stream()
+                .filter(Line::isOfNode)
+                .map(Line::name)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns those of a host's agent and its administrator, in that order, who have a certificate that is not revoked. */
+    public List<String> holdersOn(String node) {
+        return Stream.of(
+                        Map.entry(node, AccessRole.AGENT),
+                        Map.entry(HOSTS_ADMINISTRATOR + node, AccessRole.ADMINISTRATOR))
+                .filter(holder -> lines.values().stream()
+                        .anyMatch(line -> !line.isRevoked()
+                                && line.name().equals(holder.getKey())
+                                && line.role().equals(holder.getValue().toString())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /** Returns when a node's latest certificate expires, if that one is revoked. */
     private Optional<Instant> shutOutUntil(String node) {
         return lines.values().stream()

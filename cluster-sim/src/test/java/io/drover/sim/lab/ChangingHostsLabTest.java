@@ -147,7 +147,7 @@ class ChangingHostsLabTest {
         node(1).crash();
         awaitStatus("node1 +Down");
         admin("node", "replace", "node1", "--with", "node4", "--dry-run");
-        assertThat(run("node", "replace", "node9").err()).contains("unknown node");
+        assertThat(run("node", "replace", "node9").err()).contains("there is no node 'node9'");
         awaitMembers(1, 2, 3);
 
         admin("node", "replace", "node1", "--with", "node4");

@@ -78,6 +78,7 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getFenceNodeMethod(),
                 ClusterServiceGrpc.getConfirmNodeDeadMethod(),
                 ClusterServiceGrpc.getRemoveNodeMethod(),
+                ClusterServiceGrpc.getPlanEvictionMethod(),
                 ClusterServiceGrpc.getAddVoterMethod(),
                 ClusterServiceGrpc.getRemoveVoterMethod(),
                 ClusterServiceGrpc.getForceQuorumMethod(),

@@ -22,9 +22,9 @@ import io.drover.proto.v1.RemoveNodeRequest;
 import io.drover.proto.v1.RemoveNodeResponse;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -141,7 +141,7 @@ final class FencingCommands {
 
         @Override
         protected ExitCode run(ClusterClient client) {
-            Optional<String> secrets = NodeRemoval.adviceOnSecrets(client, name);
+            List<String> notes = client.hasCredentials() ? notesOfEviction(client) : List.of();
             ExitCode code = carryOutChange(
                     client,
                     "evict node " + name + " from the cluster; it rejoins if its agent is started again",
@@ -152,9 +152,18 @@ final class FencingCommands {
                             .build()),
                     RemoveNodeResponse::getEffectsList);
             if (code == ExitCode.DONE) {
-                secrets.ifPresent(program()::note);
+                notes.forEach(program()::note);
             }
             return code;
+        }
+
+        private List<String> notesOfEviction(ClusterClient client) {
+            try {
+                return NodeRemoval.ask(client, name, false).getNotesList();
+            } catch (CommandException refused) {
+                // The removal has its own refusals.
+                return List.of();
+            }
         }
     }
 

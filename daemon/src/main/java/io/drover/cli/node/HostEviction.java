@@ -10,9 +10,9 @@ import io.drover.client.ClusterClient;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.platform.files.SmallFiles;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.PlanEvictionResponse;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
-import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateLedger;
 import io.drover.tls.CertifiedKey;
 import io.drover.tls.TlsFolder;
@@ -64,7 +64,9 @@ final class HostEviction {
         List<AgentAddress> addresses =
                 others.stream().map(each -> AgentAddress.parse(each, origin)).toList();
         try (ClusterClient client = program.client(new AgentList(addresses, origin, own.credentials()))) {
-            NodeRemoval removal = new NodeRemoval(command, client, name, limit);
+            PlanEvictionResponse plan =
+                    isOver ? PlanEvictionResponse.getDefaultInstance() : NodeRemoval.ask(client, name, true);
+            NodeRemoval removal = new NodeRemoval(command, client, plan, limit);
             if (!isOver) {
                 plan(removal, others);
             }
@@ -106,8 +108,9 @@ final class HostEviction {
     private void plan(NodeRemoval removal, List<String> others) {
         removal.node().ifPresent(node -> {
             removal.planDrain(node);
-            removal.planVote(node);
+            removal.planVote();
             removal.plan("hand over the node's ZooKeeper server, if any, and stop its agent", () -> {
+                removal.awaitNoVote();
                 PrivateFiles.write(marks.leaving(), String.join("\n", others));
                 removal.awaitDown("the node's agent is still running; ZooKeeper may have no quorum without this node");
                 PrivateFiles.write(marks.left(), "");
@@ -133,13 +136,11 @@ final class HostEviction {
             });
         }
         removal.planAdministratorRevocation();
-        if (removal.certificatesOf(name, AccessRole.AGENT).isEmpty()) {
+        if (!removal.planAgentRevocation()) {
             removal.plan(
                     "revoke the certificate in " + tls.identity(),
                     () -> removal.revoke(CertificateLedger.serialOf(
                             CertifiedKey.read(tls.identity()).certificate())));
-        } else {
-            removal.planRevocation(name, AccessRole.AGENT);
         }
     }
 

@@ -4,7 +4,6 @@ import io.drover.cli.command.WriteCommand;
 import io.drover.client.ClusterClient;
 import io.drover.shell.ExitCode;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** {@code drover node evict}. */
@@ -18,14 +17,12 @@ import picocli.CommandLine.Command;
 final class NodeEvictCommand extends WriteCommand.OfNode {
     @Override
     protected ExitCode run(ClusterClient client) {
-        NodeRemoval removal = NodeRemoval.ofFailed(this, client, name, "evicted");
-        // Asked now, because the caller's credentials may be revoked by the end.
-        Optional<String> secrets = NodeRemoval.adviceOnSecrets(client, removal.name());
+        NodeRemoval removal = NodeRemoval.ofFailed(this, client, name);
         removal.planAdministratorRevocation();
         if (!removal.carryOut(isDryRun())) {
             return ExitCode.FAILED;
         }
-        secrets.ifPresent(program()::note);
+        removal.notes().forEach(program()::note);
         program()
                 .printer()
                 .print(removal::effects, () -> isDryRun() ? List.of() : List.of(removal.name() + " was evicted"));

@@ -3,24 +3,23 @@ package io.drover.cli.node;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.CommandSteps;
-import io.drover.cli.command.Lookup;
 import io.drover.cli.command.OperationWatch;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.output.Quantities;
 import io.drover.client.ClusterClient;
 import io.drover.client.ClusterPoller;
 import io.drover.model.problem.RefusalCode;
-import io.drover.model.text.NameMatch;
+import io.drover.model.remedy.ActionKind;
 import io.drover.platform.json.ProtoJson;
-import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.ListCertificatesRequest;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.PlanEvictionRequest;
+import io.drover.proto.v1.PlanEvictionResponse;
 import io.drover.proto.v1.RemainingVm;
 import io.drover.proto.v1.RemoveNodeRequest;
 import io.drover.proto.v1.RemoveVoterRequest;
@@ -28,7 +27,6 @@ import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.RevokeCertificateRequest;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
-import io.drover.tls.AccessRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +34,8 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 
 /**
- * The steps that take a node out of its cluster. They are planned from the cluster's present state and made by ordinary
- * requests, so an interrupted command may be repeated. Planning throws {@link CommandException} for a step that the
- * cluster would refuse.
+ * Carries out the cluster's plan to evict a node, by ordinary requests. An interrupted command may be repeated. Planning
+ * throws {@link CommandException} for a step that the cluster would refuse.
  */
 final class NodeRemoval {
     /** Allows for several changes of the voters, a lease apart. */
@@ -49,56 +46,38 @@ final class NodeRemoval {
     private final ClusterClient client;
     private final String name;
     private final Duration limit;
+    private final PlanEvictionResponse plan;
     private List<RemainingVm> remaining = List.of();
 
-    /** Takes, beside its parts, the node's name and the limit for each wait. */
-    NodeRemoval(BaseCommand command, ClusterClient client, String name, Duration limit) {
+    /** Has no steps yet. Takes the limit for each wait. */
+    NodeRemoval(BaseCommand command, ClusterClient client, PlanEvictionResponse plan, Duration limit) {
         this.steps = new CommandSteps(command);
         this.program = command.program();
         this.client = client;
-        this.name = name;
+        this.plan = plan;
+        this.name = plan.getNode();
         this.limit = limit;
     }
 
-    /**
-     * Plans the eviction of a node that is down, up to the revocation of its agent's certificates.
-     *
-     * @param done the word for what the command does to the node, such as "evicted"
-     */
-    static NodeRemoval ofFailed(BaseCommand command, ClusterClient client, String typed, String done) {
-        // After an interruption, only the certificates may still know the name.
-        String name = NameMatch.ofNode(typed, Lookup.nodeNames(client.status()))
-                .or(() -> NameMatch.ofNode(
-                        typed,
-                        certificates(client).stream()
-                                .map(CertificateStatus::getName)
-                                .distinct()
-                                .toList()))
-                .orElse(typed);
-        NodeRemoval removal = new NodeRemoval(command, client, name, LIMIT);
-        Optional<NodeStatus> node = removal.node();
-        if (node.isPresent()) {
-            requireDown(node.get(), done);
-            removal.requireNoVms(node.get());
-            removal.planVote(node.get());
-            removal.planRemoval(node.get());
-        } else if (removal.certificatesOf(name, AccessRole.AGENT).isEmpty()) {
-            throw CommandException.of(
-                    ExitCode.USAGE, "unknown node '" + name + "'", "", "list them with: drover node list");
-        }
-        removal.planRevocation(name, AccessRole.AGENT);
+    /** Plans the eviction of a node that is down, up to the revocation of its agent's certificates. */
+    static NodeRemoval ofFailed(BaseCommand command, ClusterClient client, String typed) {
+        NodeRemoval removal = new NodeRemoval(command, client, ask(client, typed, false), LIMIT);
+        removal.planVote();
+        removal.node().ifPresent(removal::planRemoval);
+        removal.planAgentRevocation();
         return removal;
     }
 
-    private static void requireDown(NodeStatus node, String done) {
-        if (node.getState() != NodeState.NODE_STATE_DOWN) {
-            throw CommandException.of(
-                    ExitCode.REFUSED,
-                    "node " + node.getName() + " was not " + done,
-                    "the node is not down",
-                    "if the node still works: run 'drover node leave --for-good' on it",
-                    "if the node is permanently off: drover node confirm-dead " + node.getName() + " --reason TEXT");
-        }
+    static PlanEvictionResponse ask(ClusterClient client, String node, boolean isLeaving) {
+        return client.read(stub -> stub.planEviction(PlanEvictionRequest.newBuilder()
+                .setNode(node)
+                .setLeaving(isLeaving)
+                .build()));
+    }
+
+    /** Returns what is left to do by hand. */
+    List<String> notes() {
+        return plan.getNotesList();
     }
 
     String name() {
@@ -170,32 +149,26 @@ final class NodeRemoval {
         return client.write(stub -> stub.drainNode(request));
     }
 
-    void planVote(NodeStatus node) {
-        if (removeVoter(true) || node.getVoter()) {
-            plan("remove " + name + " from the voters", () -> {
-                removeVoter(false);
-                await(
-                        "the node is still a voter",
-                        (status, now) -> !now.getVoter() && status.getQuorum().getKnown());
-            });
-        }
+    private void plan(ActionKind kind, CommandSteps.Action action) {
+        plan.getStepsList().stream()
+                .filter(step -> step.getAction().getKind().equals(kind.label()))
+                .forEach(step -> plan(step.getText(), action));
     }
 
-    /** Returns false if the node is not configured to vote. */
-    private boolean removeVoter(boolean isDry) {
-        RemoveVoterRequest request = RemoveVoterRequest.newBuilder()
-                .setContext(context(isDry))
-                .setNode(name)
-                .build();
-        try {
+    void planVote() {
+        plan(ActionKind.REMOVE_VOTER, () -> {
+            RemoveVoterRequest request = RemoveVoterRequest.newBuilder()
+                    .setContext(context(false))
+                    .setNode(name)
+                    .build();
             client.write(stub -> stub.removeVoter(request));
-            return true;
-        } catch (CommandException e) {
-            if (e.refusal() == RefusalCode.NOT_A_VOTER) {
-                return false;
-            }
-            throw e;
-        }
+        });
+    }
+
+    void awaitNoVote() {
+        await(
+                "the node is still a voter",
+                (status, node) -> !node.getVoter() && status.getQuorum().getKnown());
     }
 
     /** Waits until the node is down and its session has ended. */
@@ -228,69 +201,36 @@ final class NodeRemoval {
             program.note(
                     name + " has not reported to this coordinator, so it may have unclustered VMs that are not listed");
         }
-        plan("evict node " + name + " and stop tracking its unclustered VMs", () -> {
+        plan(ActionKind.REMOVE_NODE, () -> {
+            awaitNoVote();
             awaitDown("its agent is running");
-            remove(false);
+            RemoveNodeRequest request = RemoveNodeRequest.newBuilder()
+                    .setContext(context(false))
+                    .setNode(name)
+                    .setForce(true)
+                    .build();
+            client.write(stub -> stub.removeNode(request));
         });
     }
 
-    /** Throws the cluster's refusal, which says how to release them, if the node still owns VMs. */
-    private void requireNoVms(NodeStatus node) {
-        if (node.getVmsCount() > 0) {
-            remove(true);
+    /** Returns false if the cluster knows no valid certificate of the agent. */
+    boolean planAgentRevocation() {
+        boolean isKnown = plan.getCertificatesList().contains(name);
+        if (isKnown) {
+            planRevocation(name);
         }
-    }
-
-    private void remove(boolean isDry) {
-        RemoveNodeRequest request = RemoveNodeRequest.newBuilder()
-                .setContext(context(isDry))
-                .setNode(name)
-                .setForce(true)
-                .build();
-        client.write(stub -> stub.removeNode(request));
-    }
-
-    /** Returns none for a cluster without TLS. */
-    static List<CertificateStatus> certificates(ClusterClient client) {
-        try {
-            return client.read(stub ->
-                            ClusterClient.access(stub).listCertificates(ListCertificatesRequest.getDefaultInstance()))
-                    .getCertificatesList();
-        } catch (CommandException e) {
-            if (e.refusal() == RefusalCode.UNKNOWN_CALL) {
-                return List.of();
-            }
-            throw e;
-        }
-    }
-
-    /** Says what to do about the secrets on a host that is evicted in its absence; empty for a cluster without TLS. */
-    static Optional<String> adviceOnSecrets(ClusterClient client, String node) {
-        if (!client.hasCredentials()) {
-            return Optional.empty();
-        }
-        boolean hasAuthority =
-                certificates(client).stream().anyMatch(each -> each.getRole().equals(AccessRole.AGENT.toString()));
-        return Optional.of("the disks of " + node + " still hold the cluster's secrets; unless you wipe them, "
-                + (hasAuthority ? "run 'drover certs replace-ca', and then " : "")
-                + "change the BMC and mail passwords and the webhook secrets");
-    }
-
-    List<CertificateStatus> certificatesOf(String holder, AccessRole role) {
-        return certificates(client).stream()
-                .filter(each -> each.getName().equals(holder) && each.getRole().equals(role.toString()))
-                .toList();
-    }
-
-    void planRevocation(String holder, AccessRole role) {
-        if (certificatesOf(holder, role).stream().anyMatch(each -> !each.getRevoked())) {
-            plan("revoke the certificates of " + holder, () -> revoke(holder));
-        }
+        return isKnown;
     }
 
     /** Plan this last: these may be the caller's own credentials. */
     void planAdministratorRevocation() {
-        planRevocation("admin@" + name, AccessRole.ADMINISTRATOR);
+        plan.getCertificatesList().stream()
+                .filter(holder -> !holder.equals(name))
+                .forEach(this::planRevocation);
+    }
+
+    private void planRevocation(String holder) {
+        plan("revoke the certificates of " + holder, () -> revoke(holder));
     }
 
     /** Takes a name or a serial number. Forces it, because an agent may not have noticed yet that the node is gone. */

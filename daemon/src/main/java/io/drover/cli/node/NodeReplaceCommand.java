@@ -2,6 +2,7 @@ package io.drover.cli.node;
 
 import io.drover.cli.command.WriteCommand;
 import io.drover.client.ClusterClient;
+import io.drover.model.problem.RefusalCode;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.Rack;
@@ -32,14 +33,13 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
 
     @Override
     protected ExitCode run(ClusterClient client) {
-        NodeRemoval removal = NodeRemoval.ofFailed(this, client, name, "replaced");
+        NodeRemoval removal = NodeRemoval.ofFailed(this, client, name);
         name = removal.name();
         String next = successor == null ? name : successor;
         Optional<String> manualJoin = joinWithoutToken(client, next);
         // Asked now, because the caller's credentials may be revoked by the end.
         List<Rack> racks = client.read(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()))
                 .getRacksList();
-        Optional<String> secrets = NodeRemoval.adviceOnSecrets(client, name);
         List<String> leftOut =
                 Inheritance.leftOut(name, next, racks, client.status().getVmsList());
         if (manualJoin.isEmpty()) {
@@ -51,7 +51,7 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
             return ExitCode.FAILED;
         }
         leftOut.forEach(program()::note);
-        secrets.ifPresent(program()::note);
+        removal.notes().forEach(program()::note);
         manualJoin.ifPresent(program()::note);
         program()
                 .printer()
@@ -67,14 +67,11 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
             createToken(client, next, true);
             return Optional.empty();
         } catch (CommandException e) {
-            String join = "this cluster has no join tokens: configure the agent of " + next
-                    + " like the others, and start it";
-            return Optional.of(
-                    switch (e.refusal()) {
-                        case UNKNOWN_CALL -> join;
-                        case EXTERNAL_PKI -> join + "; revoke the old certificate: drover certs revoke SERIAL --force";
-                        default -> throw e;
-                    });
+            if (e.refusal() != RefusalCode.UNKNOWN_CALL && e.refusal() != RefusalCode.EXTERNAL_PKI) {
+                throw e;
+            }
+            return Optional.of("this cluster has no join tokens: configure the agent of " + next
+                    + " like the others, and start it");
         }
     }
 

@@ -97,6 +97,9 @@ public enum ActionKind implements Labelled {
     /** Take a node out of the cluster, with all that this needs. */
     EVICT_NODE,
 
+    /** Evict the host on which this is run. */
+    LEAVE_FOR_GOOD,
+
     /** Get a token with which a node joins. */
     INVITE_NODE,
 

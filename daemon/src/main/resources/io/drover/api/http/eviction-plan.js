@@ -1,4 +1,5 @@
-// Plans the calls that take a dead host out of the cluster. Each plan starts from the present state, so it can be repeated.
+// Turns the cluster's plan to evict a dead host into calls. Each plan starts from the present state, so it can be repeated.
+import { sentence } from "./format.js";
 import { call } from "./live.js";
 
 /**
@@ -30,55 +31,30 @@ export async function planConfirmation({ name }) {
   return problem ? refused(problem) : { steps: [step], notes: [] };
 }
 
-/** @type {(host: Host) => Promise<Plan>} */
-async function planRevocations({ name }) {
-  if (!hasTls()) return { steps: [], notes: [`This cluster is unauthenticated, so ${name} rejoins if its agent starts again.`] };
-  const { answer, problem } = await send("ListCertificates", {});
-  if (problem) return refused(problem);
-  /** @type {{name: string, role: string, revoked: boolean}[]} */
-  const all = answer.certificates;
-  const own = all.filter((each) => each.name === { agent: name, administrator: "admin@" + name }[each.role]);
-  const holders = new Set(own.filter((each) => !each.revoked).map((each) => each.name));
-  const unlessWiped = `The disks of ${name} still hold the cluster's secrets. Unless you wipe them,`;
-  const changePasswords = "change the BMC and mail passwords and the webhook secrets.";
-  return {
-    steps: [...holders].map((certificate) => ({
-      text: `Revoke the certificates of ${certificate}`,
-      method: "RevokeCertificate",
-      request: { certificate, force: true },
-    })),
-    notes: own.length
-      ? [`${unlessWiped} run "drover certs replace-ca", and then ${changePasswords}`]
-      : [
-          `The cluster has no record of a certificate for ${name}. Revoke it by its serial number: drover certs revoke SERIAL`,
-          `${unlessWiped} ${changePasswords}`,
-        ],
-  };
-}
+/** @type {Record<string, string>} */
+const METHODS = { confirm_dead: "ConfirmNodeDead", remove_voter: "RemoveVoter", remove_node: "RemoveNode" };
 
 /** @type {(host: Host) => Promise<Plan>} */
-export async function planEviction(host) {
-  const node = host.name;
-  const removal = { text: `Evict ${node} from the cluster`, method: "RemoveNode", request: { node, force: true } };
-  if (!["Down", "Isolated"].includes(host.state)) {
-    const remedies = ["drain the host and shut it down first"];
-    return refused({ what: `the host cannot be evicted yet`, why: "it is running", remedies });
-  }
-  const steps = [];
-  if (host.state === "Isolated" || host.vms.length) {
-    const confirmation = await planConfirmation(host);
-    if (confirmation.problem) return refused((host.state === "Down" && (await objection(removal))) || confirmation.problem);
-    steps.push(...confirmation.steps);
-  }
-  const vote = { text: `Remove the quorum vote of ${node}`, method: "RemoveVoter", request: { node } };
-  const problem = await objection(vote);
-  if (!problem) steps.push(vote);
-  else if (problem.code !== "not_a_voter") return refused(problem);
-  const revocations = await planRevocations(host);
-  if (revocations.problem) return revocations;
+export async function planEviction({ name: node }) {
+  const { answer, problem } = await send("PlanEviction", { node, poweredOff: true });
+  if (problem) return refused(problem);
+  /** @type {{steps: {text: string, action: {kind: string, options: object}}[], certificates: string[], notes: string[]}} */
+  const plan = answer;
+  /** @type {Step[]} */
+  const steps = plan.steps.map(({ text, action }) => ({
+    text: sentence(text),
+    method: METHODS[action.kind],
+    request: "force" in action.options ? { node, force: true } : { node },
+  }));
+  const revocations = plan.certificates.map((certificate) => ({
+    text: `Revoke the certificates of ${certificate}`,
+    method: "RevokeCertificate",
+    request: { certificate, force: true },
+  }));
   // A revocation may end this login. The host is removed after it, so that its button is still there for a second attempt.
-  steps.push({ ...removal, text: `Wait until ${node} has no VMs and no vote`, waits: true }, ...revocations.steps, removal);
-  return { steps, notes: revocations.notes };
+  const removal = steps.splice(-1);
+  const wait = removal.map((step) => ({ ...step, text: `Wait until ${node} has no VMs and no vote`, waits: true }));
+  return { steps: [...steps, ...wait, ...revocations, ...removal], notes: plan.notes.map(sentence) };
 }
 
 /** @type {(host: Host, successor: string) => Promise<Plan>} */

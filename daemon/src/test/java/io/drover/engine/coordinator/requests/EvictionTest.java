@@ -10,6 +10,9 @@ import io.drover.engine.coordinator.view.RemainingVms;
 import io.drover.model.NodeId;
 import io.drover.model.event.Reason;
 import io.drover.model.node.NodeState;
+import io.drover.model.problem.RequestError;
+import io.drover.model.remedy.Action;
+import io.drover.model.remedy.ActionKind;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.ProtectionLevel;
@@ -17,6 +20,7 @@ import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
 import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +63,42 @@ class EvictionTest {
         assertThat(cluster.toDo("app")).endsWith("drover vm start app");
         cluster.end(cluster.begin(Requests.start("app")));
         assertThat(cluster.nodeOf("app")).isIn("hv1", "hv2");
+    }
+
+    private Eviction plan(Eviction.Host host) {
+        return Eviction.of(cluster.view(), DEAD, host);
+    }
+
+    @Test
+    void eachPlannedStepIsAcceptedAndIsNotPlannedAgain() {
+        cluster.running(UNPROTECTED, "hv3");
+        loseHost();
+        List<Action> left = new ArrayList<>(
+                plan(Eviction.Host.POWERED_OFF).steps().actions().toList());
+        assertThat(left)
+                .extracting(Action::kind)
+                .containsExactly(ActionKind.CONFIRM_DEAD, ActionKind.REMOVE_VOTER, ActionKind.REMOVE_NODE);
+
+        while (!left.isEmpty()) {
+            assertThat(plan(Eviction.Host.POWERED_OFF).steps().actions()).containsExactlyElementsOf(left);
+            assertThat(cluster.ask(ActionRequests.of(left.remove(0)).orElseThrow()))
+                    .isInstanceOf(Verdict.Accepted.class);
+            cluster.ticks(60);
+        }
+        assertThat(cluster.nodes()).doesNotContainKey(DEAD);
+    }
+
+    @Test
+    void thePlanIsRefusedAsItsRequestsWouldBe() {
+        cluster.running(UNPROTECTED, "hv3").ticks(2);
+        assertThat(plan(Eviction.Host.POWERED_OFF).refusal().map(RequestError::why))
+                .contains("the node is not down");
+        assertThat(plan(Eviction.Host.LEAVING).steps().actions())
+                .extracting(Action::kind)
+                .containsExactly(ActionKind.REMOVE_VOTER, ActionKind.REMOVE_NODE);
+
+        loseHost();
+        assertThat(plan(Eviction.Host.FAILED).refusal()).contains(cluster.refused(Requests.removeNode("hv3")));
     }
 
     @Test
