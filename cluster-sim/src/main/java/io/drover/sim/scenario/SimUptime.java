@@ -160,7 +160,7 @@ final class SimUptime implements Checks.UptimeFigures {
                 if (poll.at().isAfter(lastPoll)) {
                     lastPoll = poll.at();
                     log.add(
-                            new GuestPoll(trueTime(poll.at()), poll.guests(), poll.owned()),
+                            new GuestPoll(trueTime(poll.at()), poll.guests(), poll.identified(), poll.copies()),
                             agent.machine().bootedAt().map(this::trueTime));
                 }
             }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records when a host's guests were running, and why they stopped. It needs no coordinator and no quorum, so it covers
- * the time that the {@link Watcher} misses. It includes guests that no record gives to the host, because without a
- * coordinator no record follows a role that Windows fails over. Does no I/O. Not thread-safe.
+ * the time that the {@link Watcher} misses. It includes guests of which the host has no record, because without a
+ * coordinator none follows a VM that Windows or a person moves. Does no I/O. Not thread-safe.
  */
 public final class GuestLog {
     private static final int ENDED_MAX = 2_000;
@@ -38,7 +38,7 @@ public final class GuestLog {
     private boolean isFirstPoll = true;
 
     /** A run that has not ended. See {@link GuestRun#getGuestId}. */
-    private record Running(Instant since, String guestId) {}
+    private record Running(Instant since, String guestId, String definition) {}
 
     /**
      * Continues the log of the previous agent process.
@@ -53,7 +53,9 @@ public final class GuestLog {
         this.polledAt = Times.fromProto(stored.getUntil());
         for (GuestRun run : stored.getRunsList()) {
             if (run.getEnd().isEmpty()) {
-                running.put(new VmId(run.getVm()), new Running(Times.fromProto(run.getSince()), run.getGuestId()));
+                running.put(
+                        new VmId(run.getVm()),
+                        new Running(Times.fromProto(run.getSince()), run.getGuestId(), run.getDefinition()));
             } else {
                 ended.add(run);
             }
@@ -74,7 +76,7 @@ public final class GuestLog {
             running.clear();
         }
         Optional<Instant> boot = bootedAt.filter(polledAt::isBefore);
-        boolean hasNewBootId = !bootId.isEmpty() && !polledBootId.isEmpty() && !bootId.equals(polledBootId);
+        boolean hasNewBootId = !bootId.isEmpty() && !polledBootId.isEmpty() && !isSameBoot();
         boolean hasRebooted = isFirstPoll && (boot.isPresent() || hasNewBootId);
         boolean hasGap = poll.at().isAfter(polledAt.plus(Watcher.GAP_MAX));
         for (VmId vm : List.copyOf(running.keySet())) {
@@ -94,11 +96,13 @@ public final class GuestLog {
     }
 
     private void follow(VmId vm, GuestPoll poll) {
-        String guestId = Objects.requireNonNull(poll.guests().get(vm)).hypervisorId();
-        if (poll.owned().contains(vm)) {
-            running.merge(vm, new Running(poll.at(), ""), (before, now) -> new Running(before.since, ""));
-        } else if (!guestId.isEmpty()) {
-            running.putIfAbsent(vm, new Running(poll.at(), guestId));
+        GuestStatus guest = Objects.requireNonNull(poll.guests().get(vm));
+        if (poll.identified().contains(vm)) {
+            running.merge(vm, new Running(poll.at(), "", ""), (before, now) -> new Running(before.since, "", ""));
+        } else if (poll.copies().contains(vm)) {
+            running.remove(vm);
+        } else if (!guest.hypervisorId().isEmpty()) {
+            running.putIfAbsent(vm, new Running(poll.at(), guest.hypervisorId(), guest.definition()));
         }
     }
 
@@ -147,6 +151,7 @@ public final class GuestLog {
         return GuestRun.newBuilder()
                 .setVm(vm.value())
                 .setGuestId(run.guestId)
+                .setDefinition(run.definition)
                 .setSince(Times.toProto(run.since))
                 .setUntil(Times.toProto(polledAt));
     }

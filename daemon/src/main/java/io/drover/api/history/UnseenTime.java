@@ -29,12 +29,13 @@ final class UnseenTime {
 
     /** What a coordinator may take a running guest for, because records and reports lag behind. */
     private static final Set<OutageCause> OUTDATED =
-            Set.of(OutageCause.HOST_LOST, OutageCause.NOT_STARTED, OutageCause.PAUSED);
+            Set.of(OutageCause.HOST_LOST, OutageCause.NOT_STARTED, OutageCause.PAUSED, OutageCause.CRASHED);
 
     private final PeriodMap<DownReason> down;
     private final PeriodMap<DownReason> presumed;
     private final NavigableSet<Instant> signsOfLife;
     private final PeriodMap<Boolean> running = new PeriodMap<>();
+    private final PeriodMap<Boolean> doubtful = new PeriodMap<>();
     private final NavigableMap<Instant, GuestRun> byEnd = new TreeMap<>();
 
     /** Why a VM was down until a start that a coordinator heard of late, by the time of that start. */
@@ -58,28 +59,33 @@ final class UnseenTime {
         this.presumed = presumed;
         for (GuestRun run : runs) {
             Instant end = Times.fromProto(run.getUntil());
-            running.put(Times.fromProto(run.getSince()), end, true);
-            if (!run.getEnd().isEmpty()) {
+            (mayBeOfCopy(run) ? doubtful : running).put(Times.fromProto(run.getSince()), end, true);
+            if (!run.getEnd().isEmpty() && !mayBeOfCopy(run)) {
                 byEnd.put(end, run);
             }
         }
     }
 
-    void resolve() {
-        unknown().forEach(this::removeOutageAfterStart);
-        running.parts().forEach(this::countAsUptime);
-        unknown().forEach(this::resolve);
+    static boolean mayBeOfCopy(GuestRun run) {
+        return !run.getGuestId().isEmpty();
     }
 
-    /** A host's log may miss a crash or a hang that the coordinator knows of, so it does not contradict those. */
-    private void countAsUptime(PeriodMap.Part<Boolean> run) {
-        for (PeriodMap.Part<DownReason> part : down.parts(run.from(), run.to())) {
-            boolean isOutdated =
-                    OUTDATED.contains(part.value().cause()) && part.length().compareTo(VmTimeline.UNREPORTED) >= 0;
-            if (isOutdated || part.value().isUnknown()) {
-                down.remove(part.from(), part.to());
-            }
-        }
+    void resolve() {
+        unknown().forEach(this::removeOutageAfterStart);
+        running.parts().forEach(run -> contradictedBy(run).forEach(part -> down.remove(part.from(), part.to())));
+        unknown().forEach(this::resolve);
+        doubtful.parts()
+                .forEach(run ->
+                        contradictedBy(run).forEach(part -> down.put(part.from(), part.to(), DownReason.UNKNOWN)));
+    }
+
+    /** A host's log may miss a hang that the coordinator knows of, so it does not contradict that. */
+    private List<PeriodMap.Part<DownReason>> contradictedBy(PeriodMap.Part<Boolean> run) {
+        return down.parts(run.from(), run.to()).stream()
+                .filter(part -> part.value().isUnknown()
+                        || (OUTDATED.contains(part.value().cause())
+                                && part.length().compareTo(VmTimeline.UNREPORTED) >= 0))
+                .toList();
     }
 
     /** A new coordinator takes a VM for down until it gets a report, although the guest may have started before. */

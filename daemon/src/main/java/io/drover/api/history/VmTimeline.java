@@ -8,6 +8,7 @@ import io.drover.proto.v1.GuestRun;
 import io.drover.proto.v1.Lapse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** When one VM was down, where it came back, and which failovers were decided for it. Not changed once it is built. */
 final class VmTimeline {
@@ -31,10 +31,14 @@ final class VmTimeline {
 
     private final Set<DecidedFailover> failovers = new LinkedHashSet<>();
 
+    /** When its host seemed dead. */
+    private final PeriodMap<DownReason> presumed = new PeriodMap<>();
+
+    /** Until when its host was known to run, in each time without reports. */
+    private final NavigableSet<Instant> signsOfLife = new TreeSet<>();
+
     /** Takes the VM's entries in order, and the times without a watch. */
     VmTimeline(List<VmHistory.Entry> entries, List<PeriodMap.Part<DownReason>> gaps) {
-        PeriodMap<DownReason> presumed = new PeriodMap<>();
-        NavigableSet<Instant> signsOfLife = new TreeSet<>();
         ReportedRuns runs = new ReportedRuns();
         gaps.forEach(gap -> down.put(gap.from(), gap.to(), gap.value()));
         for (int i = 0; i < entries.size(); i++) {
@@ -46,36 +50,40 @@ final class VmTimeline {
                 failovers.add(
                         failover.toBuilder().setAt(Times.toProto(entry.since())).build());
             } else if (entry.fact() instanceof Lapse lapse && !isContinued) {
-                down.put(entry.since(), entry.until(), DownReason.of(lapse.getCause(), lapse.getHost()));
-                if (lapse.getPresumedDown()) {
-                    presumed.put(entry.since(), entry.until(), new DownReason(OutageCause.HOST_LOST, lapse.getHost()));
-                }
-                if (lapse.hasHostAliveUntil()) {
-                    signsOfLife.add(Times.fromProto(lapse.getHostAliveUntil()));
-                }
-                if (!lapse.getBackOn().isEmpty()) {
-                    returns.put(entry.until(), lapse.getBackOn());
-                }
+                add(lapse, entry.since(), entry.until());
             }
         }
-        List<GuestRun> moments = returns.entrySet().stream()
-                .map(back -> moment(back.getKey(), back.getValue()))
-                .toList();
+        resolve(runs.all());
+    }
+
+    private void add(Lapse lapse, Instant since, Instant until) {
+        down.put(since, until, DownReason.of(lapse.getCause(), lapse.getHost()));
+        if (lapse.getPresumedDown()) {
+            presumed.put(since, until, new DownReason(OutageCause.HOST_LOST, lapse.getHost()));
+        }
+        if (lapse.hasHostAliveUntil()) {
+            signsOfLife.add(Times.fromProto(lapse.getHostAliveUntil()));
+        }
+        if (!lapse.getBackOn().isEmpty()) {
+            returns.put(until, lapse.getBackOn());
+        }
+    }
+
+    private void resolve(List<GuestRun> logged) {
+        List<GuestRun> runs = new ArrayList<>();
+        returns.forEach((back, host) -> runs.add(moment(back, host)));
+        runs.forEach(moment -> down.remove(Times.fromProto(moment.getSince()), Times.fromProto(moment.getUntil())));
         PeriodMap<DownReason> told = down.copy();
-        new UnseenTime(told, presumed, signsOfLife, moments).resolve();
+        new UnseenTime(told, presumed, signsOfLife, runs).resolve();
         told.parts().stream()
                 .filter(part -> part.value().isUnknown())
                 .forEach(part -> told.remove(part.from(), part.to()));
-        List<GuestRun> aligned =
-                runs.all().stream().map(run -> aligned(run, told)).toList();
-        aligned.forEach(run -> returns.putIfAbsent(Times.fromProto(run.getSince()), run.getHost()));
-        new UnseenTime(
-                        down,
-                        presumed,
-                        signsOfLife,
-                        Stream.concat(moments.stream(), aligned.stream()).toList())
-                .resolve();
-        moments.forEach(moment -> down.remove(Times.fromProto(moment.getSince()), Times.fromProto(moment.getUntil())));
+        List<GuestRun> aligned = logged.stream().map(run -> aligned(run, told)).toList();
+        aligned.stream()
+                .filter(run -> !UnseenTime.mayBeOfCopy(run))
+                .forEach(run -> returns.putIfAbsent(Times.fromProto(run.getSince()), run.getHost()));
+        runs.addAll(aligned);
+        new UnseenTime(down, presumed, signsOfLife, runs).resolve();
     }
 
     /** A VM that came back has worked for a moment, even if it was never seen again. That keeps two outages apart. */

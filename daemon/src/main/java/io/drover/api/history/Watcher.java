@@ -9,8 +9,7 @@ import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.event.OutageCause;
-import io.drover.model.vm.OtherCopy;
-import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetGuestLogResponse;
 import io.drover.proto.v1.GuestRun;
@@ -95,37 +94,25 @@ public final class Watcher {
                 soFar.setConfirmedUntil(Times.toProto(confirmedUntil)).build());
     }
 
-    /** Of the guests that no record gave to their hosts, only some count. Their names there may differ. */
+    /** Names the runs of the guests that their hosts could not identify, and leaves out those of no clustered VM. */
     private static List<GuestRun> named(List<GuestRun> runs, ClusterView view) {
         if (runs.isEmpty()) {
             return runs;
         }
-        Map<String, VmRecord> byGuestId = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        view.vms().values().forEach(vm -> byGuestId.put(vm.spec().hypervisorId(), vm));
+        Map<String, VmSpec> byGuestId = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        view.vms().values().forEach(vm -> byGuestId.put(vm.spec().hypervisorId(), vm.spec()));
         return runs.stream()
                 .flatMap(run -> run.getGuestId().isEmpty()
                         ? Stream.of(run)
-                        : Stream.ofNullable(byGuestId.get(run.getGuestId()))
-                                .filter(vm -> vm.spec().isRole() || hasBecomeTheVm(run, vm) || wasLostAsTheVm(run, vm))
-                                .map(vm -> run.toBuilder()
-                                        .setVm(vm.id().value())
-                                        .clearGuestId()
-                                        .build()))
+                        : Stream.ofNullable(byGuestId.get(run.getGuestId())).map(vm -> named(run, vm)))
                 .toList();
     }
 
-    /** Somebody has moved the guest, and the record has followed only later. With a copy about, it may be that one's. */
-    private static boolean hasBecomeTheVm(GuestRun run, VmRecord vm) {
-        return vm.otherCopies().isEmpty() && vm.phase().nodes().contains(new NodeId(run.getHost()));
-    }
-
-    /** Today's old copy was the VM until its host was lost, also if that host's agent never got to read the record. */
-    private static boolean wasLostAsTheVm(GuestRun run, VmRecord vm) {
-        return run.getEnd().equals(OutageCause.HOST_LOST.label())
-                && vm.copyOn(new NodeId(run.getHost()))
-                        .filter(copy -> copy.state() == OtherCopy.State.OUTDATED)
-                        .filter(copy -> Times.fromProto(run.getUntil()).isBefore(copy.since()))
-                        .isPresent();
+    /** A copy has the VM's identifier too, but never its files. A role's files look local, yet all its nodes share them. */
+    private static GuestRun named(GuestRun run, VmSpec vm) {
+        GuestRun.Builder named = run.toBuilder().setVm(vm.id().value()).clearDefinition();
+        boolean mayBeCopy = vm.isRole() ? vm.isUnrelatedTo(run.getDefinition()) : vm.isApartFrom(run.getDefinition());
+        return (mayBeCopy ? named : named.clearGuestId()).build();
     }
 
     /** A watch has room for one addition or removal of each name. */

@@ -182,7 +182,9 @@ final class GuestMatch {
         // The VM may come here after the rejected copy was deleted, and before the record says so.
         boolean isRejectedCopy = listedCopy.filter(OtherCopy::isRejected).isPresent()
                 && (!isNamed || found.hasOtherFilesThan(record.spec()));
-        if (isRejectedCopy || !found.isOf(record.spec()) || (isDoubled && hasOwnFiles(found, record.spec()))) {
+        if (isRejectedCopy
+                || !found.isOf(record.spec())
+                || (isDoubled && record.spec().isApartFrom(found.definition()))) {
             return false;
         }
         if (found.isReplica()) {
@@ -236,12 +238,6 @@ final class GuestMatch {
                 && !computer.isEmpty()
                 && !lastHost.isEmpty()
                 && !lastHost.equalsIgnoreCase(computer);
-    }
-
-    /** Returns whether a guest cannot be using the files that the VM has on another host. */
-    private static boolean hasOwnFiles(GuestStatus found, VmSpec spec) {
-        return found.hasUnrelatedFilesTo(spec)
-                || (isLocal(spec) && !found.definition().isEmpty());
     }
 
     private static boolean isLocal(VmSpec spec) {

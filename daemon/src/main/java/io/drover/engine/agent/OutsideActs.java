@@ -306,7 +306,7 @@ final class OutsideActs implements VmRule {
             return store(record.stopped(core.self), "is released by " + core.self + ", because it is on " + finder);
         }
         // The finder compares its guest's files with the record, so the answer waits until the record names those here.
-        return guest.hasUnrelatedFilesTo(record.spec())
+        return record.spec().isUnrelatedTo(guest.definition())
                 ? Answer.NONE
                 : store(record.withOutsideAct(Kind.DOUBLED, finder), "is on " + core.self + " and on " + finder);
     }

@@ -12,10 +12,11 @@ import java.util.Set;
  * call in progress.
  *
  * @param at when the poll was requested, by the agent's clock
- * @param guests by their names in the cluster; the vitals of owned guests account for hanging disks
- * @param owned the guests whose records name this node, or that its lease covers while it has no record of them
+ * @param guests by their names in the cluster; the vitals of identified guests account for hanging disks
+ * @param identified the guests that the agent takes for clustered VMs, whichever host their records name
+ * @param copies the guests that it has found to be copies of such VMs
  */
-public record GuestPoll(Instant at, Map<VmId, GuestStatus> guests, Set<VmId> owned) {
+public record GuestPoll(Instant at, Map<VmId, GuestStatus> guests, Set<VmId> identified, Set<VmId> copies) {
     /** Returns whether the guest was running, with no sign of a hang. */
     public boolean isWorking(VmId vm) {
         GuestStatus guest = guests.get(vm);

@@ -97,9 +97,4 @@ public record GuestStatus(
     public boolean hasOtherFilesThan(VmSpec spec) {
         return !definition.isEmpty() && !spec.definition().isEmpty() && !definition.equalsIgnoreCase(spec.definition());
     }
-
-    /** Returns whether it is defined by another file that is not an earlier or later definition of the VM. */
-    public boolean hasUnrelatedFilesTo(VmSpec spec) {
-        return hasOtherFilesThan(spec) && !DefinitionPath.areRelated(definition, spec.definition());
-    }
 }

@@ -257,6 +257,20 @@ public record VmSpec(
         return traits.mobilityLimits().contains(MobilityLimit.ROLE);
     }
 
+    /** Returns whether another definition is known to be neither the VM's, nor an earlier or later one of it. */
+    public boolean isUnrelatedTo(String other) {
+        return !other.isEmpty()
+                && !definition.isEmpty()
+                && !definition.equalsIgnoreCase(other)
+                && !DefinitionPath.areRelated(other, definition);
+    }
+
+    /** Returns whether a guest with this definition, on another host than the VM's, cannot be using the VM's files. */
+    public boolean isApartFrom(String other) {
+        return isUnrelatedTo(other)
+                || (!other.isEmpty() && traits.mobilityLimits().contains(MobilityLimit.LOCAL_FILES));
+    }
+
     public boolean isWatched() {
         return effectiveLevel() == ProtectionLevel.WATCHED;
     }

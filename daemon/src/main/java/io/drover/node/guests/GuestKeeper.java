@@ -130,7 +130,7 @@ public final class GuestKeeper {
                 ports.moves().isAtomic(),
                 ports.moves().hasRegistrations(),
                 localFolder);
-        this.poll = new LatestPoll(ports.self(), core);
+        this.poll = new LatestPoll(core);
         this.permits = new LeasePermits(lease::state);
         this.eras = new ShareEras(ports, () -> lease.era(core.facts().settings()), () -> protectedHere(ports.self()));
         this.runner = new ActionRunner(ports, permits, eras, this::isOnShare, this::feed);

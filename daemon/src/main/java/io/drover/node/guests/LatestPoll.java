@@ -2,12 +2,9 @@ package io.drover.node.guests;
 
 import io.drover.engine.agent.NodeCore;
 import io.drover.engine.agent.NodeEvent;
-import io.drover.engine.agent.SeenVm;
-import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.report.GuestPoll;
 import io.drover.model.vm.GuestStatus;
-import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +23,9 @@ import java.util.function.BiFunction;
 final class LatestPoll {
     private static final Duration GAP = Duration.ofSeconds(3);
 
-    private final NodeId self;
+    /** Each call is followed by a poll, and a reader that comes once a second must not miss a crash among them. */
+    private static final int RECENT_MAX = 8;
+
     private final NodeCore core;
     private final List<Waiter> waiters = new ArrayList<>();
     private long requestId;
@@ -36,8 +35,7 @@ final class LatestPoll {
 
     private record Waiter(long lastRequestId, CompletableFuture<Void> answered) {}
 
-    LatestPoll(NodeId self, NodeCore core) {
-        this.self = self;
+    LatestPoll(NodeCore core) {
         this.core = core;
     }
 
@@ -54,37 +52,41 @@ final class LatestPoll {
         Map<String, GuestStatus> listed = new HashMap<>();
         answer.guests().forEach(guest -> listed.put(key(guest), guest));
         Map<VmId, GuestStatus> guests = new LinkedHashMap<>();
-        Set<VmId> owned = new LinkedHashSet<>();
+        Set<VmId> identified = new LinkedHashSet<>();
+        Set<VmId> copies = new LinkedHashSet<>();
         for (GuestStatus known : core.facts().guests()) {
             GuestStatus found = listed.get(key(known));
-            Optional<VmRecord> own = core.facts()
-                    .record(known.vm())
-                    .map(SeenVm::record)
-                    // A start that comes through after the VM was given back runs that VM all the same.
-                    .filter(vm -> vm.phase().nodes().contains(self)
-                            || vm.phase().node().equals(Optional.of(self)));
+            Optional<VmSpec> spec = spec(known.vm());
             if (found != null) {
                 guests.put(
-                        known.vm(),
-                        own.isPresent() ? diskEffects.apply(own.get().spec(), found) : found);
+                        known.vm(), spec.map(vm -> diskEffects.apply(vm, found)).orElse(found));
             }
-            if (own.isPresent()
-                    || (core.facts().record(known.vm()).isEmpty()
-                            && core.facts().isListed(known.vm()))) {
-                owned.add(known.vm());
+            if (spec.isPresent() || core.facts().isListed(known.vm())) {
+                identified.add(known.vm());
+            } else if (spec(known.vm().plain()).filter(known::isOf).isPresent()) {
+                copies.add(known.vm());
             }
         }
         // The answer may describe any moment since the request. A later time could hide a gap before the next poll.
-        GuestPoll poll = new GuestPoll(requestedAt, guests, owned);
+        GuestPoll poll = new GuestPoll(requestedAt, guests, identified, copies);
         boolean followsGap =
                 latest.filter(last -> last.at().plus(GAP).isAfter(poll.at())).isEmpty();
-        recent = followsGap ? List.of(poll) : List.of(recent.get(0), poll);
+        List<GuestPoll> polls = new ArrayList<>(followsGap ? List.of() : recent);
+        polls.add(poll);
+        if (polls.size() > RECENT_MAX) {
+            polls.remove(1);
+        }
+        recent = List.copyOf(polls);
         latest = Optional.of(poll);
         List<Waiter> served = waiters.stream()
                 .filter(waiter -> waiter.lastRequestId != answer.id())
                 .toList();
         waiters.removeAll(served);
         served.forEach(waiter -> waiter.answered.complete(null));
+    }
+
+    private Optional<VmSpec> spec(VmId vm) {
+        return core.facts().record(vm).map(seen -> seen.record().spec());
     }
 
     /** Completes when a poll succeeds that has not been requested yet. */

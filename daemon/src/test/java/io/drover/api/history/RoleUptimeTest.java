@@ -87,21 +87,21 @@ class RoleUptimeTest {
         for (int second = 0; second < 80; second++) {
             if (second < 2) {
                 lost.add(
-                        new GuestPoll(cluster.now(), Map.of(namesake.vm(), role), Set.of(namesake.vm())),
+                        new GuestPoll(cluster.now(), Map.of(namesake.vm(), role), Set.of(namesake.vm()), Set.of()),
                         Optional.empty());
             }
             Map<VmId, GuestStatus> guests = second < 6 ? Map.of(namesake.vm(), namesake) : Map.of(role.vm(), role);
-            survivor.add(new GuestPoll(cluster.now(), guests, Set.of()), Optional.empty());
+            survivor.add(new GuestPoll(cluster.now(), guests, Set.of(), Set.of()), Optional.empty());
             cluster.skip(Duration.ofSeconds(1));
         }
         windows.role("r2", "HV3", RoleState.ONLINE);
         cluster.newCoordinator();
         for (int tick = 0; tick < 20; tick++) {
             watched.pass(1);
-            survivor.add(new GuestPoll(cluster.now(), Map.of(role.vm(), role), Set.of()), Optional.empty());
+            survivor.add(new GuestPoll(cluster.now(), Map.of(role.vm(), role), Set.of(), Set.of()), Optional.empty());
         }
         GuestLog returned = new GuestLog(lost.runs(), "second boot");
-        returned.add(new GuestPoll(cluster.now(), Map.of(), Set.of()), Optional.empty());
+        returned.add(new GuestPoll(cluster.now(), Map.of(), Set.of(), Set.of()), Optional.empty());
         watched.fetch("hv2", returned);
         watched.fetch("hv3", survivor);
         watched.pass(1);

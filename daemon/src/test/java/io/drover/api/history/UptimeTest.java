@@ -103,7 +103,7 @@ class UptimeTest {
         host.report()
                 .guests()
                 .forEach(guest -> guests.put(guest.vm(), new GuestStatus(guest.vm(), guest.state(), 0, false, "")));
-        log(host.id()).add(new GuestPoll(hostTime(), guests, guests.keySet()), Optional.empty());
+        log(host.id()).add(new GuestPoll(hostTime(), guests, guests.keySet(), Set.of()), Optional.empty());
     }
 
     private void passWithoutCoordinator(int seconds) {
@@ -358,11 +358,11 @@ class UptimeTest {
         VmId web = new VmId("web");
         Map<VmId, GuestStatus> running = Map.of(web, new GuestStatus(web, GuestState.RUNNING, 0, false, ""));
         Files.writeString(folder.resolve("guests"), "damaged");
-        new GuestLogFile(folder, "").add(new GuestPoll(hostTime(), running, Set.of(web)), Optional.empty());
+        new GuestLogFile(folder, "").add(new GuestPoll(hostTime(), running, Set.of(web), Set.of()), Optional.empty());
 
         GuestLogFile next = new GuestLogFile(folder, "");
         next.add(
-                new GuestPoll(hostTime().plusSeconds(90), running, Set.of(web)),
+                new GuestPoll(hostTime().plusSeconds(90), running, Set.of(web), Set.of()),
                 Optional.of(hostTime().plusSeconds(60)));
 
         assertThat(next.runs()).map(GuestRun::getEnd).containsExactly("host_lost", "");
@@ -463,7 +463,7 @@ class UptimeTest {
         GuestLog log = log(new NodeId("hv2"));
         for (long lastCrash : List.of(7L, 7L, 9L, 9L)) {
             GuestStatus guest = new GuestStatus(web, GuestState.RUNNING, 0, false, "").withLastCrash(lastCrash);
-            log.add(new GuestPoll(hostTime(), Map.of(web, guest), Set.of(web)), Optional.empty());
+            log.add(new GuestPoll(hostTime(), Map.of(web, guest), Set.of(web), Set.of()), Optional.empty());
             cluster.tick();
         }
 

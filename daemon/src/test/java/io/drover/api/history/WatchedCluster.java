@@ -55,7 +55,7 @@ public final class WatchedCluster {
         host.report()
                 .guests()
                 .forEach(guest -> guests.put(guest.vm(), new GuestStatus(guest.vm(), guest.state(), 0, false, "")));
-        log(host.id()).add(new GuestPoll(cluster.now(), guests, guests.keySet()), Optional.empty());
+        log(host.id()).add(new GuestPoll(cluster.now(), guests, guests.keySet(), Set.of()), Optional.empty());
     }
 
     /** The coordinator receives a host's log, whose clock is the same as its own. */
