@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -140,8 +141,8 @@ public final class Checks implements Truth, Ensemble.Observer {
         /** Returns the report so far, or empty if no coordinator has recorded anything. */
         Optional<Report> report();
 
-        /** Returns whether a host's agent is polling its guests. */
-        boolean isPolling(NodeId host);
+        /** Returns when a host's agents have polled its guests with success. */
+        NavigableSet<Long> polls(NodeId host);
 
         /** Returns until when a coordinator has had time to fetch a host's log. */
         long heardUntil(NodeId host);

@@ -10,32 +10,30 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A guest has really been down in each unplanned outage that is reported, and an outage that was reported rightly never
- * changes. {@link UptimeIsTrue} checks the opposite: that no outage is left out or cut short.
+ * A guest has really been down in each unplanned outage that is reported, as far as polls can show. An outage never
+ * changes once it is right, or once all hosts' logs have been read. {@link UptimeIsTrue} checks the opposite: that no
+ * outage is left out or cut short.
  */
 final class OutagesAreTrue extends Invariant {
-    /** Hosts and the coordinator each poll every second. An outage that is off by more may still be corrected. */
+    /** Hosts and the coordinator each poll every second. */
     private static final long POLLS = Duration.ofSeconds(2).toNanos();
 
-    /** An outage begins at the last confirmation, up to five seconds early, and its end waits for those polls. */
-    private static final long TOLERANCE = Duration.ofSeconds(5).toNanos() + POLLS;
+    /** A host whose polls are further apart does not vouch for the time between them. */
+    private static final long SLOWEST_POLL = Duration.ofSeconds(5).toNanos();
 
     /** After a gap, a coordinator first fetches the hosts' logs. */
     private static final long SETTLING = Duration.ofSeconds(15).toNanos();
 
     /** A host's log may still move an end by less than a poll. */
     private static final long POLL = Duration.ofSeconds(1).toNanos();
-
-    /** Looks are further apart only where the simulator has skipped idle time, in which real hosts would have polled. */
-    private static final long SKIP = Duration.ofSeconds(3).toNanos();
 
     private static final long MOMENT = Duration.ofMillis(100).toNanos();
     private static final long LOOK_EVERY = 950_000_000L;
@@ -48,14 +46,11 @@ final class OutagesAreTrue extends Invariant {
 
     private final Set<Checks.UptimeFigures.Outage> told = new LinkedHashSet<>();
 
-    /** The ends of the skipped times, by their beginnings. */
-    private final NavigableMap<Long, Long> skips = new TreeMap<>();
-
     private long lookedAt;
     private long askedAt;
 
-    /** Whether a guest works, where it executes, and the host whose agent sees it. */
-    private record Work(boolean isWorking, Set<NodeId> hosts, Optional<NodeId> witness) {}
+    /** Whether a guest works, and where it executes. */
+    private record Work(boolean isWorking, Set<NodeId> hosts) {}
 
     OutagesAreTrue(SimCluster cluster, Checks.UptimeFigures uptime, Judgements judgements) {
         super("outages are true and final", cluster, judgements);
@@ -70,9 +65,6 @@ final class OutagesAreTrue extends Invariant {
     /** Nothing announces that a guest hangs or waits for its disks, so that is sampled. */
     @Override
     void poll(long now) {
-        if (now - lookedAt > SKIP) {
-            skips.put(lookedAt, now);
-        }
         if (now - lookedAt >= LOOK_EVERY) {
             lookedAt = now;
             cluster.ledger().accounts().keySet().forEach(vm -> note(vm, now));
@@ -85,11 +77,8 @@ final class OutagesAreTrue extends Invariant {
 
     private void note(VmId vm, long now) {
         NavigableMap<Long, Work> changes = works.computeIfAbsent(vm, unused -> new TreeMap<>());
-        Optional<NodeId> witness = cluster.ledger().account(vm).hosts().stream()
-                .filter(uptime::isPolling)
-                .findFirst();
         Work work = new Work(
-                cluster.isWorking(vm), Set.copyOf(cluster.ledger().account(vm).hosts()), witness);
+                cluster.isWorking(vm), Set.copyOf(cluster.ledger().account(vm).hosts()));
         if (changes.isEmpty() || !changes.lastEntry().getValue().equals(work)) {
             changes.put(now, work);
         }
@@ -101,17 +90,24 @@ final class OutagesAreTrue extends Invariant {
             judges();
             if (outages.stream().noneMatch(later -> isSame(earlier, later))) {
                 told.remove(earlier);
-                broken(earlier + " was reported rightly, and has become "
+                broken(earlier + " was final, and has become "
                         + outages.stream().filter(earlier::overlaps).toList());
             }
         }
         outages.stream()
-                .filter(outage -> outage.to() + SETTLING < report.until()
-                        && isWhole(outage, report)
-                        && namesItsHost(outage)
-                        && workingTime(outage.vm(), outage.from(), outage.to())
-                                < Math.min(POLLS, outage.to() - outage.from()))
+                .filter(outage -> outage.to() + SETTLING < report.until() && outage.to() - outage.from() >= POLL)
+                .filter(outage -> areAllLogsRead(outage) || isRight(outage, report))
                 .forEach(told::add);
+    }
+
+    private boolean areAllLogsRead(Checks.UptimeFigures.Outage outage) {
+        return cluster.world().machines().stream().allMatch(host -> uptime.heardUntil(host.id()) > outage.to() + POLLS);
+    }
+
+    private boolean isRight(Checks.UptimeFigures.Outage outage, Checks.UptimeFigures.Report report) {
+        return isWhole(outage, report)
+                && namesItsHost(outage)
+                && workingTime(outage.vm(), outage.from(), outage.to()) < Math.min(POLLS, outage.to() - outage.from());
     }
 
     private static boolean isSame(Checks.UptimeFigures.Outage earlier, Checks.UptimeFigures.Outage later) {
@@ -136,12 +132,23 @@ final class OutagesAreTrue extends Invariant {
         return workingTime(outage.vm(), outage.from() - MOMENT, outage.from(), isThere) > 0;
     }
 
-    private boolean isOverstated(Checks.UptimeFigures.Outage outage) {
-        long skipped = skips.headMap(outage.to()).entrySet().stream()
-                .mapToLong(skip -> workingTime(
-                        outage.vm(), Math.max(outage.from(), skip.getKey()), Math.min(outage.to(), skip.getValue())))
-                .sum();
-        return skipped == 0 && workingTime(outage.vm(), outage.from(), outage.to()) > TOLERANCE;
+    /** Returns the time between two polls of a host, whose log could be read, in which the guest worked there throughout. */
+    private long seenWorking(Checks.UptimeFigures.Outage outage, NodeId host) {
+        long sum = 0;
+        NavigableSet<Long> polls = uptime.polls(host)
+                .subSet(
+                        outage.from(),
+                        true,
+                        Math.max(outage.from(), Math.min(outage.to(), uptime.heardUntil(host))),
+                        true);
+        for (long poll : polls) {
+            long next = Objects.requireNonNullElse(polls.higher(poll), poll);
+            if (next - poll <= SLOWEST_POLL
+                    && workingTime(outage.vm(), poll, next, work -> work.hosts.contains(host)) == next - poll) {
+                sum += next - poll;
+            }
+        }
+        return sum;
     }
 
     private long workingTime(VmId vm, long from, long to) {
@@ -170,16 +177,19 @@ final class OutagesAreTrue extends Invariant {
 
     private void compareWithTruth(Checks.UptimeFigures.Outage outage) {
         judges();
-        long knowable = workingTime(
-                outage.vm(),
-                outage.from(),
-                outage.to(),
-                work -> work.witness
-                        .filter(host -> uptime.heardUntil(host) >= outage.to())
-                        .isPresent());
-        if (isOverstated(outage) && !excuses(Excuse.RAN_UNSEEN, knowable <= TOLERANCE)) {
-            broken(outage + " is reported, but the guest worked for "
-                    + Journal.seconds(workingTime(outage.vm(), outage.from(), outage.to())) + " of that");
+        long worked = workingTime(outage.vm(), outage.from(), outage.to());
+        if (worked <= POLLS) {
+            return;
+        }
+        long seen = cluster.world().machines().stream()
+                .mapToLong(host -> seenWorking(outage, host.id()))
+                .sum();
+        if (!excuses(
+                Excuse.RAN_UNSEEN,
+                seen <= POLLS
+                        && (worked <= SLOWEST_POLL + POLLS || outage.cause().equals("host_lost")))) {
+            broken(outage + " is reported, but the guest worked for " + Journal.seconds(worked)
+                    + " of that, and was seen for " + Journal.seconds(seen));
         }
     }
 }

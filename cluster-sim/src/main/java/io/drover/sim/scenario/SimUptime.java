@@ -27,8 +27,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -46,6 +48,7 @@ final class SimUptime implements Checks.UptimeFigures {
     private final Map<NodeId, Recorder> recorders = new HashMap<>();
     private final Map<WatchId, Watch> watches = new LinkedHashMap<>();
     private final Map<NodeId, Instant> heardUntil = new HashMap<>();
+    private final Map<NodeId, NavigableSet<Long>> polls = new HashMap<>();
     private Instant now = Instant.EPOCH;
 
     private record WatchId(NodeId coordinator, Timestamp since) {}
@@ -68,16 +71,15 @@ final class SimUptime implements Checks.UptimeFigures {
                                 ? old
                                 : new Recorder(agent, old == null ? GuestRuns.getDefaultInstance() : old.log.runs()));
                 recorder.add(agent.node().recentPolls(), before);
+                recorder.repeatView(before);
                 agent.lastView().ifPresent(recorder::poll);
             }
         }
     }
 
     @Override
-    public boolean isPolling(NodeId host) {
-        Recorder recorder = recorders.get(host);
-        return recorder != null
-                && Times.fromProto(recorder.log.runs().getUntil()).plus(SKIP).isAfter(now);
+    public NavigableSet<Long> polls(NodeId host) {
+        return polls.computeIfAbsent(host, unused -> new TreeSet<>());
     }
 
     @Override
@@ -141,7 +143,8 @@ final class SimUptime implements Checks.UptimeFigures {
         private final Watcher watcher = new Watcher();
         private final Map<NodeId, Instant> heardSince = new HashMap<>();
         private Instant lastPoll = Instant.MIN;
-        private Instant lastView = Instant.MIN;
+        private Optional<ClusterView> lastView = Optional.empty();
+        private Instant viewedAt = Instant.MIN;
 
         Recorder(SimAgent agent, GuestRuns stored) {
             this.agent = agent;
@@ -159,6 +162,7 @@ final class SimUptime implements Checks.UptimeFigures {
             for (GuestPoll poll : polls) {
                 if (poll.at().isAfter(lastPoll)) {
                     lastPoll = poll.at();
+                    polls(agent.machine().id()).add(nanos(trueTime(poll.at())));
                     log.add(
                             new GuestPoll(trueTime(poll.at()), poll.guests(), poll.identified(), poll.copies()),
                             agent.machine().bootedAt().map(this::trueTime));
@@ -174,16 +178,36 @@ final class SimUptime implements Checks.UptimeFigures {
                             .containsAll(polls.get(polls.size() - 1).guests().values())) {
                 // A poll that is requested at this very moment must still count as new.
                 log.extendTo(now.minusMillis(1));
+                for (Instant at = now.minusMillis(1); at.isAfter(lastUpdate); at = at.minusSeconds(1)) {
+                    polls(agent.machine().id()).add(nanos(at));
+                }
             }
         }
 
+        /** The skipped views would have been the same. */
+        void repeatView(Instant lastUpdate) {
+            if (now.isAfter(lastUpdate.plus(SKIP))
+                    && viewedAt.isAfter(lastUpdate.minus(FETCH))
+                    && cluster.coordinator().equals(Optional.of(agent))) {
+                Instant end = now.minusMillis(2);
+                while (viewedAt.isBefore(end)) {
+                    watch(lastView.orElseThrow(), TimeOrder.earlier(end, viewedAt.plus(SKIP)));
+                }
+            }
+        }
+
+        private void watch(ClusterView view, Instant at) {
+            lastView = Optional.of(view);
+            viewedAt = at;
+            watcher.poll(view, at)
+                    .ifPresent(watch -> watches.put(new WatchId(agent.machine().id(), watch.getSince()), watch));
+        }
+
         void poll(ClusterView view) {
-            if (view.now().equals(lastView)) {
+            if (lastView.map(ClusterView::now).equals(Optional.of(view.now()))) {
                 return;
             }
-            lastView = view.now();
-            watcher.poll(view, instant(agent.lastViewAt()))
-                    .ifPresent(watch -> watches.put(new WatchId(agent.machine().id(), watch.getSince()), watch));
+            watch(view, TimeOrder.later(viewedAt, instant(agent.lastViewAt())));
             view.nodes().values().forEach(node -> noteContact(node, view));
             for (NodeId host : watcher.dueLogs()) {
                 Optional.ofNullable(recorders.get(host)).ifPresent(other -> watcher.addLog(host, other.answer(), now));

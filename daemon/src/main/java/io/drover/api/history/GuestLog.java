@@ -84,7 +84,9 @@ public final class GuestLog {
                 end(vm, OutageCause.HOST_LOST, boot.filter(at -> poll.isWorking(vm)));
             } else if (!hasGap && hasCrashed(polledGuests.get(vm), poll.guests().get(vm))) {
                 end(vm, OutageCause.CRASHED, Optional.empty());
-            } else if (hasGap || !poll.isWorking(vm)) {
+            } else if (hasGap) {
+                endInGap(vm, cause(poll.guests().get(vm)), poll.at());
+            } else if (!poll.isWorking(vm)) {
                 end(vm, cause(poll.guests().get(vm)), Optional.empty());
             }
         }
@@ -93,6 +95,19 @@ public final class GuestLog {
         polledBootId = bootId;
         polledGuests = poll.guests();
         extendTo(poll.at());
+    }
+
+    /** A guest that is found down on a host that has gone on running may have worked until just before. */
+    private void endInGap(VmId vm, OutageCause cause, Instant foundAt) {
+        boolean isFoundDown = cause != OutageCause.UNSEEN && cause != OutageCause.HOST_LOST;
+        GuestRun.Builder lastMoment = run(vm, Objects.requireNonNull(running.get(vm)))
+                .setSince(Times.toProto(foundAt.minusMillis(1)))
+                .setUntil(Times.toProto(foundAt))
+                .setEnd(cause.label());
+        end(vm, isFoundDown ? OutageCause.UNSEEN : cause, Optional.empty());
+        if (isFoundDown) {
+            ended.add(lastMoment.build());
+        }
     }
 
     private void follow(VmId vm, GuestPoll poll) {
@@ -142,7 +157,7 @@ public final class GuestLog {
                 old -> (old.getVm().equals(vm.value()) || !old.getGuestId().isEmpty())
                         && Times.fromProto(old.getUntil()).isBefore(expired));
         ended.add(run.build());
-        if (ended.size() > ENDED_MAX) {
+        while (ended.size() > ENDED_MAX) {
             ended.remove();
         }
     }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** What a {@link NodeCore} knows of its node, for reports and migrations. Asking changes nothing. Not thread-safe. */
@@ -151,6 +152,17 @@ public final class NodeFacts {
                 .withCopies(Set.copyOf(copies))
                 .withCopyReports(reports)
                 .withRetired(retired);
+    }
+
+    /** Returns the identifiers of the clustered VMs of which this host has a replica or another copy. */
+    public Set<String> identifiersOfCopies() {
+        Set<String> identifiers = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (TrackedVm vm : core.vms.values()) {
+            if (vm.identity.hasCopy() && vm.record() != null) {
+                identifiers.add(vm.seenRecord().record().spec().hypervisorId());
+            }
+        }
+        return identifiers;
     }
 
     /** Returns the VMs that have no guest here, because they wait for their files or their dependencies. */

@@ -54,6 +54,7 @@ final class LatestPoll {
         Map<VmId, GuestStatus> guests = new LinkedHashMap<>();
         Set<VmId> identified = new LinkedHashSet<>();
         Set<VmId> copies = new LinkedHashSet<>();
+        Set<String> clustered = core.facts().identifiersOfCopies();
         for (GuestStatus known : core.facts().guests()) {
             GuestStatus found = listed.get(key(known));
             Optional<VmSpec> spec = spec(known.vm());
@@ -63,7 +64,7 @@ final class LatestPoll {
             }
             if (spec.isPresent() || core.facts().isListed(known.vm())) {
                 identified.add(known.vm());
-            } else if (spec(known.vm().plain()).filter(known::isOf).isPresent()) {
+            } else if (clustered.contains(known.hypervisorId())) {
                 copies.add(known.vm());
             }
         }
