@@ -138,6 +138,9 @@ public final class Checks implements Truth, Ensemble.Observer {
         /** Lets the agents update their histories. */
         void update(long now);
 
+        /** Notes that a guest has begun or ceased to work. */
+        void guestChanged(long now);
+
         /** Returns the report so far, or empty if no coordinator has recorded anything. */
         Optional<Report> report();
 

@@ -46,7 +46,8 @@ public enum Excuse {
     OLD_COPY_STARTED("Hyper-V has started an old copy whose host stayed cut off, or died before its start was delayed"),
     REPLICA_UNHEARD("a VM waits for its replica's host, because the cluster had gone on with a single voter"),
     OLD_MAJORITY("voters that had kept their majority form the old cluster again after a forced quorum"),
-    RAN_UNSEEN("a guest counts as down on a host that seemed dead, whose agent did not see it or has not returned"),
+    RAN_UNSEEN(
+            "a guest counts as down between two slow polls, or on a lost host whose agent did not see it or has not returned"),
     HANGS_UNSEEN("up to ten seconds count as uptime, because the disks of a guest without a heartbeat hang");
 
     private final String meaning;

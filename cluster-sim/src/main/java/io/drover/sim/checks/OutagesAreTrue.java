@@ -26,6 +26,9 @@ final class OutagesAreTrue extends Invariant {
     /** Hosts and the coordinator each poll every second. */
     private static final long POLLS = Duration.ofSeconds(2).toNanos();
 
+    /** A host's log corrects only what is longer than those, and it may end a poll before its guest does. */
+    private static final long TOLERANCE = POLLS + Duration.ofSeconds(1).toNanos();
+
     /** A host whose polls are further apart does not vouch for the time between them. */
     private static final long SLOWEST_POLL = Duration.ofSeconds(5).toNanos();
 
@@ -81,6 +84,7 @@ final class OutagesAreTrue extends Invariant {
                 cluster.isWorking(vm), Set.copyOf(cluster.ledger().account(vm).hosts()));
         if (changes.isEmpty() || !changes.lastEntry().getValue().equals(work)) {
             changes.put(now, work);
+            uptime.guestChanged(now);
         }
     }
 
@@ -178,7 +182,7 @@ final class OutagesAreTrue extends Invariant {
     private void compareWithTruth(Checks.UptimeFigures.Outage outage) {
         judges();
         long worked = workingTime(outage.vm(), outage.from(), outage.to());
-        if (worked <= POLLS) {
+        if (worked <= TOLERANCE) {
             return;
         }
         long seen = cluster.world().machines().stream()
@@ -186,7 +190,7 @@ final class OutagesAreTrue extends Invariant {
                 .sum();
         if (!excuses(
                 Excuse.RAN_UNSEEN,
-                seen <= POLLS
+                seen <= TOLERANCE
                         && (worked <= SLOWEST_POLL + POLLS || outage.cause().equals("host_lost")))) {
             broken(outage + " is reported, but the guest worked for " + Journal.seconds(worked)
                     + " of that, and was seen for " + Journal.seconds(seen));

@@ -49,6 +49,7 @@ final class SimUptime implements Checks.UptimeFigures {
     private final Map<WatchId, Watch> watches = new LinkedHashMap<>();
     private final Map<NodeId, Instant> heardUntil = new HashMap<>();
     private final Map<NodeId, NavigableSet<Long>> polls = new HashMap<>();
+    private final NavigableSet<Instant> changes = new TreeSet<>();
     private Instant now = Instant.EPOCH;
 
     private record WatchId(NodeId coordinator, Timestamp since) {}
@@ -75,6 +76,11 @@ final class SimUptime implements Checks.UptimeFigures {
                 agent.lastView().ifPresent(recorder::poll);
             }
         }
+    }
+
+    @Override
+    public void guestChanged(long nanos) {
+        changes.add(instant(nanos));
     }
 
     @Override
@@ -145,6 +151,7 @@ final class SimUptime implements Checks.UptimeFigures {
         private Instant lastPoll = Instant.MIN;
         private Optional<ClusterView> lastView = Optional.empty();
         private Instant viewedAt = Instant.MIN;
+        private Instant shownAt = Instant.EPOCH;
 
         Recorder(SimAgent agent, GuestRuns stored) {
             this.agent = agent;
@@ -184,10 +191,11 @@ final class SimUptime implements Checks.UptimeFigures {
             }
         }
 
-        /** The skipped views would have been the same. */
+        /** The skipped views would have been the same, unless the last one is too old to show a change. */
         void repeatView(Instant lastUpdate) {
             if (now.isAfter(lastUpdate.plus(SKIP))
                     && viewedAt.isAfter(lastUpdate.minus(FETCH))
+                    && changes.subSet(shownAt.minus(SKIP), now.minusMillis(100)).isEmpty()
                     && cluster.coordinator().equals(Optional.of(agent))) {
                 Instant end = now.minusMillis(2);
                 while (viewedAt.isBefore(end)) {
@@ -197,21 +205,26 @@ final class SimUptime implements Checks.UptimeFigures {
         }
 
         private void watch(ClusterView view, Instant at) {
+            if (at.isAfter(viewedAt.plus(FETCH.dividedBy(2)))) {
+                // No log is fetched without views.
+                heardSince.clear();
+            }
             lastView = Optional.of(view);
             viewedAt = at;
             watcher.poll(view, at)
                     .ifPresent(watch -> watches.put(new WatchId(agent.machine().id(), watch.getSince()), watch));
+            for (NodeId host : watcher.dueLogs()) {
+                Optional.ofNullable(recorders.get(host)).ifPresent(other -> watcher.addLog(host, other.answer(), now));
+            }
         }
 
         void poll(ClusterView view) {
             if (lastView.map(ClusterView::now).equals(Optional.of(view.now()))) {
                 return;
             }
-            watch(view, TimeOrder.later(viewedAt, instant(agent.lastViewAt())));
+            shownAt = instant(agent.lastViewAt());
+            watch(view, TimeOrder.later(viewedAt, shownAt));
             view.nodes().values().forEach(node -> noteContact(node, view));
-            for (NodeId host : watcher.dueLogs()) {
-                Optional.ofNullable(recorders.get(host)).ifPresent(other -> watcher.addLog(host, other.answer(), now));
-            }
         }
 
         private void noteContact(NodeView node, ClusterView view) {

@@ -31,14 +31,11 @@ public final class GuestLog {
 
     private final String bootId;
     private final Deque<GuestRun> ended = new ArrayDeque<>();
-    private final Map<VmId, Running> running = new LinkedHashMap<>();
+    private final Map<VmId, GuestRun> running = new LinkedHashMap<>();
     private Map<VmId, GuestStatus> polledGuests = Map.of();
     private String polledBootId;
     private Instant polledAt;
     private boolean isFirstPoll = true;
-
-    /** A run that has not ended. See {@link GuestRun#getGuestId}. */
-    private record Running(Instant since, String guestId, String definition) {}
 
     /**
      * Continues the log of the previous agent process.
@@ -53,9 +50,7 @@ public final class GuestLog {
         this.polledAt = Times.fromProto(stored.getUntil());
         for (GuestRun run : stored.getRunsList()) {
             if (run.getEnd().isEmpty()) {
-                running.put(
-                        new VmId(run.getVm()),
-                        new Running(Times.fromProto(run.getSince()), run.getGuestId(), run.getDefinition()));
+                running.put(new VmId(run.getVm()), run);
             } else {
                 ended.add(run);
             }
@@ -90,7 +85,8 @@ public final class GuestLog {
                 end(vm, cause(poll.guests().get(vm)), Optional.empty());
             }
         }
-        poll.guests().keySet().stream().filter(poll::isWorking).forEach(vm -> follow(vm, poll));
+        Optional<Instant> earliestStart = hasGap ? Optional.of(boot.orElse(polledAt)) : Optional.empty();
+        poll.guests().keySet().stream().filter(poll::isWorking).forEach(vm -> follow(vm, poll, earliestStart));
         isFirstPoll = false;
         polledBootId = bootId;
         polledGuests = poll.guests();
@@ -100,7 +96,8 @@ public final class GuestLog {
     /** A guest that is found down on a host that has gone on running may have worked until just before. */
     private void endInGap(VmId vm, OutageCause cause, Instant foundAt) {
         boolean isFoundDown = cause != OutageCause.UNSEEN && cause != OutageCause.HOST_LOST;
-        GuestRun.Builder lastMoment = run(vm, Objects.requireNonNull(running.get(vm)))
+        GuestRun.Builder lastMoment = Objects.requireNonNull(running.get(vm)).toBuilder()
+                .clearEarliestStart()
                 .setSince(Times.toProto(foundAt.minusMillis(1)))
                 .setUntil(Times.toProto(foundAt))
                 .setEnd(cause.label());
@@ -110,14 +107,24 @@ public final class GuestLog {
         }
     }
 
-    private void follow(VmId vm, GuestPoll poll) {
+    private void follow(VmId vm, GuestPoll poll, Optional<Instant> earliestStart) {
         GuestStatus guest = Objects.requireNonNull(poll.guests().get(vm));
-        if (poll.identified().contains(vm)) {
-            running.merge(vm, new Running(poll.at(), "", ""), (before, now) -> new Running(before.since, "", ""));
-        } else if (poll.copies().contains(vm)) {
+        boolean isIdentified = poll.identified().contains(vm);
+        if (poll.copies().contains(vm)) {
             running.remove(vm);
-        } else if (!guest.hypervisorId().isEmpty()) {
-            running.putIfAbsent(vm, new Running(poll.at(), guest.hypervisorId(), guest.definition()));
+        } else if (running.containsKey(vm)) {
+            running.computeIfPresent(
+                    vm,
+                    (unused, run) -> isIdentified && !run.getGuestId().isEmpty()
+                            ? run.toBuilder().clearGuestId().clearDefinition().build()
+                            : run);
+        } else if (isIdentified || !guest.hypervisorId().isEmpty()) {
+            GuestRun.Builder run = GuestRun.newBuilder().setVm(vm.value()).setSince(Times.toProto(poll.at()));
+            earliestStart.map(Times::toProto).ifPresent(run::setEarliestStart);
+            running.put(
+                    vm,
+                    (isIdentified ? run : run.setGuestId(guest.hypervisorId()).setDefinition(guest.definition()))
+                            .build());
         }
     }
 
@@ -150,7 +157,7 @@ public final class GuestLog {
 
     private void end(VmId vm, OutageCause cause, Optional<Instant> bootedAt) {
         GuestRun.Builder run =
-                run(vm, Objects.requireNonNull(running.remove(vm))).setEnd(cause.label());
+                untilLastPoll(Objects.requireNonNull(running.remove(vm))).setEnd(cause.label());
         bootedAt.map(Times::toProto).ifPresent(run::setBootedAt);
         Instant expired = polledAt.minus(KEPT);
         ended.removeIf(
@@ -162,13 +169,8 @@ public final class GuestLog {
         }
     }
 
-    private GuestRun.Builder run(VmId vm, Running run) {
-        return GuestRun.newBuilder()
-                .setVm(vm.value())
-                .setGuestId(run.guestId)
-                .setDefinition(run.definition)
-                .setSince(Times.toProto(run.since))
-                .setUntil(Times.toProto(polledAt));
+    private GuestRun.Builder untilLastPoll(GuestRun run) {
+        return run.toBuilder().setUntil(Times.toProto(polledAt));
     }
 
     /** Returns the whole log. */
@@ -177,7 +179,7 @@ public final class GuestLog {
                 .setUntil(Times.toProto(polledAt))
                 .setBootId(polledBootId)
                 .addAllRuns(ended);
-        running.forEach((vm, run) -> all.addRuns(run(vm, run)));
+        running.values().forEach(run -> all.addRuns(untilLastPoll(run)));
         return all.build();
     }
 }

@@ -78,6 +78,9 @@ final class GuestLogRequests {
                 time -> Times.toProto(Times.fromProto(time).plus(offset));
         GuestRun.Builder shifted =
                 run.toBuilder().setSince(shift.apply(run.getSince())).setUntil(shift.apply(run.getUntil()));
+        if (run.hasEarliestStart()) {
+            shifted.setEarliestStart(shift.apply(run.getEarliestStart()));
+        }
         return run.hasBootedAt() ? shifted.setBootedAt(shift.apply(run.getBootedAt())) : shifted;
     }
 }

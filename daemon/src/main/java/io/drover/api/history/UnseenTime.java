@@ -28,8 +28,12 @@ final class UnseenTime {
     static final Duration TOLERANCE = Duration.ofSeconds(15);
 
     /** What a coordinator may take a running guest for, because records and reports lag behind. */
-    private static final Set<OutageCause> OUTDATED =
-            Set.of(OutageCause.HOST_LOST, OutageCause.NOT_STARTED, OutageCause.PAUSED, OutageCause.CRASHED);
+    private static final Set<OutageCause> OUTDATED = Set.of(
+            OutageCause.HOST_LOST,
+            OutageCause.NOT_STARTED,
+            OutageCause.PAUSED,
+            OutageCause.CRASHED,
+            OutageCause.DISPLACED);
 
     private final PeriodMap<DownReason> down;
     private final PeriodMap<DownReason> presumed;
@@ -37,6 +41,9 @@ final class UnseenTime {
     private final PeriodMap<Boolean> running = new PeriodMap<>();
     private final PeriodMap<Boolean> doubtful = new PeriodMap<>();
     private final NavigableMap<Instant, GuestRun> byEnd = new TreeMap<>();
+
+    /** How early each run that was found after a time without polls may have begun, by its first poll. */
+    private final Map<Instant, Instant> earliestStarts = new HashMap<>();
 
     /** Why a VM was down until a start that a coordinator heard of late, by the time of that start. */
     private final Map<Instant, DownReason> downUntilStart = new HashMap<>();
@@ -60,6 +67,9 @@ final class UnseenTime {
         for (GuestRun run : runs) {
             Instant end = Times.fromProto(run.getUntil());
             (mayBeOfCopy(run) ? doubtful : running).put(Times.fromProto(run.getSince()), end, true);
+            if (run.hasEarliestStart()) {
+                earliestStarts.put(Times.fromProto(run.getSince()), Times.fromProto(run.getEarliestStart()));
+            }
             if (!run.getEnd().isEmpty() && !mayBeOfCopy(run)) {
                 byEnd.put(end, run);
             }
@@ -121,8 +131,11 @@ final class UnseenTime {
         // A host that has outlived its agent did not fail with its last report.
         Instant hostLostAt = Objects.requireNonNullElse(
                 signsOfLife.headSet(gap.to(), true).higher(gap.from().plus(Watcher.GAP_MAX)), gap.from());
-        outage.ifPresent(
-                found -> down.put(isHostLost(found) && before.isEmpty() ? hostLostAt : gap.from(), end, found));
+        Instant mayHaveStartedAt = TimeOrder.earlier(end, earliestStarts.getOrDefault(gap.to(), end));
+        outage.ifPresent(found -> down.put(
+                isHostLost(found) && before.isEmpty() ? hostLostAt : gap.from(),
+                isHostLost(found) ? end : mayHaveStartedAt,
+                found));
     }
 
     private List<PeriodMap.Part<DownReason>> unknown() {

@@ -8,7 +8,6 @@ import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
-import io.drover.model.event.OutageCause;
 import io.drover.model.vm.VmSpec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetGuestLogResponse;
@@ -168,13 +167,12 @@ public final class Watcher {
             }
         }
         for (Lapse lapse : ended) {
-            if (lapse.getCause().equals(OutageCause.UNSEEN.label())
-                    && !lapse.getHost().isEmpty()) {
+            DownReason reason = DownReason.of(lapse.getCause(), "");
+            if (reason.isUnknown() && !lapse.getHost().isEmpty()) {
                 logs.missed(new NodeId(lapse.getHost()), last);
             }
             // The report of its return may have been held up.
-            if (!lapse.getBackOn().isEmpty()
-                    && DownReason.of(lapse.getCause(), "").cause().isUnplanned()) {
+            if (!reason.cause().isPlanned() && !lapse.getBackOn().isEmpty()) {
                 logs.missed(new NodeId(lapse.getBackOn()), last);
             }
         }

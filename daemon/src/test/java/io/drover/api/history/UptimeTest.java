@@ -458,6 +458,34 @@ class UptimeTest {
     }
 
     @Test
+    void aGuestThatIsFoundPausedAfterItsAgentsAbsenceIsDownFromThen() {
+        pass(Duration.ofSeconds(30));
+        cluster.skip(Duration.ofSeconds(60));
+        cluster.host("hv2").guest("web", GuestState.PAUSED, 0);
+        passWithoutCoordinator(20);
+        cluster.host("hv2").guest("web", GuestState.RUNNING, 0);
+        passWithoutCoordinator(5);
+        pass(Duration.ofSeconds(30));
+
+        assertLasts(of("web").getAll().getUnplanned(), Duration.ofSeconds(20));
+        assertLasts(of("web").getAll().getUnknown(), Duration.ofSeconds(60));
+    }
+
+    @Test
+    void aGuestThatIsFoundRunningAfterItsAgentsAbsenceWasDownOnlyUntilTheLastPoll() {
+        pass(Duration.ofSeconds(30));
+        cluster.host("hv2").guest("web", GuestState.PAUSED, 0);
+        passWithoutCoordinator(20);
+        cluster.skip(Duration.ofSeconds(60));
+        cluster.host("hv2").guest("web", GuestState.RUNNING, 0);
+        passWithoutCoordinator(5);
+        pass(Duration.ofSeconds(30));
+
+        assertLasts(of("web").getAll().getUnplanned(), Duration.ofSeconds(20));
+        assertLasts(of("web").getAll().getUnknown(), Duration.ofSeconds(60));
+    }
+
+    @Test
     void theGuestLogShowsACrashBetweenTwoPolls() {
         VmId web = new VmId("web");
         GuestLog log = log(new NodeId("hv2"));
