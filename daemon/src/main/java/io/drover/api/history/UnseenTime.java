@@ -27,13 +27,8 @@ final class UnseenTime {
     /** How far a host's and a coordinator's times for one change may differ, by their clocks and unwritten data. */
     static final Duration TOLERANCE = Duration.ofSeconds(15);
 
-    /** What a coordinator may take a running guest for, because records and reports lag behind. */
-    private static final Set<OutageCause> OUTDATED = Set.of(
-            OutageCause.HOST_LOST,
-            OutageCause.NOT_STARTED,
-            OutageCause.PAUSED,
-            OutageCause.CRASHED,
-            OutageCause.DISPLACED);
+    private static final Set<OutageCause> OFF = Set.of(OutageCause.CRASHED, OutageCause.NOT_STARTED);
+    private static final Set<OutageCause> IN_MEMORY = Set.of(OutageCause.PAUSED, OutageCause.HUNG, OutageCause.STORAGE);
 
     private final PeriodMap<DownReason> down;
     private final PeriodMap<DownReason> presumed;
@@ -89,12 +84,11 @@ final class UnseenTime {
                         contradictedBy(run).forEach(part -> down.put(part.from(), part.to(), DownReason.UNKNOWN)));
     }
 
-    /** A host's log may miss a hang that the coordinator knows of, so it does not contradict that. */
+    /** A coordinator may take a working guest for down, because records and reports lag behind. */
     private List<PeriodMap.Part<DownReason>> contradictedBy(PeriodMap.Part<Boolean> run) {
         return down.parts(run.from(), run.to()).stream()
                 .filter(part -> part.value().isUnknown()
-                        || (OUTDATED.contains(part.value().cause())
-                                && part.length().compareTo(VmTimeline.UNREPORTED) >= 0))
+                        || (part.value().cause().isUnplanned() && part.length().compareTo(VmTimeline.UNREPORTED) >= 0))
                 .toList();
     }
 
@@ -110,9 +104,7 @@ final class UnseenTime {
         // The coordinator may lose sight of the VM again right after that report.
         boolean hasEnded =
                 down.at(outage.to()).filter(next -> !next.isUnknown()).isEmpty();
-        // A host's log misses a crash between two polls, so only a start in the gap contradicts one.
-        boolean isLaterCrash = outage.value().cause() == OutageCause.CRASHED && start.equals(gap.from());
-        if (hasEnded && !isLaterCrash && running.covers(start, outage.to())) {
+        if (hasEnded && running.covers(start, outage.to())) {
             down.remove(outage.from(), outage.to());
             downUntilStart.put(start, outage.value());
         }
@@ -167,12 +159,16 @@ final class UnseenTime {
 
     private Optional<DownReason> afterDowntime(PeriodMap.Part<DownReason> gap, DownReason before) {
         boolean isStillDown = down.at(gap.to()).isPresent();
+        boolean hasRunMeanwhile = OFF.contains(before.cause())
+                && down.at(gap.to())
+                        .filter(next -> IN_MEMORY.contains(next.cause()))
+                        .isPresent();
         boolean isStartReported =
                 !running.parts(gap.to(), gap.to().plus(TOLERANCE)).isEmpty();
         // A host that boots late after a planned stop of the cluster does not make that stop unplanned.
         Optional<DownReason> presumption =
                 presumption(gap).filter(found -> before.cause() != OutageCause.CLUSTER_STOPPED);
-        if (!isStillDown && !isStartReported) {
+        if (hasRunMeanwhile || (!isStillDown && !isStartReported)) {
             return presumption;
         }
         boolean isMoveInterrupted = before.cause() == OutageCause.HOST_WORK

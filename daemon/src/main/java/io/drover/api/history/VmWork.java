@@ -62,7 +62,7 @@ final class VmWork {
     /** Returns why a VM has no confirmation. {@link OutageCause#NOT_STARTED} stands for any wait. */
     static OutageCause lack(VmRecord vm, ClusterView view) {
         if (vm.phase() instanceof Phase.Stopped || vm.phase() instanceof Phase.Assigned) {
-            return intent(vm, view).orElse(mayRunElsewhere(vm, view) ? OutageCause.UNSEEN : OutageCause.NOT_STARTED);
+            return intent(vm, view).orElseGet(() -> notHere(vm, view));
         }
         NodeView host = view.nodes().get(vm.phase().node().orElseThrow());
         if (host == null || !NodeStates.isHeard(host, view.now())) {
@@ -82,17 +82,20 @@ final class VmWork {
         }
         return intent(vm, view)
                 .or(() -> ailment)
-                .orElse(state == GuestState.OFF ? OutageCause.NOT_STARTED : OutageCause.PAUSED);
+                .orElseGet(() -> state == GuestState.OFF ? notHere(vm, view) : OutageCause.PAUSED);
     }
 
-    /** Somebody has moved or removed a running guest, and only the reports of all hosts tell which. */
-    private static boolean mayRunElsewhere(VmRecord vm, ClusterView view) {
-        return vm.outsideAct()
+    /** Somebody may have moved a guest that does not run where its record says. Only the reports of all hosts tell. */
+    private static OutageCause notHere(VmRecord vm, ClusterView view) {
+        boolean mayBeOnSilentHost = vm.outsideAct()
                         .filter(act -> act.kind() == OutsideAct.Kind.TAKEN_AWAY && !act.wasOff())
                         .isPresent()
                 && view.nodes().values().stream()
-                        .anyMatch(host -> !host.record().witness()
-                                && (!NodeStates.isHeard(host, view.now()) || Reports.isWorkingOn(host, vm)));
+                        .anyMatch(host -> !host.record().witness() && !NodeStates.isHeard(host, view.now()));
+        return mayBeOnSilentHost
+                        || Reports.runsOn(view, vm.id(), vm.phase().node()).isPresent()
+                ? OutageCause.UNSEEN
+                : OutageCause.NOT_STARTED;
     }
 
     /** Returns whether a host of the VM is silent and seems dead, with or without proof. */

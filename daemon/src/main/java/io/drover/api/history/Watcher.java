@@ -167,13 +167,11 @@ public final class Watcher {
             }
         }
         for (Lapse lapse : ended) {
-            DownReason reason = DownReason.of(lapse.getCause(), "");
-            if (reason.isUnknown() && !lapse.getHost().isEmpty()) {
-                logs.missed(new NodeId(lapse.getHost()), last);
-            }
-            // The report of its return may have been held up.
-            if (!reason.cause().isPlanned() && !lapse.getBackOn().isEmpty()) {
-                logs.missed(new NodeId(lapse.getBackOn()), last);
+            // The reports of its stop, and of its return, may have been held up.
+            if (!DownReason.of(lapse.getCause(), "").cause().isPlanned()) {
+                Stream.of(lapse.getHost(), lapse.getBackOn())
+                        .filter(host -> !host.isEmpty())
+                        .forEach(host -> logs.missed(new NodeId(host), last));
             }
         }
         logs.hostsAre(view.nodes().keySet(), last);
