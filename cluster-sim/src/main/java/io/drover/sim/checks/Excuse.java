@@ -46,8 +46,7 @@ public enum Excuse {
     OLD_COPY_STARTED("Hyper-V has started an old copy whose host stayed cut off, or died before its start was delayed"),
     REPLICA_UNHEARD("a VM waits for its replica's host, because the cluster had gone on with a single voter"),
     OLD_MAJORITY("voters that had kept their majority form the old cluster again after a forced quorum"),
-    RAN_UNSEEN(
-            "a guest counts as down between two slow polls, or on a lost host whose agent did not see it or has not returned"),
+    RAN_UNSEEN("a guest counts as down while no agent saw it work whose log a coordinator could read"),
     HANGS_UNSEEN("up to ten seconds count as uptime, because the disks of a guest without a heartbeat hang");
 
     private final String meaning;

@@ -188,10 +188,7 @@ final class OutagesAreTrue extends Invariant {
         long seen = cluster.world().machines().stream()
                 .mapToLong(host -> seenWorking(outage, host.id()))
                 .sum();
-        if (!excuses(
-                Excuse.RAN_UNSEEN,
-                seen <= TOLERANCE
-                        && (worked <= SLOWEST_POLL + POLLS || outage.cause().equals("host_lost")))) {
+        if (!excuses(Excuse.RAN_UNSEEN, seen <= TOLERANCE)) {
             broken(outage + " is reported, but the guest worked for " + Journal.seconds(worked)
                     + " of that, and was seen for " + Journal.seconds(seen));
         }

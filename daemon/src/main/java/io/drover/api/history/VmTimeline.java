@@ -107,7 +107,8 @@ final class VmTimeline {
                 .findFirst()
                 .map(PeriodMap.Part::from)
                 .orElse(start);
-        Instant end = TimeOrder.later(since, knownUntil(run));
+        // A run that a single poll has seen ends an outage too.
+        Instant end = TimeOrder.later(since.plusMillis(1), knownUntil(run));
         Instant until = told.gaps(TimeOrder.later(since, end.minus(UNREPORTED)), end).stream()
                 .reduce((earlier, later) -> later)
                 .map(PeriodMap.Part::to)
