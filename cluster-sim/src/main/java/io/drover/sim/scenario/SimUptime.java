@@ -231,10 +231,10 @@ final class SimUptime implements Checks.UptimeFigures {
             if (!NodeStates.isHeard(node, view.now()) || NodeStates.isSettling(view)) {
                 heardSince.remove(node.id());
             } else if (heardSince
-                    .computeIfAbsent(node.id(), host -> now)
+                    .computeIfAbsent(node.id(), host -> viewedAt)
                     .plus(FETCH)
-                    .isBefore(now)) {
-                heardUntil.put(node.id(), now.minus(FETCH));
+                    .isBefore(viewedAt)) {
+                heardUntil.put(node.id(), viewedAt.minus(FETCH));
             }
         }
 
