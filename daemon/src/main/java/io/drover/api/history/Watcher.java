@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
+import io.drover.model.event.OutageCause;
 import io.drover.model.vm.VmSpec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetGuestLogResponse;
@@ -173,6 +174,10 @@ public final class Watcher {
                         .filter(host -> !host.isEmpty())
                         .forEach(host -> logs.missed(new NodeId(host), last));
             }
+        }
+        // Around the loss of a host, a guest may have run on a third one between two reports.
+        if (ended.stream().anyMatch(lapse -> lapse.getCause().equals(OutageCause.HOST_LOST.label()))) {
+            view.nodes().keySet().forEach(host -> logs.missed(host, last.plusSeconds(1)));
         }
         logs.hostsAre(view.nodes().keySet(), last);
     }
