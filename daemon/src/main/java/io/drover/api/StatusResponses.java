@@ -164,6 +164,7 @@ public final class StatusResponses {
         answer.addAllAdvice(RemedyText.of(diagnosis.advice()))
                 .addAllAdviceSteps(RemedyMessages.toProto(diagnosis.advice()));
         Advice.onTimeToPause(view).map(RemedyText::of).ifPresent(answer::setLeaseAdvice);
+        Advice.onCheckpoints(view).map(RemedyText::of).ifPresent(answer::setCheckpointAdvice);
         FailoverAdvice.of(validation).stream().map(EstimateCodec::toProto).forEach(answer::addFailoverAdvice);
         answer.setHealth(
                 answer.getProblemsCount() == 0

@@ -95,6 +95,7 @@ public final class SurvivorStatus {
                 .clearCoordinatorSince()
                 .clearAdvice()
                 .clearLeaseAdvice()
+                .clearCheckpointAdvice()
                 .setQuorate(isAnswered)
                 .setAnsweredBy(self.value())
                 .setHealth(ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR);

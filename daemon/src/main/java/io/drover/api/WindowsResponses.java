@@ -12,6 +12,8 @@ import io.drover.model.windows.WindowsCluster;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.NodeWindowsStatus;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Adds the Windows failover clusters to a status. Pure. */
 final class WindowsResponses {
@@ -20,6 +22,16 @@ final class WindowsResponses {
     /** Adds each Windows cluster, and gives the nodes that the status already has their places in it. */
     static void addTo(GetStatusResponse.Builder status, ClusterView view) {
         WindowsClusters windows = new WindowsClusters(view);
+        status.addAllWindowsClusters(clusters(view, windows));
+        for (NodeStatus.Builder node : status.getNodesBuilderList()) {
+            WindowsHost host = new WindowsHost(
+                    view, windows, view.node(new NodeId(node.getName())).orElseThrow());
+            host.cluster().ifPresent(seen -> node.setWindows(place(host, seen)));
+        }
+    }
+
+    static List<io.drover.proto.v1.WindowsCluster> clusters(ClusterView view, WindowsClusters windows) {
+        List<io.drover.proto.v1.WindowsCluster> all = new ArrayList<>();
         for (WindowsCluster cluster : windows.all()) {
             io.drover.proto.v1.WindowsCluster.Builder shown = WindowsCodec.toProto(cluster).toBuilder();
             shown.getNodesBuilderList().forEach(node -> node.setHost(hostOf(node.getName(), windows)));
@@ -28,13 +40,9 @@ final class WindowsResponses {
                             .setMonitored(view.vm(VmId.of(role.getName())).isPresent()));
             SignalResponses.addTo(
                     shown, windows.picture(cluster), WindowsProblems.notices(view, windows.picture(cluster)));
-            status.addWindowsClusters(shown);
+            all.add(shown.build());
         }
-        for (NodeStatus.Builder node : status.getNodesBuilderList()) {
-            WindowsHost host = new WindowsHost(
-                    view, windows, view.node(new NodeId(node.getName())).orElseThrow());
-            host.cluster().ifPresent(seen -> node.setWindows(place(host, seen)));
-        }
+        return all;
     }
 
     private static NodeWindowsStatus.Builder place(WindowsHost host, WindowsCluster seen) {

@@ -13,6 +13,7 @@ import io.drover.cli.cluster.RestoreCommand;
 import io.drover.cli.cluster.UpgradeCommand;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.host.HostCommand;
+import io.drover.cli.host.InspectCommand;
 import io.drover.cli.node.NodeCommand;
 import io.drover.cli.placement.BalanceCommand;
 import io.drover.cli.placement.CapacityCommand;
@@ -132,6 +133,7 @@ final class CommandTree {
     private static Map<String, Supplier<Object>> commands() {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("status", StatusCommand::new);
+        commands.put("inspect", InspectCommand::new);
         commands.put("web-ui", PageCommand::new);
         commands.put("cluster", ClusterCommand::new);
         commands.put("node", NodeCommand::new);

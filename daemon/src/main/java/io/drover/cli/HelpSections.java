@@ -17,7 +17,15 @@ final class HelpSections {
     private static final List<Group> GROUPS = List.of(
             new Group(
                     "Monitoring and troubleshooting",
-                    List.of("status", "web-ui", "events", "incident", "uptime", "validate", "support-bundle")),
+                    List.of(
+                            "status",
+                            "web-ui",
+                            "events",
+                            "incident",
+                            "uptime",
+                            "validate",
+                            "inspect",
+                            "support-bundle")),
             new Group("Hosts and VMs", List.of("node", "host", "vm", "op")),
             new Group("Placement", List.of("balance", "capacity", "rules", "rack")),
             new Group(
@@ -45,6 +53,8 @@ final class HelpSections {
             "drover incident --list --since 7d",
             "drover uptime sql1 --since 30d",
             "drover validate sql1 web1",
+            "drover inspect hv1.corp.example --html report.html",
+            "drover inspect --replay answers.jsonl",
             "drover support-bundle support.zip --config agent.yaml",
             "drover node drain hv1 --dry-run",
             "drover node drain hv1 --wait --reason \"firmware update\"",

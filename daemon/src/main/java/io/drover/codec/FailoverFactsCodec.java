@@ -1,5 +1,6 @@
 package io.drover.codec;
 
+import com.google.common.collect.Maps;
 import io.drover.model.report.FailoverFacts;
 import io.drover.model.report.HandleAccess;
 import io.drover.model.report.StorageFacts;
@@ -17,7 +18,8 @@ final class FailoverFactsCodec {
         io.drover.proto.v1.FailoverFacts.Builder message = io.drover.proto.v1.FailoverFacts.newBuilder()
                 .setLease(Times.toProto(facts.lease()))
                 .setCanFenceCoordinator(facts.canFenceCoordinator())
-                .putAllStateBytes(facts.storage().stateBytes());
+                .putAllStateBytes(facts.storage().stateBytes())
+                .putAllOldestCheckpoints(Maps.transformValues(facts.storage().oldestCheckpoints(), Times::toProto));
         facts.storage().shares().forEach((name, share) -> message.putShares(name, toProto(share)));
         return message.build();
     }
@@ -36,7 +38,10 @@ final class FailoverFactsCodec {
         return new FailoverFacts(
                 Times.fromProto(message.getLease()),
                 message.getCanFenceCoordinator(),
-                new StorageFacts(shares, message.getStateBytesMap()));
+                new StorageFacts(
+                        shares,
+                        message.getStateBytesMap(),
+                        Maps.transformValues(message.getOldestCheckpointsMap(), Times::fromProto)));
     }
 
     private static ShareFacts fromProto(io.drover.proto.v1.ShareFacts message) {

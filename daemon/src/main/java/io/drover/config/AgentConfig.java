@@ -55,6 +55,8 @@ public record AgentConfig(
         Optional<LocalFolder> localFolder,
         Optional<List<String>> moveTargets,
         Optional<RollingUpdateConfig> maintenance) {
+    public static final long DEFAULT_MEMORY_RESERVE = 512L << 20;
+
     /** Wildcard listen addresses, which others cannot connect to. */
     public static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 

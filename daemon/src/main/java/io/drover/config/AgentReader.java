@@ -26,7 +26,6 @@ final class AgentReader {
     static final HostPort DEFAULT_GRPC = new HostPort("0.0.0.0", 7443);
     static final HostPort DEFAULT_GRPC_WITHOUT_TLS = new HostPort("127.0.0.1", 7443);
     static final HostPort DEFAULT_HTTP = new HostPort("127.0.0.1", 7480);
-    static final long DEFAULT_MEMORY_RESERVE = 512L << 20;
     static final String DEFAULT_BINARY = "qemu-system-x86_64";
     static final int DEFAULT_CPUS = 4;
     static final Path DEFAULT_WATCHDOG = Path.of("/dev/watchdog");
@@ -172,7 +171,7 @@ final class AgentReader {
             return withoutVms(role);
         }
         HypervisorConfig hypervisor = hypervisor(root.requiredSection("hypervisor"), advertisedHost);
-        long reserve = root.optional("memoryReserve", ValueKind.size(0), DEFAULT_MEMORY_RESERVE);
+        long reserve = root.optional("memoryReserve", ValueKind.size(0), AgentConfig.DEFAULT_MEMORY_RESERVE);
         checkReserve(reserve, hypervisor);
         FencingConfig fencing =
                 root.section("fencing").map(new FencingReader(folder)::read).orElse(FencingReader.NONE);

@@ -41,6 +41,7 @@ import io.drover.proto.v1.GetIncidentResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.HostFinding;
 import io.drover.proto.v1.HostState;
+import io.drover.proto.v1.Inspection;
 import io.drover.proto.v1.LoginStatus;
 import io.drover.proto.v1.MigrateVmResponse;
 import io.drover.proto.v1.OperationRecord;
@@ -121,6 +122,7 @@ class DocumentsTest {
                 HostState.getDescriptor(),
                 HostFinding.getDescriptor(),
                 SmokeTestResult.getDescriptor(),
+                Inspection.getDescriptor(),
                 RehearsalReport.getDescriptor())) {
             collect(root, messages, enums);
         }
@@ -341,6 +343,7 @@ class DocumentsTest {
                 "records.proto",
                 "cluster_service.proto",
                 "host.proto",
+                "inspection.proto",
                 "access.proto",
                 "rehearsal.proto")) {
             StringBuilder comment = new StringBuilder();

@@ -1,6 +1,7 @@
 package io.drover.cli;
 
 import io.drover.cli.command.HostServices;
+import io.drover.cli.command.InspectionRequest;
 import io.drover.proto.v1.HostChange;
 import io.drover.proto.v1.HostChangeState;
 import io.drover.proto.v1.HostFinding;
@@ -11,6 +12,7 @@ import io.drover.proto.v1.HostRequest;
 import io.drover.proto.v1.HostState;
 import io.drover.proto.v1.HostStates;
 import io.drover.proto.v1.HostVerification;
+import io.drover.proto.v1.Inspection;
 import io.drover.proto.v1.SmokeTestRequest;
 import io.drover.proto.v1.SmokeTestResult;
 import io.drover.proto.v1.SmokeTestStep;
@@ -144,6 +146,16 @@ public final class FakeHosts implements HostServices {
                         "the source has no VM",
                         "make a VM there and verify again"))
                 .build();
+    }
+
+    @Override
+    public Inspection inspect(InspectionRequest request, InspectionRequest.Progress progress) {
+        throw new UnsupportedOperationException("InspectTest inspects emulated hosts");
+    }
+
+    @Override
+    public Inspection replay(Path recording) {
+        throw new UnsupportedOperationException("InspectTest inspects emulated hosts");
     }
 
     @Override

@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             CommandBench.class,
             AgentBench.class,
             HypervPollBench.class,
+            InspectBench.class,
             SimBench.class,
             YearBench.class,
             ScaleBench.class,

@@ -1,7 +1,5 @@
 package io.drover.sim.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import io.drover.config.HypervisorConfig;
@@ -19,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,9 +35,6 @@ final class HypervPollBench extends Bench {
     private static final int HEARTBEAT_OK = 2;
     /** An agent polls every second, and surveys every ten. */
     private static final int POLLS_PER_SURVEY = 10;
-
-    /** The main class depends on every package, so packages refer to it only by name. */
-    private static final String PROGRAM = "io.drover.sim.DroverSim";
 
     private static final double NANOS_PER_MS = 1e6;
     private static final OperatingSystemMXBean PROCESS =
@@ -62,10 +56,11 @@ final class HypervPollBench extends Bench {
         require(polls > 0, "--polls", polls, "> 0");
         require(warmUp >= 0, "--warm-up", warmUp, ">= 0");
         Path password = Files.writeString(folder.resolve("password"), EmulatedHosts.USER);
-        Process emulated = emulated(folder);
-        try {
+        // With a slow clock, the guests' own work disturbs the measurement less.
+        try (EmulatorProcess emulated = new EmulatorProcess(
+                folder, "--hosts=1", "--vms=" + vms, "--http", "--basic", "--speed=0.1", "--call-ms=0")) {
             HypervisorConfig.Hyperv config = new HypervisorConfig.Hyperv(
-                    address(folder.resolve("hosts.json"), emulated),
+                    URI.create(emulated.addresses().at("/hosts/hv1").asText()),
                     new HypervisorConfig.Hyperv.Login.Basic(EmulatedHosts.USER, password),
                     Optional.empty(),
                     Optional.empty(),
@@ -78,50 +73,6 @@ final class HypervPollBench extends Bench {
                 warmUp(host);
                 poll(host, figures, before);
             }
-        } finally {
-            emulated.destroy();
-            if (!emulated.waitFor(UP_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-                emulated.destroyForcibly();
-            }
-        }
-    }
-
-    /** Starts the emulator with a slow clock, so the guests' own work disturbs the measurement less. */
-    private Process emulated(Path folder) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                PROGRAM,
-                "hyperv-hosts",
-                "--hosts=1",
-                "--vms=" + vms,
-                "--http",
-                "--basic",
-                "--speed=0.1",
-                "--call-ms=0",
-                "--storage=" + folder.resolve("hosts"),
-                "--output=json");
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-        return builder.redirectOutput(folder.resolve("hosts.json").toFile())
-                .redirectError(folder.resolve("hosts.log").toFile())
-                .start();
-    }
-
-    private static URI address(Path file, Process emulated) throws IOException {
-        long unused = Waits.until("addresses of emulated hosts", Duration.ofMillis(100), UP_LIMIT, () -> {
-            if (!emulated.isAlive()) {
-                throw new IllegalStateException("the emulated hosts have ended, see hosts.log");
-            }
-            return isWhole(file);
-        });
-        JsonNode said = new JsonMapper().readTree(file.toFile());
-        return URI.create(said.at("/hosts/hv1").asText());
-    }
-
-    private static boolean isWhole(Path file) {
-        try {
-            return Files.readString(file).stripTrailing().endsWith("}");
-        } catch (IOException e) {
-            return false;
         }
     }
 

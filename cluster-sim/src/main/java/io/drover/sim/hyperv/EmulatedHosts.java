@@ -30,8 +30,11 @@ import io.drover.sim.samba.SambaHost;
 import io.drover.sim.samba.SambaServer;
 import io.drover.sim.samba.SambaSettings;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -158,14 +161,26 @@ public final class EmulatedHosts implements AutoCloseable {
     }
 
     private void add(int number) {
-        // "drover host verify" connects to this address, so it must not lead to another machine.
-        String migrationAddress = "127.0.2." + (10 + number);
         EmulatedHost host = site.add(new HostShape(
-                "HV" + number, DOMAIN, HOST_MEMORY_MIB, 2, 16, FEATURES, migrationAddress, List.of(SWITCH)));
+                "HV" + number, DOMAIN, HOST_MEMORY_MIB, 2, 16, FEATURES, addressOf(number), List.of(SWITCH)));
         services.put(
                 host.hostName(),
                 new WsmanService(host, host, host.misbehaviours(), timeline, VERSION, settings.language()));
         queue(host.hostName(), settings.queue());
+    }
+
+    /** "drover host verify" connects to this address, so it must not lead to another machine. */
+    private static String addressOf(int number) {
+        return "127.0.2." + (10 + number);
+    }
+
+    /** Writes the hosts' names and addresses to a file for the Java property {@code jdk.net.hosts.file}, and returns it. */
+    public Path writeNames() throws IOException {
+        StringBuilder text = new StringBuilder("127.0.0.1 localhost\n");
+        for (int i = 1; i <= settings.hosts(); i++) {
+            text.append((settings.hasOwnAddresses() ? addressOf(i) : "127.0.0.1") + " hv" + i + "." + DOMAIN + "\n");
+        }
+        return Files.writeString(settings.directory().resolve("names"), text);
     }
 
     /** Returns the template for the VM with this number. */
@@ -199,13 +214,16 @@ public final class EmulatedHosts implements AutoCloseable {
     }
 
     private void listen(String name) throws IOException {
-        HttpEndpoint endpoint =
-                open(ports.getOrDefault(name, 0), service(name), host(name).misbehaviours());
+        InetSocketAddress place = settings.hasOwnAddresses()
+                ? new InetSocketAddress(addressOf(hostNames().indexOf(name) + 1), ports.getOrDefault("HV1", 0))
+                : new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.getOrDefault(name, 0));
+        HttpEndpoint endpoint = open(place, service(name), host(name).misbehaviours());
         ports.put(name, endpoint.port());
         endpoints.put(name, endpoint);
     }
 
-    private HttpEndpoint open(int port, WsmanService service, Misbehaviours misbehaviours) throws IOException {
+    private HttpEndpoint open(InetSocketAddress place, WsmanService service, Misbehaviours misbehaviours)
+            throws IOException {
         List<Authentication> authentications = new ArrayList<>();
         settings.basicPassword().ifPresent(each -> authentications.add(new BasicAuthentication(USER, each)));
         if (!settings.isHttp()) {
@@ -213,7 +231,7 @@ public final class EmulatedHosts implements AutoCloseable {
             settings.keytab().ifPresent(each -> authentications.add(new KerberosAuthentication(each, misbehaviours)));
         }
         return new HttpEndpoint(
-                port, certificates.map(Certificates::ofHosts), authentications, service, timeline, misbehaviours);
+                place, certificates.map(Certificates::ofHosts), authentications, service, timeline, misbehaviours);
     }
 
     private WsmanService service(String name) {
@@ -234,7 +252,10 @@ public final class EmulatedHosts implements AutoCloseable {
     }
 
     public URI endpoint(String name) {
-        return address(Objects.requireNonNull(ports.get(host(name).hostName()), name));
+        String own = host(name).hostName();
+        return address(
+                settings.hasOwnAddresses() ? own.toLowerCase(Locale.ROOT) + "." + DOMAIN : "localhost",
+                Objects.requireNonNull(ports.get(own), name));
     }
 
     /** Returns where the file server answers WS-Management. The first call opens its port. */
@@ -242,10 +263,12 @@ public final class EmulatedHosts implements AutoCloseable {
         if (fileServerEndpoint == null) {
             Misbehaviours none = new Misbehaviours();
             FileServer server = site.fileServer();
-            fileServerEndpoint =
-                    open(0, new WsmanService(server, server, none, timeline, VERSION, settings.language()), none);
+            fileServerEndpoint = open(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                    new WsmanService(server, server, none, timeline, VERSION, settings.language()),
+                    none);
         }
-        return address(fileServerEndpoint.port());
+        return address("localhost", fileServerEndpoint.port());
     }
 
     /**
@@ -255,9 +278,9 @@ public final class EmulatedHosts implements AutoCloseable {
         return site;
     }
 
-    private URI address(int port) {
+    private URI address(String host, int port) {
         String scheme = settings.isHttp() ? "http" : "https";
-        return URI.create(scheme + "://localhost:" + port + "/wsman");
+        return URI.create(scheme + "://" + host + ":" + port + "/wsman");
     }
 
     /** Returns a client TLS context that includes the client certificate. */

@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param tickEvery how often guests write to their disks
  * @param samba serves {@link EmulatedHosts#SHARE} with a real Samba; empty for a plain folder
  * @param queue how fast each host serves calls at first, in emulated time; no call waits while time is manual
+ * @param hasOwnAddresses whether each host listens on a loopback address of its own, and all on the same port
  */
 @RecordBuilder
 public record EmulatedHostsSettings(
@@ -41,7 +42,8 @@ public record EmulatedHostsSettings(
         double speed,
         Duration tickEvery,
         Optional<SambaSettings> samba,
-        CallQueue queue) {
+        CallQueue queue,
+        boolean hasOwnAddresses) {
     private static final List<String> LANGUAGES = List.of("en-US", "ja-JP");
 
     public EmulatedHostsSettings {
@@ -79,7 +81,8 @@ public record EmulatedHostsSettings(
                 1,
                 Duration.ofMillis(100),
                 Optional.empty(),
-                CallQueue.USUAL);
+                CallQueue.USUAL,
+                false);
     }
 
     /** Returns a copy with this many hosts and VMs. */
@@ -117,6 +120,11 @@ public record EmulatedHostsSettings(
         return copy().language(newLanguage)
                 .hasNewerProperties(withNewerProperties)
                 .build();
+    }
+
+    /** Returns hosts that can be found by their names, as real ones can. See {@link EmulatedHosts#writeNames}. */
+    public EmulatedHostsSettings named() {
+        return copy().hasOwnAddresses(true).build();
     }
 
     private EmulatedHostsSettingsBuilder copy() {

@@ -143,7 +143,7 @@ final class EstateControls {
         if (query.flag("standard").orElse(false)) {
             hands.useStandardCheckpoints();
         }
-        hands.checkpoint();
+        hands.checkpoint(Duration.ofDays(query.number("days").orElse(0L)));
     }
 
     private void copy(ControlQuery query) {

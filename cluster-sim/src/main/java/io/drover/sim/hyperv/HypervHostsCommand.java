@@ -74,6 +74,13 @@ public final class HypervHostsCommand implements Callable<Integer> {
             description = "Port of the first host; the others follow. Default: any ports.")
     private int port;
 
+    @Option(
+            names = "--named",
+            description =
+                    "Each host has a loopback address of its own, and all have the same port. A Java program finds"
+                            + " them by name with -Djdk.net.hosts.file and the printed file 'names'.")
+    private boolean isNamed;
+
     @Option(names = "--http", description = "Plain HTTP instead of HTTPS. Needs --basic, or nobody is let in.")
     private boolean isHttp;
 
@@ -245,7 +252,8 @@ public final class HypervHostsCommand implements Callable<Integer> {
                 speed,
                 TICK_MIN.plusMillis(vms + roles.orElse(0) + Math.max(0, expectedVms)),
                 sambaSettings(),
-                new CallQueue(callsAtOnce, Duration.ofMillis(callMillis)));
+                new CallQueue(callsAtOnce, Duration.ofMillis(callMillis)),
+                isNamed);
     }
 
     private Optional<SambaSettings> sambaSettings() {
@@ -314,6 +322,7 @@ public final class HypervHostsCommand implements Callable<Integer> {
                     "smbServers",
                     smbServers(running.samba().get(), running.storage().resolveSibling("smb-password")));
         }
+        all.put("names", running.writeNames().toAbsolutePath().toString());
         all.put("control", control.address().toString());
         all.put("fileServer", running.fileServerEndpoint().toString());
         all.put("storage", running.storage().toAbsolutePath().toString());

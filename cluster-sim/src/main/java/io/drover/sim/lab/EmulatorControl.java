@@ -20,8 +20,12 @@ public final class EmulatorControl {
     private final JsonNode addresses;
 
     EmulatorControl(Path cluster) throws IOException {
-        this.addresses =
-                new JsonMapper().readTree(cluster.resolve("hyperv-hosts.json").toFile());
+        this(new JsonMapper().readTree(cluster.resolve("hyperv-hosts.json").toFile()));
+    }
+
+    /** Takes what {@code drover-sim hyperv-hosts} has printed. */
+    public EmulatorControl(JsonNode addresses) {
+        this.addresses = addresses;
     }
 
     /** Returns where the emulator's parts are, such as {@code hosts}, {@code control} and {@code storage}. */

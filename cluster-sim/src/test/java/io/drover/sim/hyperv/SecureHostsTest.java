@@ -76,7 +76,8 @@ class SecureHostsTest {
                 1,
                 usual.tickEvery(),
                 usual.samba(),
-                CallQueue.USUAL);
+                CallQueue.USUAL,
+                false);
         try (EmulatedHosts hosts = EmulatedHosts.start(closed)) {
             String request = Caller.envelope(Caller.TRANSFER + "/Get", Caller.VIRTUALIZATION + "X", Map.of(), "");
             assertThat(new Caller(hosts.endpoint("HV1")).send(request).status()).isEqualTo(401);

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -237,6 +238,31 @@ class KerberosHostsTest {
         Files.move(kdc.kinit(CLIENT, keytab, "1h", "long"), cache, StandardCopyOption.REPLACE_EXISTING);
         assertThat(ask("look own " + hv1)).startsWith("SEEN");
         assertThatTheCommandDoesAsWell(hv1);
+        assertThat(inspected()).containsExactly("hv1");
+    }
+
+    @Test
+    void hostsAreInspectedWithAKeytab() throws Exception {
+        assertThat(inspected("--user", CLIENT, "--keytab", keytab.toString())).containsExactly("hv1");
+    }
+
+    private static List<String> inspection() {
+        return List.of(
+                "inspect",
+                at("hv1", "hv1.drover.test"),
+                "--trusted-certificates",
+                site.get("trust").asText());
+    }
+
+    /** Returns the hosts of which everything was read. */
+    private static List<String> inspected(String... login) throws Exception {
+        Process command = java(
+                Drover.class,
+                inspection(),
+                Stream.concat(Stream.of(login), Stream.of("-o", "json")).toList());
+        JsonNode said = new ObjectMapper().readTree(command.inputReader(StandardCharsets.UTF_8));
+        assertThat(said.get("notChecked")).isEmpty();
+        return said.get("hosts").findValuesAsText("name");
     }
 
     private static Path configuration(String host) throws IOException {
@@ -270,29 +296,34 @@ class KerberosHostsTest {
     @EnabledIfSystemProperty(named = "drover.windowsJava", matches = ".+")
     void aWindowsJvmLogsInThroughSspi() throws Exception {
         Path tickets = folder.resolve("tickets-of-wine");
-        assertThat(settingsUnderWine(tickets)).contains("Windows says 0x8009030E");
+        List<String> settings = List.of(
+                "host",
+                "settings",
+                "--no-vms",
+                "--config",
+                configuration(at("hv1", "hv1.drover.test")).toString());
+        assertThat(underWine(tickets, settings)).contains("Windows says 0x8009030E");
 
         Files.move(kdc.kinit(CLIENT, keytab, "1h", "wine"), tickets);
 
-        assertThat(settingsUnderWine(tickets)).containsPattern("hv1.drover.test +enabled +kerberos");
+        assertThat(underWine(tickets, settings)).containsPattern("hv1.drover.test +enabled +kerberos");
+        assertThat(underWine(tickets, inspection()))
+                .contains("of 1 host could be drained")
+                .doesNotContain("not checked");
     }
 
-    private static String settingsUnderWine(Path tickets) throws Exception {
+    private static String underWine(Path tickets, List<String> arguments) throws Exception {
         Path said = folder.resolve("said-under-wine");
         ProcessBuilder wine = new ProcessBuilder(
                         "/usr/lib/wine/wine64",
                         System.getProperty("drover.windowsJava"),
                         "-XX:TieredStopAtLevel=1",
                         "-Djdk.net.hosts.file=" + names,
-                        Drover.class.getName(),
-                        "host",
-                        "settings",
-                        "--no-vms",
-                        "--config",
-                        configuration(at("hv1", "hv1.drover.test")).toString())
+                        Drover.class.getName())
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(said.toFile());
+        wine.command().addAll(arguments);
         wine.environment()
                 .putAll(Map.of(
                         "CLASSPATH", System.getProperty("java.class.path").replace(':', ';'),

@@ -40,7 +40,8 @@ final class OneMove {
                 4,
                 usual.tickEvery(),
                 usual.samba(),
-                CallQueue.USUAL);
+                CallQueue.USUAL,
+                false);
     }
 
     /** The VM of a number, as {@link EmulatedHosts#spec} has it. */

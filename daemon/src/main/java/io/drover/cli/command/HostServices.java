@@ -3,6 +3,7 @@ package io.drover.cli.command;
 import io.drover.proto.v1.HostRequest;
 import io.drover.proto.v1.HostStates;
 import io.drover.proto.v1.HostVerification;
+import io.drover.proto.v1.Inspection;
 import io.drover.proto.v1.SmokeTestRequest;
 import io.drover.proto.v1.SmokeTestResult;
 import io.drover.proto.v1.SmokeTestStep;
@@ -33,6 +34,20 @@ public interface HostServices {
      * @throws IOException if the records cannot be written
      */
     SmokeTestResult smokeTest(SmokeTestRequest request, Consumer<SmokeTestStep> progress) throws IOException;
+
+    /**
+     * Reads hosts, the other nodes of their Windows clusters and the partners of their replicas, and judges them.
+     *
+     * @throws IOException if the recording cannot be written
+     */
+    Inspection inspect(InspectionRequest request, InspectionRequest.Progress progress) throws IOException;
+
+    /**
+     * Judges the hosts of a recording.
+     *
+     * @throws IOException if the file cannot be read, or is no recording of an inspection
+     */
+    Inspection replay(Path recording) throws IOException;
 
     /** The parts of the self-test, in the order in which Test-DroverHost.ps1 runs them. */
     enum SelfTestPart {

@@ -17,7 +17,7 @@ public final class Table {
      * @param name printed in capitals
      * @param right whether its cells are aligned to the right, as numbers are
      */
-    private record Column(String name, boolean right) {}
+    record Column(String name, boolean right) {}
 
     /** A cell's text and colour. The text is kept to one printable line. */
     public record Cell(String text, Colour colour) {
@@ -52,6 +52,14 @@ public final class Table {
     /** Whether the table has no rows. */
     public boolean isEmpty() {
         return rows.isEmpty();
+    }
+
+    List<Column> columns() {
+        return List.copyOf(columns);
+    }
+
+    List<List<Cell>> rows() {
+        return List.copyOf(rows);
     }
 
     /** Renders the table without trailing spaces. */

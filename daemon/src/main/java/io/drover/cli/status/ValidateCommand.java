@@ -58,7 +58,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Checks that each VM can fail over and that each host can be drained."
                     + " The check does not affect running VMs.",
-            "Also estimates each VM's failover time, and suggests how to shorten it."
+            "Also estimates each VM's failover time, suggests how to shorten it, and names old checkpoints."
                     + " Suggestions do not affect the exit code.",
             "For Hyper-V hosts, also shows the last test failover, the state of Hyper-V Replica, and which VMs could"
                     + " be recovered from their replicas. Warns if no voter can see a running host's signs of life.",
@@ -104,7 +104,8 @@ public final class ValidateCommand extends BaseCommand.Client {
                 .printer()
                 .print(
                         () -> tree(vms, hosts, problems, testFailovers, advice)
-                                .put("leaseAdvice", status.getLeaseAdvice()),
+                                .put("leaseAdvice", status.getLeaseAdvice())
+                                .put("checkpointAdvice", status.getCheckpointAdvice()),
                         () -> lines(vms, hosts, problems, testFailovers, advice, status));
         boolean isWell = vms.stream().noneMatch(this::isUnsafe)
                 && vms.stream()
@@ -251,9 +252,9 @@ public final class ValidateCommand extends BaseCommand.Client {
                 program().surroundings().zone(),
                 program().printer().colours()));
         lines.addAll(EstimateView.lines(vms, advice, program().printer().colours()));
-        if (!status.getLeaseAdvice().isEmpty()) {
-            lines.addAll(List.of("", Printable.line("advice: " + status.getLeaseAdvice())));
-        }
+        Stream.of(status.getLeaseAdvice(), status.getCheckpointAdvice())
+                .filter(text -> !text.isEmpty())
+                .forEach(text -> lines.addAll(List.of("", Printable.line("advice: " + text))));
         hosts.stream()
                 .filter(host -> host.getBlockedProbesCount() > 0)
                 .forEach(host -> lines.addAll(blockedProbes(host)));

@@ -3,6 +3,7 @@ package io.drover.hyperv.management;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.calls.ReadAhead;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
@@ -14,6 +15,7 @@ import io.drover.hypervisor.HypervisorException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Queries and methods of root/MSCluster. Blocks, and throws {@link HypervisorException} if a call fails. */
 record ClusterCalls(HostCalls calls) {
@@ -48,9 +50,12 @@ record ClusterCalls(HostCalls calls) {
                 .orElseThrow(() -> unexpected(link + " has no " + key + " in its " + end));
     }
 
-    /** Returns the nodes that all these resources may run on. */
+    /** Returns the nodes that all these resources may run on. Each takes a call, so they are asked side by side. */
     List<String> possibleOwners(List<String> resources) {
-        List<List<String>> lists = resources.stream().map(this::possibleOwners).toList();
+        List<List<String>> lists =
+                resources.stream().map(resource -> ReadAhead.of(() -> possibleOwners(resource))).toList().stream()
+                        .map(Supplier::get)
+                        .toList();
         return lists.stream()
                 .findFirst()
                 .orElseThrow(() -> unexpected("the Windows cluster lists a role without resources"))

@@ -54,6 +54,7 @@ final class ReplicationReader {
     private final HostCalls calls;
     private final Lookups<Long> diskSizes;
     private final Predicate<String> isTesting;
+    private volatile Optional<RuntimeException> failure = Optional.empty();
 
     private record Answers(
             Map<String, CimInstance> relationships,
@@ -100,6 +101,11 @@ final class ReplicationReader {
         return found;
     }
 
+    /** Returns the last error that has left something unknown. */
+    Optional<RuntimeException> failure() {
+        return failure;
+    }
+
     private boolean hasForeignTest(SystemFacts system) {
         return system.replicationRole() == ReplicationRole.STANDBY
                 && attempt(() -> !isTesting.test(system.guid())
@@ -108,11 +114,12 @@ final class ReplicationReader {
                         .orElse(false);
     }
 
-    private static <T> Optional<T> attempt(Supplier<T> read) {
+    private <T> Optional<T> attempt(Supplier<T> read) {
         try {
             return Optional.of(read.get());
         } catch (CimException | HypervisorException e) {
             LOG.debug("cannot read the state of Hyper-V Replica: {}", e.getMessage());
+            failure = Optional.of(e);
             return Optional.empty();
         }
     }

@@ -3,7 +3,6 @@ package io.drover.hyperv.management;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.files.ShareException;
 import io.drover.hyperv.files.ShareFiles;
-import io.drover.hyperv.guests.AllSettings;
 import io.drover.model.report.HandleAccess;
 import io.drover.model.report.HostedVm;
 import io.drover.model.report.StorageFacts;
@@ -17,9 +16,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +45,9 @@ final class StorageInspector {
                 .forEach(path -> Shares.of(path.file())
                         .ifPresent(share -> byShare.computeIfAbsent(share, unused -> new ArrayList<>())
                                 .add(path)));
-        Map<String, List<String>> checkpoints = vms.isEmpty() ? Map.of() : checkpointsByVm();
+        Optional<HostCheckpoints> found = vms.isEmpty() ? Optional.empty() : Optional.of(new HostCheckpoints(calls));
+        Map<String, List<String>> checkpoints =
+                found.map(HostCheckpoints::lasting).orElse(Map.of());
         Map<String, ShareFacts> facts = new HashMap<>();
         Map<String, Long> stateBytes = new HashMap<>();
         byShare.forEach((share, definitions) -> {
@@ -52,22 +55,10 @@ final class StorageInspector {
             facts.put(share, new ShareFacts(access.status(), access.server(), freeSpace(share)));
             stateBytes.putAll(stateBytes(definitions, checkpoints));
         });
-        return new StorageFacts(facts, stateBytes);
-    }
-
-    private Map<String, List<String>> checkpointsByVm() {
-        Map<String, List<String>> checkpoints = new HashMap<>();
-        AllSettings.byVm(
-                        calls,
-                        "Msvm_VirtualSystemSettingData",
-                        "VirtualSystemIdentifier",
-                        "VirtualSystemType = 'Microsoft:Hyper-V:Snapshot:Realized'")
-                .forEach((checkpoint, rows) -> rows.get(0)
-                        .text("VirtualSystemIdentifier")
-                        .ifPresent(vm -> checkpoints
-                                .computeIfAbsent(vm.toUpperCase(Locale.ROOT), unused -> new ArrayList<>())
-                                .add(checkpoint)));
-        return checkpoints;
+        Map<String, String> names =
+                vms.stream().collect(Collectors.toMap(HostedVm::hypervisorId, HostedVm::name, (one, other) -> one));
+        return new StorageFacts(
+                facts, stateBytes, found.map(all -> all.oldest(names)).orElse(Map.of()));
     }
 
     private OptionalLong freeSpace(String share) {

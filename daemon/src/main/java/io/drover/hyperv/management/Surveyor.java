@@ -111,6 +111,11 @@ public final class Surveyor {
                 settings.bootChanges());
     }
 
+    /** Returns the last error that has left something about Hyper-V Replica unknown. */
+    public Optional<RuntimeException> replicationFailure() {
+        return replication.failure();
+    }
+
     /** Returns whether each TPM and device of a VM has come out as a need, and no disk's parent is hidden. */
     private boolean isUnderstood(HostedVm vm, AllSettings settings) {
         String guid = vm.hypervisorId();

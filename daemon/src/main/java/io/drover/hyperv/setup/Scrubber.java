@@ -26,8 +26,14 @@ public final class Scrubber {
     /** An IP address is one word, because its short numbers would otherwise be kept. */
     private static final String ADDRESS = "\\d+(?:\\.\\d+){3}|(?:[0-9A-Fa-f]{0,4}:){2,7}[0-9A-Fa-f]{1,4}\\b";
 
-    /** Group 1 is technical. Any other word ends at a blank or at ASCII punctuation other than the hyphen. */
-    static final Pattern WORD = Pattern.compile("(" + TECHNICAL + ")|" + ADDRESS + "|[^\\x00-,./:-@\\[-`{-~]+");
+    private static final String LETTER = "[^\\x00-,./:-@\\[-`{-~]";
+
+    /**
+     * Group 1 is technical. Any other word ends at a blank, at ASCII punctuation other than the hyphen, or before the
+     * ending by which a storage job is known as a repair.
+     */
+    static final Pattern WORD = Pattern.compile(
+            "(" + TECHNICAL + ")|" + ADDRESS + "|" + LETTER + "{1,200}?(?=-(?:Repair|Regeneration)$)|" + LETTER + "+");
 
     /** A drive letter, or a position such as a controller's. */
     static final Pattern SHORT_WORD = Pattern.compile("[A-Za-z-]|\\d{1,2}");
@@ -130,7 +136,8 @@ public final class Scrubber {
         };
     }
 
-    private String name(String text) {
+    /** Returns a name or an address in anonymised form. */
+    public String name(String text) {
         return replace(WORD, text, match -> {
             String word = match.group();
             boolean isKept =

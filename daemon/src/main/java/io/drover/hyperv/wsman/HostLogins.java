@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Sends each request with the configured login or, while Kerberos gives no ticket, with a local one. Self-fencing could
  * otherwise not pause a guest without a domain controller, and would have to turn it off. Thread-safe.
  */
-final class HostLogins implements AutoCloseable {
+final class HostLogins implements Answers {
     private static final Logger LOG = LoggerFactory.getLogger(HostLogins.class);
 
     /** A small part of the time that a host has to pause its guests. */
@@ -52,7 +52,8 @@ final class HostLogins implements AutoCloseable {
     }
 
     /** As {@link HttpExchanges#send}. A request goes another way only if the host cannot have run it. */
-    Answer send(Envelopes.Request request, boolean repeatable, Deadline deadline) {
+    @Override
+    public Answer send(Envelopes.Request request, boolean repeatable, Deadline deadline) {
         if (local.isEmpty()) {
             return usual.send(request, repeatable, deadline, deadline);
         }
@@ -114,12 +115,13 @@ final class HostLogins implements AutoCloseable {
         }
     }
 
-    /** Returns why Kerberos gives no ticket, while the local login is used instead. */
-    Optional<String> kerberosOutage() {
+    @Override
+    public Optional<String> kerberosOutage() {
         return outage.filter(why -> isLocal);
     }
 
-    Optional<X509Certificate> certificate() {
+    @Override
+    public Optional<X509Certificate> certificate() {
         return usual.certificate().or(() -> local.flatMap(HttpExchanges::certificate));
     }
 

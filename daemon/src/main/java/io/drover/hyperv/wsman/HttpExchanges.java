@@ -114,7 +114,7 @@ final class HttpExchanges implements AutoCloseable {
         private final int status;
         private final byte[] body;
 
-        private Answer(int status, byte[] body) {
+        Answer(int status, byte[] body) {
             this.status = status;
             this.body = body;
         }

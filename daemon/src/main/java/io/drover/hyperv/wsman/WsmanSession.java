@@ -2,6 +2,7 @@ package io.drover.hyperv.wsman;
 
 import io.drover.hyperv.wsman.CimException.Kind;
 import io.drover.platform.remote.RemoteText;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -21,7 +22,7 @@ public final class WsmanSession implements CimSession {
 
     private final WsmanSettings settings;
     private final Envelopes envelopes;
-    private final HostLogins logins;
+    private final Answers answers;
     private final Prover prover;
     private final Consumer<? super WsmanExchange> listener;
 
@@ -35,11 +36,16 @@ public final class WsmanSession implements CimSession {
             Optional<HttpExchanges> local,
             Duration askEvery,
             Consumer<? super WsmanExchange> listener) {
+        this(settings, prover, new HostLogins(new HttpExchanges(settings, prover), local, askEvery), listener);
+    }
+
+    private WsmanSession(
+            WsmanSettings settings, Prover prover, Answers answers, Consumer<? super WsmanExchange> listener) {
         this.listener = listener;
         this.settings = settings;
         this.prover = prover;
         this.envelopes = new Envelopes(settings.endpoint().toString(), settings.limits());
-        this.logins = new HostLogins(new HttpExchanges(settings, prover), local, askEvery);
+        this.answers = answers;
     }
 
     /** Returns the way to log in while Kerberos gives no ticket, if there is one. */
@@ -75,6 +81,17 @@ public final class WsmanSession implements CimSession {
      */
     public static WsmanSession of(WsmanSettings settings, Consumer<? super WsmanExchange> listener) {
         return new WsmanSession(settings, Prover.of(settings), listener);
+    }
+
+    /** Creates a session that answers from a host's recorded exchanges, and contacts nobody. */
+    public static WsmanSession replaying(List<WsmanExchange> exchanges) {
+        WsmanSettings settings = new WsmanSettings(
+                URI.create("https://recording" + WsmanSettings.PATH),
+                new WsmanAuthentication.Basic("", () -> new char[0]),
+                Optional.empty(),
+                false,
+                WsmanLimits.USUAL);
+        return new WsmanSession(settings, Prover.of(settings), new RecordedAnswers(exchanges), exchange -> {});
     }
 
     @Override
@@ -136,7 +153,7 @@ public final class WsmanSession implements CimSession {
     /** Sends a request and returns the single element in the response body. */
     XmlElement call(Envelopes.Request request, boolean repeatable, Deadline deadline) {
         long begun = System.nanoTime();
-        HttpExchanges.Answer answer = logins.send(request, repeatable, deadline);
+        HttpExchanges.Answer answer = answers.send(request, repeatable, deadline);
         listener.accept(new WsmanExchange(
                 request.what(),
                 request.document(),
@@ -213,7 +230,7 @@ public final class WsmanSession implements CimSession {
 
     @Override
     public void close() {
-        logins.close();
+        answers.close();
     }
 
     private String bindingHint() {
@@ -225,12 +242,12 @@ public final class WsmanSession implements CimSession {
 
     @Override
     public Optional<X509Certificate> certificate() {
-        return logins.certificate();
+        return answers.certificate();
     }
 
     @Override
     public Optional<String> kerberosOutage() {
-        return logins.kerberosOutage();
+        return answers.kerberosOutage();
     }
 
     @Override

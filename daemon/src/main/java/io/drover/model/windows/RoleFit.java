@@ -101,7 +101,7 @@ public record RoleFit(WindowsCluster.Role role, long memoryBytes, Optional<Strin
                         role,
                         memory,
                         ConcernKind.ROLE_UNKNOWN,
-                        "no agent reports the memory of " + Summaries.names(unknown));
+                        "the free memory of " + Summaries.names(unknown) + " is not known");
     }
 
     private static RoleFit unread(WindowsPicture picture, WindowsCluster.Role role, List<String> up) {

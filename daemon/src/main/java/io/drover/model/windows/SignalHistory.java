@@ -61,6 +61,14 @@ public final class SignalHistory {
         return new SignalReport(reading, occasion, lasting, course(begunAt));
     }
 
+    /** Returns what a host would report if this reading, and these states of the nodes, had lasted for some minutes. */
+    public static SignalReport ifItLasted(SignalReading reading, List<WindowsCluster.Node> nodes) {
+        SignalHistory history = new SignalHistory();
+        Instant later = Instant.EPOCH.plus(RETURNING).plusSeconds(1);
+        var unused = history.add(reading, Instant.EPOCH, "", Absences.NONE.after(nodes, Instant.EPOCH));
+        return history.add(reading, later, "", Absences.NONE.after(nodes, later));
+    }
+
     /** Returns whether the last reading saw something new, of which the next ones would make a problem. */
     public boolean awaitsConfirmation(Instant lastBegunAt) {
         return seenSince.entrySet().stream()

@@ -1,6 +1,7 @@
 package io.drover.runtime.hostsetup;
 
 import io.drover.cli.command.HostServices;
+import io.drover.cli.command.InspectionRequest;
 import io.drover.config.HypervisorConfig;
 import io.drover.config.MigrationSettings;
 import io.drover.config.SettingDifference;
@@ -20,6 +21,7 @@ import io.drover.proto.v1.HostRequest;
 import io.drover.proto.v1.HostState;
 import io.drover.proto.v1.HostStates;
 import io.drover.proto.v1.HostVerification;
+import io.drover.proto.v1.Inspection;
 import io.drover.proto.v1.SmokeTestRequest;
 import io.drover.proto.v1.SmokeTestResult;
 import io.drover.proto.v1.SmokeTestStep;
@@ -232,6 +234,16 @@ public final class DroverHostServices implements HostServices {
             // The steps report their own failures, so this is about a file that the configuration names.
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    @Override
+    public Inspection inspect(InspectionRequest request, InspectionRequest.Progress progress) throws IOException {
+        return Inspections.ofHosts(request, progress, clock);
+    }
+
+    @Override
+    public Inspection replay(Path recording) throws IOException {
+        return Inspections.ofRecording(recording);
     }
 
     @Override

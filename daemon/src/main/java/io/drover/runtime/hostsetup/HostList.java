@@ -36,7 +36,10 @@ final class HostList {
                         "no host is named (expected: names of hosts, or --config with the file of the host's agent)");
             }
             return access.getHostsList().stream()
-                    .map(each -> byKerberos(WinRmAddress.parse(each, false)))
+                    .map(each -> at(
+                            WinRmAddress.parse(each, false),
+                            new HypervisorConfig.Hyperv.Login.OwnTickets(),
+                            Optional.empty()))
                     .toList();
         }
         HypervisorConfig.Hyperv own = configured(Path.of(access.getConfig()));
@@ -60,16 +63,11 @@ final class HostList {
                 file + ": hypervisor.type is not hyperv (expected: the file of an agent of a" + " Hyper-V host)");
     }
 
-    private static HypervisorConfig.Hyperv byKerberos(URI address) {
+    /** Returns the settings of a host that has no configuration file. */
+    static HypervisorConfig.Hyperv at(
+            URI address, HypervisorConfig.Hyperv.Login login, Optional<Path> trustedCertificates) {
         return new HypervisorConfig.Hyperv(
-                address,
-                new HypervisorConfig.Hyperv.Login.OwnTickets(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                Map.of(),
-                Map.of(),
-                Optional.empty());
+                address, login, trustedCertificates, Optional.empty(), List.of(), Map.of(), Map.of(), Optional.empty());
     }
 
     /**

@@ -12,13 +12,15 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Appends each exchange to {@code records.jsonl} as a JSON line of kind {@code wsman}, with the same keys as the
+ * Writes each exchange to a file as a JSON line of kind {@code wsman}, with the same keys as the
  * PowerShell script ({@code docs/reference/hyperv.md}). The {@link Scrubber} anonymises them. Thread-safe.
  */
 final class WireRecording implements Consumer<WsmanExchange>, Closeable {
@@ -26,6 +28,7 @@ final class WireRecording implements Consumer<WsmanExchange>, Closeable {
 
     private static final JsonFactory JSON = new JsonFactory();
 
+    private final Path path;
     private final String hostName;
 
     /** Keeps a failure until the end, so that it cannot interrupt a test that has changed the host. */
@@ -37,13 +40,23 @@ final class WireRecording implements Consumer<WsmanExchange>, Closeable {
     private String test = "";
     private int sequence;
 
-    /** Asks the host for its name, and creates the folder. */
+    /** Appends to the smoke test's file. Asks the host for its name, and creates the folder. */
     WireRecording(HypervisorConfig.Hyperv host, Path folder, InstantSource clock) throws IOException {
-        this.hostName = SmokeTest.nameOf(host);
+        this(
+                Files.createDirectories(folder).resolve(FILE),
+                SmokeTest.nameOf(host),
+                clock,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+    }
+
+    /** Opens the file. The named host becomes {@code host-1}. */
+    WireRecording(Path path, String hostName, InstantSource clock, OpenOption... options) throws IOException {
+        this.path = path;
+        this.hostName = hostName;
         this.scrubber = new Scrubber(hostName);
         this.clock = clock;
-        this.file = new PrintWriter(Files.newBufferedWriter(
-                Files.createDirectories(folder).resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+        this.file = new PrintWriter(Files.newBufferedWriter(path, options));
     }
 
     String hostName() {
@@ -56,13 +69,24 @@ final class WireRecording implements Consumer<WsmanExchange>, Closeable {
     }
 
     @Override
-    public synchronized void accept(WsmanExchange exchange) {
+    public void accept(WsmanExchange exchange) {
+        write(Optional.empty(), exchange);
+    }
 
+    /** Returns the listener for one of several hosts, whose records have its address in the key {@code host}. */
+    Consumer<WsmanExchange> of(String address) {
+        return exchange -> write(Optional.of(address), exchange);
+    }
+
+    private synchronized void write(Optional<String> host, WsmanExchange exchange) {
         StringWriter line = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(line)) {
             json.writeStartObject();
             json.writeNumberField("sequence", ++sequence);
             json.writeStringField("test", test);
+            if (host.isPresent()) {
+                json.writeStringField("host", scrubber.name(host.get()));
+            }
             json.writeStringField("at", clock.instant().toString());
             json.writeObjectFieldStart("request");
             json.writeStringField("kind", "wsman");
@@ -85,7 +109,7 @@ final class WireRecording implements Consumer<WsmanExchange>, Closeable {
     public synchronized void close() throws IOException {
         file.close();
         if (file.checkError()) {
-            throw new IOException(FILE + " could not be written completely");
+            throw new IOException(path + " could not be written completely");
         }
     }
 }

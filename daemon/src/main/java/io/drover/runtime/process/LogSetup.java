@@ -104,6 +104,13 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         }
     }
 
+    /** Turns off the log of a class, for a command that tells the same in its own words. */
+    public static void silence(Class<?> source) {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
+            logging.getLogger(source).setLevel(Level.OFF);
+        }
+    }
+
     /** Waits up to a second for the lines that {@link #inBackground} has not written yet. Later ones are lost. */
     public static void flush() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {

@@ -207,7 +207,7 @@ public final class EmulatedHost implements Repository, Methods {
     public Map<String, Object> invoke(CimObject target, Method method, Map<String, Object> inputs) {
         Duration before = jobs.totalLength();
         Map<String, Object> outputs = methods.invoke(target, method, inputs);
-        if (!method.name().startsWith("Get")) {
+        if (!method.name().matches("Get.*|EnumKey|ConvertToByRawBytes")) {
             effort = new Effort(
                     effort.changes() + 1, effort.jobs().plus(jobs.totalLength().minus(before)));
         }

@@ -128,9 +128,18 @@ public final class OtherHands {
 
     /** Takes a lasting checkpoint, as Checkpoint-VM does. */
     public void checkpoint() {
+        checkpoint(Duration.ZERO);
+    }
+
+    /** Takes a checkpoint that seems to be this old. */
+    public void checkpoint(Duration age) {
         synchronized (host.site().lock()) {
             require(vm.state.isSettled() && vm.operation == 0, "is busy");
             new Checkpoints(host).take(vm, Checkpoints.LASTING);
+            vm.checkpoints
+                    .get(vm.checkpoints.size() - 1)
+                    .settings()
+                    .with("CreationTime", host.now().minus(age));
         }
     }
 

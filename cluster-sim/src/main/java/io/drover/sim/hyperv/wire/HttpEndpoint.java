@@ -10,6 +10,7 @@ import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviours;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -43,13 +44,13 @@ public final class HttpEndpoint implements AutoCloseable {
     /**
      * Opens the port.
      *
-     * @param port 0 for any
+     * @param place a loopback address, with port 0 for any
      * @param tls empty for plain HTTP
      * @param authentications a caller must pass one of these
      * @param timeline gives each request its turn, and delays answers
      */
     public HttpEndpoint(
-            int port,
+            InetSocketAddress place,
             Optional<SSLContext> tls,
             List<Authentication> authentications,
             WsmanService service,
@@ -61,11 +62,11 @@ public final class HttpEndpoint implements AutoCloseable {
         this.misbehaviours = misbehaviours;
         this.authentications = List.copyOf(authentications);
         if (tls.isPresent()) {
-            HttpsServer secure = Listeners.secure(port);
+            HttpsServer secure = Listeners.secure(place);
             secure.setHttpsConfigurator(new Configurator(tls.get()));
             server = secure;
         } else {
-            server = Listeners.plain(port);
+            server = Listeners.plain(place);
         }
         server.createContext("/", this::handle);
         threads = new ThreadPoolExecutor(

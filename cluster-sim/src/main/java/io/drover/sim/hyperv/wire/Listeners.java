@@ -27,19 +27,24 @@ public final class Listeners {
      * @throws IOException if the port is unavailable; the message names it
      */
     public static HttpServer plain(int port) throws IOException {
-        return open(port, address -> HttpServer.create(address, 0));
+        return plain(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    }
+
+    static HttpServer plain(InetSocketAddress place) throws IOException {
+        return open(place, address -> HttpServer.create(address, 0));
     }
 
     /** Opens an HTTPS port. */
-    static HttpsServer secure(int port) throws IOException {
-        return open(port, address -> HttpsServer.create(address, 0));
+    static HttpsServer secure(InetSocketAddress place) throws IOException {
+        return open(place, address -> HttpsServer.create(address, 0));
     }
 
-    private static <T> T open(int port, Opening<T> opening) throws IOException {
+    private static <T> T open(InetSocketAddress place, Opening<T> opening) throws IOException {
         try {
-            return opening.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            return opening.open(place);
         } catch (BindException e) {
-            throw new IOException("port " + port + ": " + e.getMessage() + " (expected: a port that is free)", e);
+            throw new IOException(
+                    "port " + place.getPort() + ": " + e.getMessage() + " (expected: a port that is free)", e);
         }
     }
 }

@@ -23,12 +23,19 @@ import io.drover.model.update.MaintenanceWindow;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds what could be better, although nothing is wrong now. Pure. */
 public final class Advice {
+    /** Longer than a backup or the trial of a patch takes. */
+    private static final Duration OLD_CHECKPOINT = Duration.ofDays(7);
+
+    private static final int CHECKPOINTS_NAMED = 20;
+
     private Advice() {}
 
     public static List<Remedy> of(ClusterView view) {
@@ -47,6 +54,23 @@ public final class Advice {
                                 .map(why -> Remedy.of(why + "; to use those windows", ActionKind.CANCEL_UPDATE)))
                 .flatMap(Optional::stream);
         return Stream.concat(PausedHosts.advice(view), general).toList();
+    }
+
+    /** Names the VMs whose checkpoints somebody has probably forgotten, the oldest first. */
+    public static Optional<Remedy> onCheckpoints(ClusterView view) {
+        List<String> old = view.nodes().values().stream()
+                .flatMap(node -> node.abilities().failover().storage().oldestCheckpoints().entrySet().stream())
+                .filter(oldest -> oldest.getValue().plus(OLD_CHECKPOINT).isBefore(view.now()))
+                .sorted(Map.Entry.<String, Instant>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                .map(oldest -> oldest.getKey() + " ("
+                        + Duration.between(oldest.getValue(), view.now()).toDays() + " days)")
+                .toList();
+        return old.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Remedy.of(
+                                "old checkpoints slow down the disks of " + Summaries.names(old, CHECKPOINTS_NAMED)
+                                        + ", and keep growing; delete those that nobody needs: Get-VMSnapshot, Remove-VMSnapshot"));
     }
 
     private static Optional<Remedy> onWitness(ClusterView view) {

@@ -117,7 +117,8 @@ public final class Replications {
                 .toList();
     }
 
-    private Optional<Fault> problem(VmRecord vm, List<Finding> findings) {
+    /** Returns the first of a VM's findings that is a problem of the status. */
+    Optional<Fault> problem(VmRecord vm, List<Finding> findings) {
         for (Finding finding : findings) {
             if (finding.kind().health() == ReplicationHealth.FAILING) {
                 return Optional.of(FaultCatalog.replicationFailing(vm.id(), finding.text(), finding.remedy())

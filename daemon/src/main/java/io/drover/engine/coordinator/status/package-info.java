@@ -7,6 +7,7 @@
  *   <li>Which problems does the status list? {@link Diagnosis} finds them, and
  *       {@link io.drover.model.problem.FaultCatalog FaultCatalog} words them.
  *   <li>Could a VM fail over now? {@link Validation}.
+ *   <li>What does {@code drover inspect} say of hosts without agents? {@link Inspection}, by asking the same rules.
  *   <li>How long would that take? {@link FailoverEstimator}.
  *   <li>What came of a host's last failover? {@link FailoverNews}.
  *   <li>Does a host work again after its update? {@link HostAfterUpdate}. {@link PlannedFaults} says which of its

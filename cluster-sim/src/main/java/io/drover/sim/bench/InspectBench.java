@@ -1,0 +1,145 @@
+package io.drover.sim.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.drover.sim.hyperv.EmulatedHosts;
+import io.drover.sim.lab.DroverProgram;
+import io.drover.sim.lab.EmulatorControl;
+import io.drover.sim.lab.Waits;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Measures {@code drover inspect}. */
+@Command(
+        name = "inspect",
+        description = "Time of 'drover inspect', from the start of its process to its end, for a sound Windows cluster"
+                + " with Storage Spaces Direct. It is given one node, and finds the others. The emulated hosts use"
+                + " TLS, and share one process. HEAP is the most that was left after a garbage collection, of the"
+                + " launcher's 256 MiB. LOAD is the machine's load average before the last run.",
+        mixinStandardHelpOptions = true)
+final class InspectBench extends Bench {
+    private static final Pattern COLLECTION = Pattern.compile("->(\\d+)M\\(");
+    private static final Pattern SIZE = Pattern.compile("[1-9]\\d?x[1-9]\\d{0,2}");
+
+    @Option(
+            names = "--size",
+            split = ",",
+            defaultValue = "4x25,16x125",
+            paramLabel = "NODESxROLES",
+            description = "Nodes, and roles on each. Default: ${DEFAULT-VALUE}.")
+    private List<String> sizes = List.of();
+
+    @Option(names = "--call-ms", defaultValue = "50", description = "What a host needs for each call. Default: 50.")
+    private int callMillis;
+
+    @Option(names = "--runs", defaultValue = "5", description = "Runs. Default: 5.")
+    private int runs;
+
+    @Option(
+            names = "--warm-up",
+            defaultValue = "2",
+            description = "Runs that are not counted, while Java compiles the emulator. Default: 2.")
+    private int warmUp;
+
+    @Override
+    void measure(Path folder, RawFile figures) throws IOException, InterruptedException {
+        sizes.forEach(size -> require(SIZE.matcher(size).matches(), "--size", size, "such as 4x25"));
+        require(runs > 0, "--runs", runs, "> 0");
+        require(warmUp >= 0, "--warm-up", warmUp, ">= 0");
+        out().printf("%5s %6s %9s %9s %6s %9s %5s%n", "NODES", "VMS", "P50", "MAX", "CALLS", "HEAP", "LOAD");
+        for (String size : sizes) {
+            int nodes = Integer.parseInt(size.substring(0, size.indexOf('x')));
+            int vms = nodes * Integer.parseInt(size.substring(size.indexOf('x') + 1));
+            Path place = Files.createDirectory(folder.resolve(size));
+            try (EmulatorProcess emulated = new EmulatorProcess(
+                    place,
+                    "--hosts=" + nodes,
+                    "--vms=0",
+                    "--windows-cluster=" + vms,
+                    "--named",
+                    "--basic",
+                    "--call-ms=" + callMillis)) {
+                measure(place, emulated.addresses(), nodes, vms, figures);
+            }
+        }
+    }
+
+    private void measure(Path folder, JsonNode site, int nodes, int vms, RawFile figures)
+            throws IOException, InterruptedException {
+        EmulatorControl control = new EmulatorControl(site);
+        control.ask("POST", "cluster?version=s2d-2022");
+        Sample seconds = new Sample();
+        Sample heap = new Sample();
+        long calls = 0;
+        double load = 0;
+        for (int run = -warmUp; run < runs; run++) {
+            long before = calls(control);
+            load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
+            double took = inspect(folder, site, nodes, vms);
+            calls = calls(control) - before;
+            int mebibytes = COLLECTION
+                    .matcher(Files.readString(folder.resolve("gc.log")))
+                    .results()
+                    .mapToInt(left -> Integer.parseInt(left.group(1)))
+                    .max()
+                    .orElse(0);
+            if (run >= 0) {
+                seconds.add(took);
+                heap.add(mebibytes);
+            }
+            figures.write(figures.line(run < 0 ? "warm-up" : "inspect")
+                    .put("nodes", nodes)
+                    .put("vms", vms)
+                    .put("seconds", took)
+                    .put("calls", calls)
+                    .put("heapMiB", mebibytes)
+                    .put("load", load));
+        }
+        out().printf(
+                        "%5d %6d %7.1f s %7.1f s %6d %5.0f MiB %5.1f%n",
+                        nodes, vms, seconds.median(), seconds.max(), calls, heap.max(), load);
+        out().flush();
+    }
+
+    private static long calls(EmulatorControl control) {
+        return control.ask("GET", "calls")
+                .lines()
+                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+                .sum();
+    }
+
+    /** Returns the seconds of one run, which must have read everything. */
+    private double inspect(Path folder, JsonNode site, int nodes, int vms) throws IOException, InterruptedException {
+        Path report = folder.resolve("report.json");
+        ProcessBuilder command = DroverProgram.of(program(), folder)
+                .drover(List.of(
+                        "inspect",
+                        site.at("/hosts/hv1").asText(),
+                        "--trusted-certificates=" + site.get("trust").asText(),
+                        "--user=" + EmulatedHosts.USER,
+                        "--password-file=" + Files.writeString(folder.resolve("password"), EmulatedHosts.USER),
+                        "--output=json"))
+                .redirectOutput(report.toFile());
+        command.environment()
+                .put(
+                        "DROVER_JAVA_OPTS",
+                        "-Djdk.net.hosts.file=" + site.get("names").asText() + " -Xlog:gc:file="
+                                + folder.resolve("gc.log"));
+        long begun = System.nanoTime();
+        DroverProgram.run(command, folder.resolve("inspect.log"), Duration.ofMinutes(2), 0);
+        double seconds = Waits.millisSince(begun) / 1000.0;
+        JsonNode found = new JsonMapper().readTree(report.toFile());
+        if (found.get("hosts").size() != nodes
+                || found.at("/windowsClusters/0/roles").size() != vms) {
+            throw new IllegalStateException(report + " does not have " + nodes + " hosts and " + vms + " roles");
+        }
+        return seconds;
+    }
+}

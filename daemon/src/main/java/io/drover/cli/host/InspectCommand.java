@@ -1,0 +1,164 @@
+package io.drover.cli.host;
+
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.InspectionRequest;
+import io.drover.cli.command.RootCommand;
+import io.drover.cli.output.InspectionPage;
+import io.drover.cli.output.InspectionView;
+import io.drover.config.HypervisorConfig.Hyperv.Login;
+import io.drover.platform.json.ProtoJson;
+import io.drover.proto.v1.Inspection;
+import io.drover.shell.CommandException;
+import io.drover.shell.Durations;
+import io.drover.shell.ExitCode;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code drover inspect}. */
+@Command(
+        name = "inspect",
+        description = {
+            "Says whether Hyper-V hosts could be drained and rebooted now, without any installation."
+                    + " It only reads, and needs no agent.",
+            "Also reads the other nodes of each host's Windows cluster, and the partners of its replicas."
+                    + " Logs in with Kerberos as the current user, unless you give other credentials.",
+            "Exit code 0: healthy; 1: there is a problem, or something was not checked; 4: the Windows cluster does"
+                    + " not answer; 6: no host could be read."
+        })
+public final class InspectCommand extends BaseCommand {
+    @Parameters(
+            paramLabel = "HOST",
+            arity = "0..*",
+            description = "The fully qualified name of a host. Add :PORT if WinRM does not listen on port 5986.")
+    private List<String> hosts = List.of();
+
+    @Option(names = "--html", paramLabel = "FILE", description = "Also save the report as one self-contained page.")
+    private Optional<Path> page = Optional.empty();
+
+    @Option(names = "--record", paramLabel = "FILE", description = "Also save the hosts' answers, in anonymised form.")
+    private Optional<Path> record = Optional.empty();
+
+    @Option(names = "--replay", paramLabel = "FILE", description = "Inspect such a recording instead of hosts.")
+    private Optional<Path> replay = Optional.empty();
+
+    @Option(
+            names = "--limit",
+            paramLabel = "DURATION",
+            converter = Durations.class,
+            description = "How long to read all hosts. What has not answered by then is listed as not checked."
+                    + " Default: 1m.")
+    private Duration limit = Duration.ofMinutes(1);
+
+    @Option(
+            names = "--trusted-certificates",
+            paramLabel = "FILE",
+            description = "The CAs of the hosts' certificates. Default: those that this machine trusts.")
+    private Optional<Path> trustedCertificates = Optional.empty();
+
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description = "With --keytab, the Kerberos principal. With --password-file alone, a local account for"
+                    + " Basic authentication.")
+    private Optional<String> user = Optional.empty();
+
+    @Option(names = "--keytab", paramLabel = "FILE", description = "Log in with Kerberos and the key in this file.")
+    private Optional<Path> keytab = Optional.empty();
+
+    @Option(
+            names = "--key-store",
+            paramLabel = "FILE",
+            description = "Log in with the certificate in this PKCS #12 file.")
+    private Optional<Path> keyStore = Optional.empty();
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description = "The file that has the password of --user or of --key-store.")
+    private Optional<Path> passwordFile = Optional.empty();
+
+    @Override
+    protected ExitCode run() {
+        if (replay.isPresent() ? !hosts.isEmpty() || record.isPresent() : hosts.isEmpty()) {
+            throw usage("name at least one host, or give --replay without hosts and --record");
+        }
+        Inspection inspection = replay.map(InspectCommand::replayed).orElseGet(this::read);
+        InspectionView view =
+                new InspectionView(inspection, program().surroundings().zone());
+        program()
+                .printer()
+                .print(
+                        () -> ProtoJson.tree(inspection),
+                        () -> view.lines(program().colours()));
+        page.ifPresent(file -> save(file, InspectionPage.of(view)));
+        return switch (inspection.getVerdict()) {
+            case INSPECTION_VERDICT_HEALTHY -> ExitCode.DONE;
+            case INSPECTION_VERDICT_NO_CLUSTER -> ExitCode.NO_COORDINATOR;
+            case INSPECTION_VERDICT_UNREACHABLE -> ExitCode.UNREACHABLE;
+            case INSPECTION_VERDICT_INCOMPLETE,
+                    INSPECTION_VERDICT_DEGRADED,
+                    INSPECTION_VERDICT_UNSPECIFIED,
+                    UNRECOGNIZED -> ExitCode.FAILED;
+        };
+    }
+
+    private Inspection read() {
+        InspectionRequest request = new InspectionRequest(hosts, login(), trustedCertificates, limit, record);
+        try (HostProgress progress = new HostProgress(program())) {
+            return RootCommand.hostServices().inspect(request, progress);
+        } catch (IllegalArgumentException e) {
+            throw usage(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw failure(ExitCode.FAILED, "the recording " + record.orElseThrow() + " cannot be written", e);
+        }
+    }
+
+    private Login login() {
+        if (keyStore.isPresent() && user.isEmpty() && keytab.isEmpty()) {
+            return new Login.Certificate(keyStore.get(), passwordFile);
+        } else if (keyStore.isEmpty() && user.isPresent() && keytab.isPresent() != passwordFile.isPresent()) {
+            return keytab.isPresent()
+                    ? new Login.Keytab(user.get(), keytab.get())
+                    : new Login.Basic(user.get(), passwordFile.get());
+        } else if (user.isEmpty() && keytab.isEmpty() && passwordFile.isEmpty()) {
+            return new Login.OwnTickets();
+        }
+        throw usage("give --user with either --keytab or --password-file, or --key-store without --user");
+    }
+
+    private static Inspection replayed(Path file) {
+        try {
+            return RootCommand.hostServices().replay(file);
+        } catch (IOException e) {
+            throw failure(ExitCode.USAGE, "the recording " + file + " cannot be read", e);
+        }
+    }
+
+    private static void save(Path file, String html) {
+        try {
+            Files.writeString(file, html);
+        } catch (IOException e) {
+            throw failure(ExitCode.FAILED, "the page " + file + " cannot be written", e);
+        }
+    }
+
+    private static CommandException usage(String what) {
+        return CommandException.of(ExitCode.USAGE, what, "", "drover inspect --help");
+    }
+
+    private static CommandException failure(ExitCode code, String what, IOException cause) {
+        String why = cause instanceof NoSuchFileException
+                ? "there is no such file or folder"
+                : cause instanceof AccessDeniedException ? "access is denied" : String.valueOf(cause.getMessage());
+        return CommandException.of(code, what, why);
+    }
+}

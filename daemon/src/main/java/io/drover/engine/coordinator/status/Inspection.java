@@ -1,0 +1,225 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.model.NodeId;
+import io.drover.model.report.GuestReport;
+import io.drover.model.report.HostReading;
+import io.drover.model.report.HostReading.Part;
+import io.drover.model.text.NameOrder;
+import io.drover.model.text.Summaries;
+import io.drover.model.windows.Clearance;
+import io.drover.model.windows.Clearance.Grade;
+import io.drover.model.windows.Concern;
+import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.RoleFit;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsNodeState;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * Judges hosts that were read once, without agents. It has no rule of its own: it builds the view that a coordinator would
+ * have of them, and asks what the status and {@link Validation} ask. Pure.
+ */
+public final class Inspection {
+    private final List<HostReading> all;
+    private final ReadHosts read;
+    private final ClusterView view;
+    private final WindowsClusters windows;
+    private final List<InspectionFindings.Finding> findings;
+
+    /** From the best to the worst. */
+    public enum Verdict {
+        HEALTHY,
+        INCOMPLETE,
+        DEGRADED,
+        NO_CLUSTER,
+        UNREACHABLE
+    }
+
+    /** An answer with its reasons, which are empty for a yes. */
+    public record Answer(Grade grade, List<String> reasons) {
+        private static final Answer YES = new Answer(Grade.YES, List.of());
+
+        private static Answer of(Clearance.Ruling ruling) {
+            return new Answer(
+                    ruling.grade(),
+                    ruling.reasons().stream().map(InspectionFindings::why).toList());
+        }
+
+        private static Answer unless(boolean isKnown, String why) {
+            return isKnown ? YES : new Answer(Grade.NOT_CHECKED, List.of(why));
+        }
+
+        /** Returns the worse of the two. */
+        private Answer and(Answer other) {
+            if (grade != other.grade) {
+                return grade.compareTo(other.grade) > 0 ? this : other;
+            }
+            return new Answer(
+                    grade,
+                    Stream.concat(reasons.stream(), other.reasons.stream()).toList());
+        }
+    }
+
+    /**
+     * The answers for one host.
+     *
+     * @param state in its Windows cluster
+     * @param memoryLeft the bytes that the other nodes would have free once they ran its roles
+     */
+    public record Host(
+            String name,
+            Optional<WindowsNodeState> state,
+            Answer drain,
+            Answer mayGoDown,
+            Optional<Answer> failOver,
+            OptionalLong runningVms,
+            OptionalLong memoryLeft) {
+        public boolean isReady() {
+            return drain.grade() == Grade.YES && mayGoDown.grade() == Grade.YES;
+        }
+    }
+
+    /** Takes the bytes of each host's memory that an agent would never give to VMs. */
+    public Inspection(List<HostReading> hosts, long memoryReserve, Instant now) {
+        all = List.copyOf(hosts);
+        read = new ReadHosts(hosts, memoryReserve, now);
+        view = read.view(Map.of());
+        windows = new WindowsClusters(view);
+        findings = new InspectionFindings(all, read, view, windows).all();
+    }
+
+    public ClusterView view() {
+        return view;
+    }
+
+    /** Returns the findings, the worst first. */
+    public List<InspectionFindings.Finding> findings() {
+        return findings;
+    }
+
+    public Verdict verdict() {
+        if (view.nodes().isEmpty()) {
+            return Verdict.UNREACHABLE;
+        } else if (windows.all().isEmpty() && view.nodes().values().stream().anyMatch(WindowsClusters::isMember)) {
+            return Verdict.NO_CLUSTER;
+        }
+        return findings.stream()
+                .findFirst()
+                .map(worst -> switch (worst.level()) {
+                    case CRITICAL, WARNING -> Verdict.DEGRADED;
+                    case NOT_CHECKED -> Verdict.INCOMPLETE;
+                    case ADVICE -> Verdict.HEALTHY;
+                })
+                .orElse(Verdict.HEALTHY);
+    }
+
+    /** Returns the hosts by name, also those that were not read. */
+    public List<Host> hosts() {
+        return Stream.concat(
+                        read.readings().entrySet().stream().map(host -> judged(host.getKey(), host.getValue())),
+                        all.stream().filter(host -> !host.has(Part.HOST)).map(this::unread))
+                .sorted(Comparator.comparing(Host::name, NameOrder::compare))
+                .toList();
+    }
+
+    private Host unread(HostReading host) {
+        String computer = host.name().split("[.:]", 2)[0];
+        Optional<WindowsNodeState> state = windows.all().stream()
+                .flatMap(cluster -> cluster.nodes().stream())
+                .filter(node -> node.name().equalsIgnoreCase(computer))
+                .map(WindowsCluster.Node::state)
+                .findFirst();
+        Answer unknown = Answer.unless(false, "it was not read");
+        return new Host(
+                host.name(),
+                state,
+                unknown,
+                unknown,
+                state.map(unused -> unknown),
+                OptionalLong.empty(),
+                OptionalLong.empty());
+    }
+
+    private Host judged(NodeId id, HostReading host) {
+        NodeView node = view.node(id).orElseThrow();
+        Answer known = Answer.unless(host.has(Part.VMS), "its VMs were not read");
+        OptionalLong running = host.has(Part.VMS)
+                ? OptionalLong.of(
+                        host.guests().stream().filter(GuestReport::isInMemory).count())
+                : OptionalLong.empty();
+        if (!host.has(Part.WINDOWS_CLUSTER)) {
+            Answer unknown = Answer.unless(false, "its Windows cluster does not answer it");
+            return new Host(
+                    id.value(),
+                    windows.stateOf(node),
+                    unknown,
+                    unknown,
+                    Optional.of(unknown),
+                    running,
+                    OptionalLong.empty());
+        }
+        Answer ofVms = OtherVms.outside(view, id).isEmpty()
+                ? known
+                : new Answer(Grade.NO, List.of("a reboot would stop " + Summaries.names(OtherVms.outside(view, id))));
+        Optional<WindowsCluster> cluster = windows.of(node).filter(unused -> WindowsClusters.isMember(node));
+        if (cluster.isEmpty()) {
+            return new Host(
+                    id.value(), Optional.empty(), ofVms, Answer.YES, Optional.empty(), running, OptionalLong.empty());
+        }
+        Clearance clearance = windows.clearance(node).orElseThrow();
+        OptionalLong free = freeElsewhere(cluster.get(), node);
+        Answer room = Answer.unless(
+                clearance.roles().isEmpty() || !lacksMemoryOfOther(id), "the free memory of another node is not known");
+        boolean areRolesKnown = clearance.roles().stream()
+                .flatMap(fit -> fit.concern().stream())
+                .map(Concern::kind)
+                .noneMatch(ConcernKind.ROLE_UNKNOWN::equals);
+        long needed = clearance.roles().stream().mapToLong(RoleFit::memoryBytes).sum();
+        return new Host(
+                id.value(),
+                windows.stateOf(node),
+                Answer.of(clearance.canBeEmptied()).and(ofVms).and(room),
+                Answer.of(clearance.mayGoDown()),
+                Optional.of(Answer.of(clearance.allFailOver()).and(room)),
+                running,
+                free.stream()
+                        .filter(unused -> areRolesKnown)
+                        .map(bytes -> bytes - needed)
+                        .findFirst());
+    }
+
+    private boolean lacksMemoryOfOther(NodeId id) {
+        return read.readings().entrySet().stream()
+                .anyMatch(host -> !host.getKey().equals(id)
+                        && host.getValue().windows().isPresent()
+                        && !host.getValue().has(Part.MEMORY));
+    }
+
+    /** Returns the free bytes of the other nodes that take roles, if all of them have told. */
+    private OptionalLong freeElsewhere(WindowsCluster cluster, NodeView node) {
+        long free = 0;
+        for (WindowsCluster.Node other : cluster.nodes()) {
+            if (other.state() == WindowsNodeState.UP && !other.name().equalsIgnoreCase(WindowsClusters.nameOf(node))) {
+                Optional<NodeView> host = windows.host(other.name())
+                        .filter(known -> Objects.requireNonNull(read.readings().get(known.id()))
+                                .has(Part.MEMORY));
+                if (host.isEmpty()) {
+                    return OptionalLong.empty();
+                }
+                free += host.get().report().orElseThrow().resources().memoryAvailable();
+            }
+        }
+        return OptionalLong.of(free);
+    }
+}

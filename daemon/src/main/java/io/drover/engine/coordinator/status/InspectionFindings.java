@@ -1,0 +1,241 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.ReplicationAssessment;
+import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostFinding;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.ObstacleKind;
+import io.drover.model.problem.RoleObstacles;
+import io.drover.model.problem.SignalFaults;
+import io.drover.model.report.FoundVm;
+import io.drover.model.report.HostReading;
+import io.drover.model.report.HostReading.Gap;
+import io.drover.model.report.HostReading.Part;
+import io.drover.model.report.HostedVm;
+import io.drover.model.text.Summaries;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationFindingKind;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.Clearance;
+import io.drover.model.windows.ClusterConcerns;
+import io.drover.model.windows.Concern;
+import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.RoleFit;
+import io.drover.model.windows.WindowsCluster;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Collects what the status and {@code validate} would say of inspected hosts, in words that need no Drover. Pure. */
+public final class InspectionFindings {
+    private final List<HostReading> hosts;
+    private final ReadHosts read;
+    private final ClusterView view;
+    private final WindowsClusters windows;
+    private final List<Finding> found = new ArrayList<>();
+
+    /** From the worst to the least. */
+    public enum Level {
+        CRITICAL,
+        WARNING,
+        NOT_CHECKED,
+        ADVICE
+    }
+
+    /** One finding. Its kind is a label, and its remedy may be empty. */
+    public record Finding(Level level, String kind, String subject, String text, String remedy) {}
+
+    InspectionFindings(List<HostReading> hosts, ReadHosts read, ClusterView view, WindowsClusters windows) {
+        this.hosts = hosts;
+        this.read = read;
+        this.view = view;
+        this.windows = windows;
+    }
+
+    List<Finding> all() {
+        hosts.stream()
+                .filter(host -> !host.has(Part.HOST))
+                .forEach(host -> host.gaps().forEach(gap -> addGap(host.name(), gap)));
+        // A cluster that does not answer a host is among that host's gaps.
+        WindowsProblems.of(view, windows).stream()
+                .filter(fault -> fault.kind() != FaultKind.WINDOWS_CLUSTER)
+                .forEach(fault -> add(fault, (fault.cause() == Cause.NONE ? fault.kind() : fault.cause()).label()));
+        windows.all().forEach(this::addConcerns);
+        Set<String> withPrimary = hosts.stream()
+                .flatMap(host -> host.abilities().replications().entrySet().stream())
+                .filter(copy -> copy.getValue().role() == ReplicationRole.PRIMARY)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        read.readings().forEach((id, host) -> {
+            host.gaps().forEach(gap -> addGap(id.value(), gap));
+            host.hardware().forEach(finding -> addHardware(id, finding));
+            Map<VmId, VmRecord> replicated = replicated(id, host, withPrimary);
+            addReplication(replicated);
+            if (host.has(Part.WINDOWS_CLUSTER)) {
+                view.node(id)
+                        .filter(WindowsClusters::isMember)
+                        .flatMap(windows::clearance)
+                        .ifPresent(its -> addRoles(id, its));
+                addOtherVms(id, replicated.keySet());
+            }
+        });
+        Advice.onCheckpoints(view)
+                .ifPresent(advice -> add(Level.ADVICE, "old_checkpoints", "", advice.withoutActions(), ""));
+        return found.stream()
+                .distinct()
+                .sorted(Comparator.comparing(Finding::level))
+                .toList();
+    }
+
+    private void add(Level level, String kind, Object subject, String text, String remedy) {
+        found.add(new Finding(level, kind, subject.toString(), text, remedy));
+    }
+
+    private void add(Fault fault, String kind) {
+        Level level = fault.isCritical() ? Level.CRITICAL : Level.WARNING;
+        add(level, kind, fault.subject(), fault.text(), fault.toDo().withoutActions());
+    }
+
+    private void addGap(String host, Gap gap) {
+        String what = switch (gap.part()) {
+            case HOST -> "";
+            case VMS -> "the VMs of ";
+            case MEMORY -> "the memory of ";
+            case WINDOWS_CLUSTER -> "the Windows cluster of ";
+            case REPLICATION -> "replication on ";
+            case HARDWARE -> "the hardware of ";
+            case CHECKPOINTS -> "the checkpoints on ";
+        };
+        add(Level.NOT_CHECKED, gap.part().label(), host, what + host + ": " + gap.why(), gap.remedy());
+    }
+
+    /** Adds the concerns of which {@link WindowsProblems} makes no problem. */
+    private void addConcerns(WindowsCluster cluster) {
+        for (Concern concern : new ClusterConcerns(windows.picture(cluster)).all()) {
+            ConcernKind kind = concern.kind();
+            if (kind == ConcernKind.NODE_PAUSED) {
+                String remedy = "when the work on it is done, run there: Resume-ClusterNode -Failback Immediate";
+                add(Level.WARNING, "node_paused", concern.part(), why(concern), remedy);
+            } else if (kind == ConcernKind.SIGNAL_UNKNOWN || kind == ConcernKind.NEEDED_SIGNAL_UNKNOWN) {
+                add(Level.NOT_CHECKED, "signal", concern.part(), concern.why(), "");
+            } else if (!SignalFaults.isToldElsewhere(kind)
+                    && SignalFaults.of(concern, cluster, false).isEmpty()) {
+                add(Level.ADVICE, "notice", concern.part(), concern.why(), "");
+            }
+        }
+    }
+
+    /** Nobody can tell from outside who has paused a node. */
+    static String why(Concern concern) {
+        return concern.kind() == ConcernKind.NODE_PAUSED ? concern.part() + " is paused" : concern.why();
+    }
+
+    private void addRoles(NodeId host, Clearance clearance) {
+        Map<String, List<RoleFit>> byWhy = clearance.roles().stream()
+                .filter(fit -> fit.concern().isPresent())
+                .collect(Collectors.groupingBy(
+                        fit -> fit.concern().orElseThrow().why(), LinkedHashMap::new, Collectors.toList()));
+        byWhy.forEach((why, fits) -> {
+            Concern concern = fits.get(0).concern().orElseThrow();
+            String roles = (fits.size() == 1 ? "role " : "each of the roles ")
+                    + Summaries.names(
+                            fits.stream().map(fit -> fit.role().name()).toList());
+            if (concern.kind() == ConcernKind.ROLE_UNKNOWN) {
+                add(Level.NOT_CHECKED, "signal", host, "whether " + roles + " can leave " + host + ": " + why, "");
+            } else {
+                add(
+                        Level.WARNING,
+                        (concern.kind() == ConcernKind.ROLE_PINNED ? ObstacleKind.NOT_AN_OWNER : ObstacleKind.NO_MEMORY)
+                                .label(),
+                        host,
+                        roles + " can neither leave " + host + " nor fail over: " + why,
+                        RoleObstacles.of(concern).remedy().withoutActions());
+            }
+        });
+    }
+
+    private void addHardware(NodeId host, HostFinding finding) {
+        if (finding.isUnanswered()) {
+            addGap(host.value(), new Gap(Part.HARDWARE, finding.text(), ""));
+        } else if (finding.level() != HealthLevel.HEALTHY) {
+            boolean isFault = finding.level().compareTo(HealthLevel.CRITICAL) >= 0;
+            add(
+                    isFault ? Level.CRITICAL : Level.WARNING,
+                    (isFault ? Cause.HARDWARE_FAULT : Cause.FAILING_PROBE).label(),
+                    host,
+                    host + ": " + finding.text(),
+                    (isFault ? "move its VMs away, and " : "") + "find the part in its System event log or its BMC");
+        }
+    }
+
+    /** As in {@code validate}, it is no fault that a replicated VM stays: its host is patched with downtime. */
+    private void addOtherVms(NodeId host, Set<VmId> replicated) {
+        OtherVms.outside(view, host).stream()
+                .collect(Collectors.groupingBy(replicated::contains, TreeMap::new, Collectors.toList()))
+                .forEach(
+                        (hasReplica, vms) -> add(
+                                hasReplica ? Level.ADVICE : Level.WARNING,
+                                ObstacleKind.NOT_CLUSTERED.label(),
+                                host,
+                                Summaries.names(vms) + (vms.size() == 1 ? " is no role" : " are no roles")
+                                        + " of a Windows cluster, and would stop with " + host,
+                                hasReplica
+                                        ? "accept that downtime, or make a planned failover in Hyper-V Manager before the reboot"
+                                        : "move or shut down before the reboot; in a Windows cluster: Add-ClusterVirtualMachineRole"));
+    }
+
+    /** Returns the records that a host's replicated VMs would have. A replica stands in for a primary that was not read. */
+    private static Map<VmId, VmRecord> replicated(NodeId id, HostReading host, Set<String> withPrimary) {
+        Map<VmId, VmRecord> records = new TreeMap<>();
+        for (HostedVm vm : host.surveyed()) {
+            Replication copy = host.abilities().replications().get(vm.hypervisorId());
+            if (copy != null && (copy.role() == ReplicationRole.PRIMARY || !withPrimary.contains(vm.hypervisorId()))) {
+                VmSpec spec = new FoundVm(id, vm, Optional.empty())
+                        .completing(VmSpec.of(VmId.of(vm.name()), vm.memory()))
+                        .knownAs(vm.hypervisorId(), vm.definition());
+                records.put(
+                        spec.id(), VmRecord.added(spec, DesiredState.RUNNING).foundOn(id, 1));
+            }
+        }
+        return records;
+    }
+
+    private void addReplication(Map<VmId, VmRecord> vms) {
+        Replications replications = new Replications(read.view(vms));
+        for (VmRecord vm : vms.values()) {
+            for (ReplicationAssessment.Finding finding :
+                    replications.of(vm).map(ReplicationAssessment::findings).orElse(List.of())) {
+                Level level = replications
+                        .problem(vm, List.of(finding))
+                        .map(fault -> fault.isCritical() ? Level.CRITICAL : Level.WARNING)
+                        .orElse(Level.ADVICE);
+                boolean isUnread = finding.kind() == ReplicationFindingKind.UNREADABLE;
+                String remedy = finding.remedy().withoutActions();
+                add(
+                        isUnread ? Level.NOT_CHECKED : level,
+                        (isUnread ? Part.REPLICATION : finding.kind()).label(),
+                        vm.id(),
+                        "the replication of " + vm.id() + ": " + finding.text(),
+                        remedy.isEmpty()
+                                ? "reverse replication in Hyper-V Manager, which overwrites the old copy"
+                                : remedy);
+            }
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.report.AbilityReport;
+import io.drover.model.report.HealthReport;
+import io.drover.model.report.HostReading;
+import io.drover.model.report.LeaseReport;
+import io.drover.model.report.NodeReport;
+import io.drover.model.report.PollReport;
+import io.drover.model.report.ResourceReport;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.VmRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Hosts that were read from outside, as a coordinator would see them if each had just reported through a new agent. */
+final class ReadHosts {
+    private final SortedMap<NodeId, HostReading> readings = new TreeMap<>();
+    private final SortedMap<NodeId, NodeView> nodes = new TreeMap<>();
+    private final Instant now;
+
+    /** Leaves out those that have told nothing. The reserve is the memory that an agent never gives to VMs. */
+    ReadHosts(List<HostReading> all, long memoryReserve, Instant now) {
+        this.now = now;
+        for (HostReading host : all) {
+            if (host.has(HostReading.Part.HOST)) {
+                String computer = host.abilities().computer();
+                long namesakes = all.stream()
+                        .filter(other -> other.abilities().computer().equalsIgnoreCase(computer))
+                        .count();
+                String name = (namesakes > 1 ? host.name() : computer).toLowerCase(Locale.ROOT);
+                // A host may have a name that no node could have.
+                NodeId id = new NodeId(VmId.of(name).plain().value());
+                readings.put(id, host);
+                nodes.put(id, node(id, host, memoryReserve));
+            }
+        }
+    }
+
+    SortedMap<NodeId, HostReading> readings() {
+        return readings;
+    }
+
+    /** Returns the view of a cluster with the default settings, and with these VMs. */
+    ClusterView view(Map<VmId, VmRecord> vms) {
+        return new ClusterView(
+                1, now, now, ClusterSettings.DEFAULTS, nodes, vms, new TreeMap<>(), VoterSet.NONE, new TreeMap<>());
+    }
+
+    private NodeView node(NodeId id, HostReading host, long memoryReserve) {
+        NodeRecord record = NodeRecord.unseen(id, false).joined();
+        // Unknown memory must not pass for a lack of it. Inspection gives no yes that depends on it.
+        long available = host.has(HostReading.Part.MEMORY) ? host.memoryFree() - memoryReserve : Long.MAX_VALUE;
+        NodeReport report = new NodeReport(
+                id,
+                record.incarnation(),
+                1,
+                host.guests(),
+                List.of(),
+                new TreeMap<>(),
+                new ResourceReport(0, available, 0, 0, host.switches(), Map.of()),
+                new LeaseReport(
+                        LeaseState.HELD, Optional.empty(), VoterSet.NONE, 0, List.of(), 0, List.of(), 0, false, 0),
+                new HealthReport(List.of(), List.of(), false, Duration.ZERO, Map.of(), Map.of(), PollReport.CURRENT),
+                new AbilityReport(host.abilities(), 0, false, "", false, true, false),
+                "",
+                "",
+                "",
+                List.of(),
+                host.windows(),
+                0,
+                Optional.empty(),
+                Optional.empty());
+        LiveNode live = new LiveNode(id, record.incarnation(), "", "", "");
+        return new NodeView(record, Optional.of(live), Optional.of(new NodeView.Heard(report, now)));
+    }
+}

@@ -1,0 +1,60 @@
+package io.drover.model.report;
+
+import io.drover.model.Labelled;
+import io.drover.model.node.HostFinding;
+import io.drover.model.windows.WindowsMembership;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What one look at a Hyper-V host has found, without an agent.
+ *
+ * @param name its full name, or its address if it has not told that
+ * @param memoryFree the bytes that more VMs could have
+ * @param switches known only if it has replicated VMs or replicas, as are {@code surveyed}
+ * @param abilities has its computer name, unless it was not read at all
+ * @param gaps the parts that were not read, and are therefore empty or 0
+ */
+public record HostReading(
+        String name,
+        List<GuestReport> guests,
+        long memoryFree,
+        List<String> switches,
+        List<HostedVm> surveyed,
+        HostAbilities abilities,
+        Optional<WindowsMembership> windows,
+        List<HostFinding> hardware,
+        List<Gap> gaps) {
+
+    /** What is read, and can fail, apart from the rest. */
+    public enum Part implements Labelled {
+        HOST,
+        VMS,
+        MEMORY,
+        WINDOWS_CLUSTER,
+        REPLICATION,
+        HARDWARE,
+        CHECKPOINTS
+    }
+
+    /** Why a part was not read, and what may help. */
+    public record Gap(Part part, String why, String remedy) {}
+
+    /** Describes a host that has told nothing. */
+    public static HostReading unread(String address, Gap gap) {
+        return new HostReading(
+                address,
+                List.of(),
+                0,
+                List.of(),
+                List.of(),
+                HostAbilities.UNKNOWN,
+                Optional.empty(),
+                List.of(),
+                List.of(gap));
+    }
+
+    public boolean has(Part part) {
+        return gaps.stream().noneMatch(gap -> gap.part() == part || gap.part() == Part.HOST);
+    }
+}

@@ -1,0 +1,121 @@
+package io.drover.runtime.hostsetup;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.drover.api.InspectionResponses;
+import io.drover.cli.command.InspectionRequest;
+import io.drover.cli.command.InspectionRequest.Progress;
+import io.drover.config.AgentConfig;
+import io.drover.config.HypervisorConfig.Hyperv.Login;
+import io.drover.config.WinRmAddress;
+import io.drover.engine.coordinator.status.Inspection;
+import io.drover.hyperv.calls.HypervConnection;
+import io.drover.hyperv.calls.OptionalFeatures;
+import io.drover.hyperv.wsman.CimSession;
+import io.drover.hyperv.wsman.WsmanExchange;
+import io.drover.hyperv.wsman.WsmanSession;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.runtime.hostsetup.HostWalk.Address;
+import io.drover.runtime.process.LogSetup;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Connects an inspection to hosts, or to a recording of them. */
+final class Inspections {
+    /** A recording answers at once. */
+    private static final Duration REPLAY_LIMIT = Duration.ofMinutes(5);
+
+    private Inspections() {}
+
+    static io.drover.proto.v1.Inspection ofHosts(InspectionRequest request, Progress progress, InstantSource clock)
+            throws IOException {
+        Map<Address, URI> named = new LinkedHashMap<>();
+        for (String host : request.hosts()) {
+            URI uri = WinRmAddress.parse(host, request.login() instanceof Login.Basic);
+            named.put(new Address(uri.getHost(), uri.getPort()), uri);
+        }
+        URI first = named.values().iterator().next();
+        try {
+            open(request, first, exchange -> {}).close();
+        } catch (HypervisorException e) {
+            // Nothing has been sent, so the options are wrong for every host.
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        Function<Address, URI> uri = address -> named.containsKey(address)
+                ? named.get(address)
+                : WinRmAddress.parse(address.host() + ":" + address.port(), false);
+        List<Address> hosts = List.copyOf(named.keySet());
+        if (request.record().isEmpty()) {
+            Function<Address, CimSession> connect = address -> open(request, uri.apply(address), exchange -> {});
+            return judged(new HostWalk(hosts, connect, request.limit(), progress), clock.instant());
+        }
+        try (WireRecording recording = new WireRecording(request.record().get(), first.getHost(), clock)) {
+            Function<Address, CimSession> connect =
+                    address -> open(request, uri.apply(address), recording.of(address.host() + ":" + address.port()));
+            return judged(new HostWalk(hosts, connect, request.limit(), progress), clock.instant());
+        }
+    }
+
+    private static CimSession open(InspectionRequest request, URI address, Consumer<WsmanExchange> wire) {
+        return HypervConnection.open(HostList.at(address, request.login(), request.trustedCertificates()), wire);
+    }
+
+    /** Every recorded host counts as named. Its address is only a key, because the port is anonymised too. */
+    static io.drover.proto.v1.Inspection ofRecording(Path file) throws IOException {
+        Map<String, List<WsmanExchange>> byAddress = new LinkedHashMap<>();
+        Instant at = read(file, byAddress);
+        List<Address> hosts = new ArrayList<>();
+        List<List<WsmanExchange>> answers = List.copyOf(byAddress.values());
+        byAddress.keySet().forEach(key -> hosts.add(new Address(key.replaceFirst(":[^:]*$", ""), hosts.size())));
+        Function<Address, CimSession> connect =
+                address -> WsmanSession.replaying(hosts.contains(address) ? answers.get(address.port()) : List.of());
+        return judged(new HostWalk(hosts, connect, REPLAY_LIMIT, Progress.NONE), at);
+    }
+
+    /** Returns when the recording began. */
+    private static Instant read(Path file, Map<String, List<WsmanExchange>> byAddress) throws IOException {
+        Optional<Instant> begun = Optional.empty();
+        int count = 1;
+        try (InputStream in = Files.newInputStream(file);
+                MappingIterator<JsonNode> records =
+                        new JsonMapper().readerFor(JsonNode.class).readValues(in)) {
+            for (; records.hasNextValue(); count++) {
+                JsonNode record = records.nextValue();
+                Instant at = Instant.parse(record.required("at").asText());
+                begun = begun.or(() -> Optional.of(at));
+                byAddress
+                        .computeIfAbsent(record.required("host").asText(), unused -> new ArrayList<>())
+                        .add(new WsmanExchange(
+                                "",
+                                record.requiredAt("/request/xml").asText(),
+                                record.required("status").asInt(),
+                                record.required("xml").asText(),
+                                Duration.ZERO));
+            }
+        } catch (JsonProcessingException | IllegalArgumentException | DateTimeParseException e) {
+            throw new IOException("record " + count + " is damaged, or was not written by drover inspect --record", e);
+        }
+        return begun.orElseThrow(() -> new IOException("it has no records"));
+    }
+
+    private static io.drover.proto.v1.Inspection judged(HostWalk walk, Instant at) {
+        LogSetup.silence(OptionalFeatures.class);
+        return InspectionResponses.of(new Inspection(walk.readAll(), AgentConfig.DEFAULT_MEMORY_RESERVE, at));
+    }
+}
