@@ -8,7 +8,8 @@ is_ci() { [[ ${CI:-} == true ]]; }
 # Prints what the full tier adds to the default tier, whose part is called "usual". One part a line.
 full_parts() {
     printf '%s\n' linters extended extended-slow search search-slow clusters samba samba-slow page situations \
-        replicas login scripts procedures-hosts procedures-vms quickstart quickstart-hyperv quickstart-windows-cluster
+        replicas login scripts procedures-hosts procedures-vms quickstart quickstart-hyperv quickstart-windows-cluster \
+        quickstart-inspect
     upgrade_parts | sed -n '$p'
 }
 
@@ -260,6 +261,7 @@ run_part() { # PART
         quickstart) deploy/quickstart --check ;;
         quickstart-hyperv) deploy/quickstart --hyperv --check ;;
         quickstart-windows-cluster) deploy/quickstart --windows-cluster --check ;;
+        quickstart-inspect) deploy/quickstart --inspect --check ;;
         quickstart-busy) run_busy_quickstarts ;;
         endurance)
             run_classes LinuxGuestLabTest "$retry" -Ddrover.endurance=true -Ddrover.endurance.rounds="$(repeats 20)"

@@ -65,7 +65,7 @@ public record InspectionView(Inspection inspection, ZoneId zone) {
                 .column("STATE")
                 .numbers("RUNNING VMS")
                 .column("DRAIN")
-                .column("REBOOT")
+                .column("REBOOT ONCE EMPTY")
                 .column("WHY NOT");
         for (InspectedHost host : inspection.getHostsList()) {
             List<String> reasons = Stream.of(host.getDrain(), host.getMayGoDown())

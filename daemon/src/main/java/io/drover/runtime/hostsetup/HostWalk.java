@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -75,8 +76,7 @@ final class HostWalk {
             onIntroduced.run();
             return answered.add(names.full())
                     ? Optional.of(reader.read(
-                            names,
-                            other -> follow(new Address(other.contains(".") ? other : other + domain, address.port()))))
+                            names, other -> follow(other.contains(".") ? other : other + domain, address.port())))
                     : Optional.empty();
         } catch (HypervisorException | CimException | IllegalArgumentException e) {
             return Optional.of(HostReading.unread(address.host(), HostReader.gap(HostReading.Part.HOST, e)));
@@ -88,7 +88,9 @@ final class HostWalk {
         }
     }
 
-    private void follow(Address address) {
+    /** Windows gives some names in upper case, for which Kerberos may know no service. */
+    private void follow(String host, int port) {
+        Address address = new Address(host.toLowerCase(Locale.ROOT), port);
         if (!known.contains(address.host())) {
             pending.add(ReadAhead.of(() -> {
                 Uninterruptibles.awaitUninterruptibly(introductions, Duration.ofNanos(endNanos - System.nanoTime()));

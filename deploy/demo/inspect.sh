@@ -1,0 +1,114 @@
+# shellcheck shell=bash disable=SC2154 # deploy/quickstart sets the variables
+# What deploy/quickstart --inspect shows: "drover inspect" on five emulated Hyper-V hosts without any agent. Three are a
+# Windows cluster, and two a Replica pair.
+
+emulator=
+start_bare_hosts() {
+    mkdir "$cluster"
+    "$sim" hyperv-hosts --hosts 5 --vms 0 --named --storage "$cluster" -o json >"$cluster/hyperv-hosts.json" &
+    emulator=$!
+    await have_hosts_started && kill -0 "$emulator" 2>/dev/null || die "the emulated hosts did not start"
+    echo drover >"$work/password"
+}
+have_hosts_started() { grep -q '^}' "$cluster/hyperv-hosts.json" || ! kill -0 "$emulator" 2>/dev/null; }
+stop_bare_hosts() {
+    [[ -n $emulator ]] || return 0
+    kill "$emulator" && wait "$emulator"
+    emulator=
+    rm -rf "$cluster"
+}
+
+# Only the emulator knows the hosts' names and their CA, and it has no domain to log in to.
+inspect() { # EXIT_CODE HOST|--replay [ARGUMENT...]
+    local code=$1 address
+    shift
+    echo "\$ drover inspect $*"
+    if [[ $1 != --replay ]]; then
+        address=$(grep -o "$1:[0-9]*" "$cluster/hyperv-hosts.json")
+        set -- "$address" "${@:2}" --trusted-certificates "$cluster/tls/hosts.pem" --key-store "$cluster/tls/client.p12" \
+            --password-file "$work/password"
+    fi
+    DROVER_JAVA_OPTS="${DROVER_JAVA_OPTS:-} -Djdk.net.hosts.file=$cluster/names" "$drover" inspect "$@" | tee "$work/report"
+    [[ ${PIPESTATUS[0]} -eq $code ]] || fail "drover inspect $1 did not exit with $code"
+}
+
+expect_in_report() { # PATTERN...
+    local pattern
+    for pattern in "$@"; do
+        grep -qE "$pattern" "$work/report" || fail "the report has no line with: $pattern"
+    done
+}
+
+make_role() { # NAME HOST [POLICY]
+    tell_hosts "vm/create?vm=$1&host=$2&mib=65536&folder=C:%5CClusterStorage%5CVolume1%5C$1"
+    tell_hosts "cluster/role?vm=$1${3:-}"
+}
+
+show_sound_cluster() {
+    local number
+    say "a sound Windows cluster with Storage Spaces Direct: one node leads to the others"
+    tell_hosts 'cluster?nodes=hv1,hv2,hv3&version=s2d-2022'
+    for number in 1 2 3 4 5 6; do make_role "web$number" "hv$(((number - 1) % 3 + 1))"; done
+    inspect 0 hv1.drover.test
+    expect_in_report '^Healthy: 3 of 3 hosts' '^0 problems found, at'
+    ! grep -E '^(critical|warning|not checked|advice):' "$work/report" || fail "the sound cluster has a finding"
+}
+
+show_planted_faults() {
+    local request
+    say "the same cluster with ten faults"
+    make_role sql1 hv1 '&possible=hv1'
+    make_role archive hv2
+    for request in 'vm/memory?vm=archive&mib=900000' 'cluster/role/fail?vm=web3' 'cluster/witness?state=failed' \
+        'cluster?repair=0&repairs=hanging' 'cluster/repair?host=hv2' 'cluster/volume?used=95' \
+        'cluster/network?name=Storage&state=partitioned' 'vm/create?vm=test1&host=hv3&mib=131072' \
+        'host/event?host=hv3&source=Microsoft-Windows-WHEA-Logger&code=18' 'vm/checkpoint?vm=web1&days=41'; do
+        tell_hosts "$request"
+    done
+    inspect 1 hv1.drover.test --html "$page" --record "$work/answers.jsonl"
+    expect_in_report '^Degraded: 0 of 3 hosts' '^9 problems found, at' '^critical: .* could not keep web3 running' \
+        '^critical: hv3: .* fatal hardware error' '^warning: .* lacks redundancy' '^warning: the witness .* is not online' \
+        '^warning: .*Volume1 .* has only 50GiB' '^warning: .* network Storage as partitioned' \
+        '^warning: role sql1 .* only possible owner' '^warning: role archive .* of memory left' \
+        '^warning: test1 is no role' '^advice: old checkpoints .* web1 \(41 days\)'
+    grep -q 'could not keep web3 running' "$page" || fail "the page lacks the failed role"
+}
+
+show_replica_pair() {
+    local vm
+    say "two hosts with Hyper-V Replica, of whose two VMs one has not been copied for hours: one host leads to the other"
+    tell_hosts 'host?host=hv4&replica-server=kerberos'
+    for vm in dc1 files; do
+        tell_hosts "vm/create?vm=$vm&host=hv4&folder=D:%5CVMs%5C$vm"
+        tell_hosts "vm/copy?vm=$vm&as=replica&to=hv5"
+        tell_hosts "vm/replication?vm=$vm&host=hv5&do=connect"
+    done
+    tell_hosts 'vm/replication?vm=files&seconds=10800'
+    inspect 1 hv4.drover.test
+    expect_in_report '^Degraded: 1 of 2 hosts' '^1 problem found, at' '^warning: .* of files: the last copy is 3h old' \
+        '^advice: dc1, files are no roles'
+}
+
+show_inspections() {
+    local page=target/inspection.html
+    [[ -z $check ]] || page=$work/inspection.html
+    mkdir -p "$(dirname "$page")"
+    say "starting five emulated Hyper-V hosts, and no agent"
+    start_bare_hosts
+    show_sound_cluster
+    show_planted_faults
+    show_replica_pair
+
+    say "what the hosts have counted"
+    ask_hosts GET calls | awk '{ sum += $2 } END { print sum " calls" }'
+    ask_hosts GET effort | tee "$work/effort" | awk '{ sum += $3 } END { print sum " of them changed something" }'
+    [[ $(grep -c ' changes 0 ' "$work/effort") -eq 5 ]] || fail "a call has changed something on a host"
+    stop_bare_hosts
+
+    say "the hosts are gone; their recording, which has no names, shows the same faults"
+    inspect 1 --replay "$work/answers.jsonl" >/dev/null
+    head -n 5 "$work/report"
+    expect_in_report '^Degraded: 0 of 3 hosts' '^9 problems found, at'
+    ! grep -qiE 'hv[123]|sql1|drover\.test' "$work/answers.jsonl" || fail "the recording has names"
+    [[ -n $check ]] || printf '\nThe report of the faulty cluster is also a page: %s\n' "$root/$page"
+}
