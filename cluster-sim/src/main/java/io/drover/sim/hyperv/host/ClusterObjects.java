@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A Windows failover cluster, as the classes of root/MSCluster describe it on one host. */
 final class ClusterObjects {
@@ -30,6 +31,19 @@ final class ClusterObjects {
     }
 
     List<CimObject> of(SchemaClass type) {
+        return of(type, role -> true);
+    }
+
+    /** Returns the resources that may have this name, without those of the other roles. */
+    List<CimObject> resourcesLike(SchemaClass type, String name) {
+        return of(
+                type,
+                role -> !role.disks.isEmpty()
+                        || name.regionMatches(
+                                true, name.length() - role.name.length(), role.name, 0, role.name.length()));
+    }
+
+    private List<CimObject> of(SchemaClass type, Predicate<ClusterRole> hasResourcesListed) {
         if (!cluster.has(host) && !host.misbehaviours().has(Misbehaviour.CLUSTER_FEATURE)) {
             throw new ProviderFault(ProviderFault.INVALID_NAMESPACE, "There is no namespace " + Schema.CLUSTER + ".");
         }
@@ -43,7 +57,7 @@ final class ClusterObjects {
             case "MSCluster_Node" ->
                 cluster.nodes().stream().map(node -> node(type, node)).toList();
             case "MSCluster_ResourceGroup" -> groups(type);
-            case "MSCluster_Resource" -> resources(type);
+            case "MSCluster_Resource" -> resources(type, hasResourcesListed);
             case "MSCluster_ClusterSharedVolume" -> List.of(cluster.storage().volume(type));
             case "MSCluster_DiskPartition" -> List.of(cluster.storage().partition(type));
             case "MSCluster_ClusterSharedVolumeToPartition" ->
@@ -139,11 +153,11 @@ final class ClusterObjects {
         return all;
     }
 
-    private List<CimObject> resources(SchemaClass type) {
+    private List<CimObject> resources(SchemaClass type, Predicate<ClusterRole> isListed) {
         List<CimObject> all = new ArrayList<>();
         all.add(coreResource(type, "Cluster Name", "Network Name", RESOURCE_ONLINE));
         witness(type).ifPresent(all::add);
-        for (ClusterRole role : cluster.roles()) {
+        for (ClusterRole role : cluster.roles().stream().filter(isListed).toList()) {
             role.disks.forEach(disk -> all.add(named(type, disk)
                     .with("OwnerGroup", role.name)
                     .with("OwnerNode", nameOf(role.owner))

@@ -194,9 +194,14 @@ public final class EmulatedHost implements Repository, Methods {
         return objects.of(type);
     }
 
-    /** Builds only the VM that is asked for. Building all for each call would hold the site's lock, and stop its time. */
+    /** Builds only the VM or resource that is asked for. Building all for each call would hold the site's lock, and stop its time. */
     @Override
     public List<CimObject> candidates(SchemaClass type, Ref target) {
+        if (type.name().equals("MSCluster_Resource")) {
+            return misbehaviours()
+                    .classes()
+                    .shown(type, new ClusterObjects(this).resourcesLike(type, target.key("Name")));
+        }
         return objects.vmSystem(type, target.key("Name"))
                 .or(() -> new FileMethods(this).folder(type, target.key("Name")))
                 .map(List::of)
