@@ -49,6 +49,10 @@ final class EmulatorProcess implements AutoCloseable {
         return new JsonMapper().readTree(addresses.toFile());
     }
 
+    Duration processorTime() {
+        return process.info().totalCpuDuration().orElseThrow();
+    }
+
     private boolean isWhole() {
         try {
             return Files.readString(addresses).stripTrailing().endsWith("}");

@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
         name = "inspect",
         description = "Time of 'drover inspect', from the start of its process to its end, for a sound Windows cluster"
                 + " with Storage Spaces Direct. It is given one node, and finds the others. The emulated hosts use"
-                + " TLS, and share one process. HEAP is the most that was left after a garbage collection, of the"
+                + " TLS, and share one process. CPU is its own processor time, and HOSTS that of the emulator."
+                + " HEAP is the most that was left after a garbage collection, of the"
                 + " launcher's 256 MiB. LOAD is the machine's load average before the last run.",
         mixinStandardHelpOptions = true)
 final class InspectBench extends Bench {
@@ -39,13 +40,13 @@ final class InspectBench extends Bench {
     @Option(names = "--call-ms", defaultValue = "50", description = "What a host needs for each call. Default: 50.")
     private int callMillis;
 
-    @Option(names = "--runs", defaultValue = "5", description = "Runs. Default: 5.")
+    @Option(names = "--runs", defaultValue = "3", description = "Runs. Default: 3.")
     private int runs;
 
     @Option(
             names = "--warm-up",
-            defaultValue = "2",
-            description = "Runs that are not counted, while Java compiles the emulator. Default: 2.")
+            defaultValue = "1",
+            description = "Runs that are not counted, while Java compiles the emulator. Default: 1.")
     private int warmUp;
 
     @Override
@@ -53,7 +54,9 @@ final class InspectBench extends Bench {
         sizes.forEach(size -> require(SIZE.matcher(size).matches(), "--size", size, "such as 4x25"));
         require(runs > 0, "--runs", runs, "> 0");
         require(warmUp >= 0, "--warm-up", warmUp, ">= 0");
-        out().printf("%5s %6s %9s %9s %6s %9s %5s%n", "NODES", "VMS", "P50", "MAX", "CALLS", "HEAP", "LOAD");
+        out().printf(
+                        "%5s %6s %9s %9s %9s %9s %6s %9s %5s%n",
+                        "NODES", "VMS", "P50", "MAX", "CPU", "HOSTS", "CALLS", "HEAP", "LOAD");
         for (String size : sizes) {
             int nodes = Integer.parseInt(size.substring(0, size.indexOf('x')));
             int vms = nodes * Integer.parseInt(size.substring(size.indexOf('x') + 1));
@@ -66,23 +69,30 @@ final class InspectBench extends Bench {
                     "--named",
                     "--basic",
                     "--call-ms=" + callMillis)) {
-                measure(place, emulated.addresses(), nodes, vms, figures);
+                measure(place, emulated, nodes, vms, figures);
             }
         }
     }
 
-    private void measure(Path folder, JsonNode site, int nodes, int vms, RawFile figures)
+    private void measure(Path folder, EmulatorProcess emulated, int nodes, int vms, RawFile figures)
             throws IOException, InterruptedException {
+        JsonNode site = emulated.addresses();
         EmulatorControl control = new EmulatorControl(site);
         control.ask("POST", "cluster?version=s2d-2022");
         Sample seconds = new Sample();
+        Sample own = new Sample();
+        Sample ofHosts = new Sample();
         Sample heap = new Sample();
         long calls = 0;
         double load = 0;
         for (int run = -warmUp; run < runs; run++) {
             long before = calls(control);
             load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
+            double ownBefore = secondsOfEndedChildren();
+            Duration hostsBefore = emulated.processorTime();
             double took = inspect(folder, site, nodes, vms);
+            double cpu = secondsOfEndedChildren() - ownBefore;
+            double hostsCpu = emulated.processorTime().minus(hostsBefore).toMillis() / 1000.0;
             calls = calls(control) - before;
             int mebibytes = COLLECTION
                     .matcher(Files.readString(folder.resolve("gc.log")))
@@ -92,20 +102,40 @@ final class InspectBench extends Bench {
                     .orElse(0);
             if (run >= 0) {
                 seconds.add(took);
+                own.add(cpu);
+                ofHosts.add(hostsCpu);
                 heap.add(mebibytes);
             }
             figures.write(figures.line(run < 0 ? "warm-up" : "inspect")
                     .put("nodes", nodes)
                     .put("vms", vms)
                     .put("seconds", took)
+                    .put("cpuSeconds", cpu)
+                    .put("hostsCpuSeconds", hostsCpu)
                     .put("calls", calls)
                     .put("heapMiB", mebibytes)
                     .put("load", load));
         }
         out().printf(
-                        "%5d %6d %7.1f s %7.1f s %6d %5.0f MiB %5.1f%n",
-                        nodes, vms, seconds.median(), seconds.max(), calls, heap.max(), load);
+                        "%5d %6d %7.1f s %7.1f s %7.1f s %7.1f s %6d %5.0f MiB %5.1f%n",
+                        nodes,
+                        vms,
+                        seconds.median(),
+                        seconds.max(),
+                        own.median(),
+                        ofHosts.median(),
+                        calls,
+                        heap.max(),
+                        load);
         out().flush();
+    }
+
+    /** Linux counts a process's ended children in the fields cutime and cstime, in hundredths of a second. */
+    private static double secondsOfEndedChildren() throws IOException {
+        String[] fields = Files.readString(Path.of("/proc/self/stat"))
+                .replaceFirst(".*\\) ", "")
+                .split(" ", -1);
+        return (Long.parseLong(fields[13]) + Long.parseLong(fields[14])) / 100.0;
     }
 
     private static long calls(EmulatorControl control) {
@@ -125,6 +155,7 @@ final class InspectBench extends Bench {
                         "--trusted-certificates=" + site.get("trust").asText(),
                         "--user=" + EmulatedHosts.USER,
                         "--password-file=" + Files.writeString(folder.resolve("password"), EmulatedHosts.USER),
+                        "--limit=5m",
                         "--output=json"))
                 .redirectOutput(report.toFile());
         command.environment()
@@ -133,7 +164,7 @@ final class InspectBench extends Bench {
                         "-Djdk.net.hosts.file=" + site.get("names").asText() + " -Xlog:gc:file="
                                 + folder.resolve("gc.log"));
         long begun = System.nanoTime();
-        DroverProgram.run(command, folder.resolve("inspect.log"), Duration.ofMinutes(2), 0);
+        DroverProgram.run(command, folder.resolve("inspect.log"), Duration.ofMinutes(6), 0);
         double seconds = Waits.millisSince(begun) / 1000.0;
         JsonNode found = new JsonMapper().readTree(report.toFile());
         if (found.get("hosts").size() != nodes

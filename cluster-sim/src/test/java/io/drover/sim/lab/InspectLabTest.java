@@ -134,11 +134,12 @@ class InspectLabTest {
                 .forEach(loss -> verdicts.put(
                         "loss " + loss.get("node").asText(),
                         loss.at("/failOver/answer").asText()));
-        for (JsonNode problem : status.get("problemDetails")) {
+        for (int i = 0; i < status.get("problems").size(); i++) {
+            JsonNode problem = status.get("problemDetails").get(i);
             if (problem.get("kind").asText().equals("windows_cluster_degraded")) {
                 verdicts.put(
                         "problem " + problem.get("cause").asText(),
-                        problem.get("text").asText());
+                        status.get("problems").get(i).asText());
             }
         }
         status.get("vms")
