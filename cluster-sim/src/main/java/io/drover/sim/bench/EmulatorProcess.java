@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Emulated Hyper-V hosts without agents, in a process of their own. */
 final class EmulatorProcess implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = Duration.ofMinutes(10);
 
     /** The main class depends on every package, so packages refer to it only by name. */
     private static final String PROGRAM = "io.drover.sim.DroverSim";

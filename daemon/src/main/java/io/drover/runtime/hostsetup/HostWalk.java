@@ -93,7 +93,8 @@ final class HostWalk {
         Address address = new Address(host.toLowerCase(Locale.ROOT), port);
         if (!known.contains(address.host())) {
             pending.add(ReadAhead.of(() -> {
-                Uninterruptibles.awaitUninterruptibly(introductions, Duration.ofNanos(endNanos - System.nanoTime()));
+                Duration left = Duration.ofNanos(endNanos - System.nanoTime());
+                boolean unused = Uninterruptibles.awaitUninterruptibly(introductions, left);
                 return isNew(address.host()) ? read(address, () -> {}) : Optional.empty();
             }));
         }
