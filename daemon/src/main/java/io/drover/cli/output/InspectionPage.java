@@ -22,6 +22,7 @@ public final class InspectionPage {
             th { font-size: .75rem; color: #57606a; white-space: nowrap }
             th, td { text-align: left; vertical-align: top; padding: .35rem 1rem .35rem 0; border-bottom: 1px solid #d8dee4 }
             td { overflow-wrap: break-word }
+            td:first-child { white-space: nowrap }
             td.red, td.yellow, td.green { font-weight: 600; white-space: nowrap }
             tr { break-inside: avoid }
             .red { color: #b42318 }
