@@ -144,7 +144,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         /** Returns the report so far, or empty if no coordinator has recorded anything. */
         Optional<Report> report();
 
-        /** Returns when a host's agents have polled its guests with success. */
+        /** Returns when a host's agents have polled its guests with success. Skipped time has no polls, and no reports. */
         NavigableSet<Long> polls(NodeId host);
 
         /** Returns until when a coordinator has had time to fetch a host's log. */

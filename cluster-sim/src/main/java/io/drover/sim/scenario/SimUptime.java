@@ -185,9 +185,6 @@ final class SimUptime implements Checks.UptimeFigures {
                             .containsAll(polls.get(polls.size() - 1).guests().values())) {
                 // A poll that is requested at this very moment must still count as new.
                 log.extendTo(now.minusMillis(1));
-                for (Instant at = now.minusMillis(1); at.isAfter(lastUpdate); at = at.minusSeconds(1)) {
-                    polls(agent.machine().id()).add(nanos(at));
-                }
             }
         }
 
@@ -234,7 +231,9 @@ final class SimUptime implements Checks.UptimeFigures {
                     .computeIfAbsent(node.id(), host -> viewedAt)
                     .plus(FETCH)
                     .isBefore(viewedAt)) {
-                heardUntil.put(node.id(), viewedAt.minus(FETCH));
+                // A host still counts as heard for some seconds after its last report.
+                Duration silence = Duration.between(node.heard().orElseThrow().at(), view.now());
+                heardUntil.merge(node.id(), viewedAt.minus(silence).minus(FETCH), TimeOrder::later);
             }
         }
 
