@@ -8,6 +8,7 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.operation.Purpose;
+import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.VmRecord;
@@ -43,8 +44,8 @@ final class NothingInVain extends Invariant {
     /** When a record last changed while random faults were on. */
     private long randomFaultsAt = -1;
 
-    /** When a node last joined, or got its watchdog process back. That brings room which a move under way could not count on. */
-    private long joinedAt = -1;
+    /** When a node last joined or got its watchdog process back, or a person changed a rule. A move under way could not count on that. */
+    private long premisesChangedAt = -1;
 
     private record Taking(long at, OperationId operation) {}
 
@@ -59,7 +60,11 @@ final class NothingInVain extends Invariant {
             if (change.before() instanceof NodeRecord before
                     && change.after() instanceof NodeRecord after
                     && before.incarnation() != after.incarnation()) {
-                joinedAt = now;
+                premisesChangedAt = now;
+            } else if (change.before() instanceof ClusterSettings before
+                    && change.after() instanceof ClusterSettings after
+                    && !before.rules().equals(after.rules())) {
+                premisesChangedAt = now;
             }
             if (change.after() instanceof NodeRecord
                     || (change.after() instanceof Operation operation && !isOwn(operation))) {
@@ -75,7 +80,7 @@ final class NothingInVain extends Invariant {
     @Override
     void poll(long now) {
         if (cluster.world().machines().stream().anyMatch(Machine::isWatchdogLost)) {
-            joinedAt = now;
+            premisesChangedAt = now;
         }
     }
 
@@ -122,7 +127,7 @@ final class NothingInVain extends Invariant {
         Taking taking = taken.getOrDefault(vm, Map.of()).get(host);
         if (taking != null
                 && taking.at > Math.max(changedAt, cluster.disturbedAt())
-                && decidedAt.getOrDefault(taking.operation, taking.at) > joinedAt
+                && decidedAt.getOrDefault(taking.operation, taking.at) > premisesChangedAt
                 && !hasNewRoom(host, taking.operation)
                 && !excuses(Excuse.NEWS_DELAYED, taking.at <= randomFaultsAt)) {
             broken(vm + " " + what + host + ", from where the cluster took it at " + Journal.seconds(taking.at));
