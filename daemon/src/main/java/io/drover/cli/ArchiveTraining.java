@@ -52,6 +52,12 @@ public final class ArchiveTraining {
             "vm show vm1",
             "vm add vm2 --memory 1GiB --dry-run",
             "vm migrate vm1 --dry-run",
+            "vm explain vm1",
+            "vm set vm1 priority=high",
+            "validate",
+            "capacity",
+            "uptime --csv",
+            "incident",
             "op list",
             "events");
 
@@ -67,6 +73,7 @@ public final class ArchiveTraining {
     public static void main(String[] args) throws IOException {
         Path home = Path.of(args[0]);
         // The first client decides how the libraries are set up, and a command's way should be rehearsed.
+        Quiet.loadAhead(Surroundings.ofProcess());
         Quiet.libraries(Surroundings.ofProcess());
         rehearse(home, InsecureServerCredentials.create(), "");
 

@@ -1,5 +1,6 @@
 package io.drover.cli;
 
+import io.drover.cli.command.Quiet;
 import io.drover.cli.command.RootCommand;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
@@ -12,7 +13,9 @@ import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -20,6 +23,10 @@ import picocli.CommandLine.ParameterException;
 
 /** The CLI entry point. Parses the command line, runs the command, and reports its errors. */
 public final class Drover {
+    /** With one of these arguments, the process is a service, or does not call an agent. */
+    private static final Set<String> WITHOUT_CLIENT = Set.of(
+            "agent", "guard", "witness", "zookeeper", "inspect", "completion", "--help", "-h", "--version", "-V");
+
     private final RootCommand program;
 
     private Drover(RootCommand program) {
@@ -28,7 +35,11 @@ public final class Drover {
 
     /** Runs a command and exits with its code. */
     public static void main(String[] args) {
-        System.exit(run(Surroundings.ofProcess(), ProcessText.arguments(args)));
+        Surroundings surroundings = Surroundings.ofProcess();
+        if (args.length > 0 && Collections.disjoint(List.of(args), WITHOUT_CLIENT)) {
+            Quiet.loadAhead(surroundings);
+        }
+        System.exit(run(surroundings, ProcessText.arguments(args)));
     }
 
     /** Runs a command in the given environment and returns its exit code. */

@@ -1,5 +1,6 @@
 package io.drover.client;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.grpc.ChannelCredentials;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A lazily opened connection to one agent. Use from one thread only. */
-final class AgentConnection {
+final class AgentConnection implements AutoCloseable {
     private static final int GREATEST_MESSAGE = 64 << 20;
     private static final long CLOSE_MILLIS = 100;
 
@@ -45,12 +46,17 @@ final class AgentConnection {
      * @return empty on timeout; connecting continues for a later attempt
      */
     Optional<ClusterServiceBlockingStub> stub(Duration limit) throws InterruptedException {
-        ManagedChannel current = channel;
-        if (current == null) {
-            current = open();
-            channel = current;
-        }
+        ManagedChannel current = prepare();
         return settled(current, limit) ? Optional.of(ClusterServiceGrpc.newBlockingStub(current)) : Optional.empty();
+    }
+
+    /** Returns the channel, which connects when it is first used. */
+    @CanIgnoreReturnValue
+    ManagedChannel prepare() {
+        if (channel == null) {
+            channel = open();
+        }
+        return channel;
     }
 
     /** Closes the connection. The next use reconnects. */
@@ -63,7 +69,8 @@ final class AgentConnection {
     }
 
     /** Closes the connection and ends its thread. Java would wait 0.3 s at its exit for a thread that selects. */
-    void close() {
+    @Override
+    public void close() {
         ManagedChannel current = channel;
         drop();
         try {
