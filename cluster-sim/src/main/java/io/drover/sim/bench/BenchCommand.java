@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
             MigrationBench.class,
             ClientBench.class,
             StatusBench.class,
-            CommandBench.class,
+            AnswersBench.class,
             AgentBench.class,
             HypervPollBench.class,
             InspectBench.class,

@@ -159,7 +159,7 @@ final class ScaleBench extends Bench {
     private void measureReal(Size size, Path folder, RawFile figures) throws IOException, InterruptedException {
         out().printf("%d nodes, %d VMs%n", size.hosts, size.hosts * size.vms);
         try (ScaleCluster cluster = new ScaleCluster(program(), folder, size.hosts)) {
-            new ScaleTrial(cluster, size.vms, (what, value, unit) -> {
+            new ScaleTrial(cluster, GeneratedVms.of(size.hosts * size.vms, 1), (what, value, unit) -> {
                         figures.write(figures.line(what)
                                 .put("nodes", size.hosts)
                                 .put("vms", size.hosts * size.vms)

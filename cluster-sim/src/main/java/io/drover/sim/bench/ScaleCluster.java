@@ -11,6 +11,7 @@ import io.drover.tls.TrialKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,7 +108,7 @@ final class ScaleCluster implements AutoCloseable {
         return folder.resolve(node + ".yaml");
     }
 
-    private Path credentials() {
+    Path credentials() {
         return folder.resolve("admin.pem");
     }
 
@@ -132,13 +133,23 @@ final class ScaleCluster implements AutoCloseable {
         return new Client(address(node, 0), DroverClient.credentials(credentials()));
     }
 
-    /** Runs a drover command against a node, discards its output, and requires an exit code. */
-    void command(String node, String arguments, int exitCode) throws IOException, InterruptedException {
-        ProcessBuilder builder = DroverProgram.of(program, folder).drover(List.of(arguments.split(" ", -1)));
+    /** Returns the address of a node's HTTP API and web UI. */
+    URI web(String node) {
+        return URI.create("https://" + address(node, 1));
+    }
+
+    /** Prepares a drover command against a node. */
+    ProcessBuilder drover(String node, List<String> arguments) {
+        ProcessBuilder builder = DroverProgram.of(program, folder).drover(arguments);
         builder.environment().put("DROVER_AGENTS", address(node, 0));
         builder.environment().put("DROVER_CREDENTIALS", credentials().toString());
+        return builder;
+    }
+
+    /** Runs a drover command against a node, discards its output, and requires an exit code. */
+    void command(String node, String arguments, int exitCode) throws IOException, InterruptedException {
         DroverProgram.run(
-                builder.redirectOutput(ProcessBuilder.Redirect.DISCARD),
+                drover(node, List.of(arguments.split(" ", -1))).redirectOutput(ProcessBuilder.Redirect.DISCARD),
                 folder.resolve("commands.log"),
                 Duration.ofMinutes(2),
                 exitCode);

@@ -2,15 +2,14 @@ package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.proto.v1.DrainNodeRequest;
-import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetAvailabilityRequest;
 import io.drover.proto.v1.GetBackupRequest;
 import io.drover.proto.v1.GetIncidentRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.NodeState;
-import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import io.drover.sim.lab.Waits;
 import io.grpc.StatusRuntimeException;
@@ -27,7 +26,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Takes a {@link ScaleCluster} through a cold start, a drain, the coordinator's death, and queries. */
@@ -49,6 +47,7 @@ final class ScaleTrial {
     }
 
     private final ScaleCluster cluster;
+    private final List<VmSpec> specs;
     private final List<String> vms;
     private final Figures figures;
     private GetStatusResponse status = GetStatusResponse.getDefaultInstance();
@@ -56,16 +55,17 @@ final class ScaleTrial {
     /** The node that gets all calls. Once the cluster runs, it is not the coordinator. */
     private String asked;
 
-    ScaleTrial(ScaleCluster cluster, int vmsOfHost, Figures figures) {
+    ScaleTrial(ScaleCluster cluster, List<VmSpec> specs, Figures figures) {
         this.cluster = cluster;
         this.figures = figures;
-        this.vms = IntStream.range(0, cluster.nodes().size() * vmsOfHost)
-                .mapToObj(number -> "server-" + number)
-                .toList();
+        this.specs = specs;
+        this.vms = specs.stream().map(VmSpec::getName).toList();
         this.asked = cluster.nodes().get(0);
     }
 
-    void run(Duration rest) throws IOException, InterruptedException {
+    /** Starts the cluster with its history and its VMs, and returns a node that is not the coordinator. */
+    @CanIgnoreReturnValue
+    String fill() throws IOException, InterruptedException {
         PastYear year = new PastYear(cluster.nodes(), vms);
         year.writeWatches(cluster.voters().stream().map(cluster::data).toList());
         cluster.nodes().forEach(node -> year.writeEvents(node, cluster.data(node)));
@@ -74,6 +74,11 @@ final class ScaleTrial {
             awaitUp(cluster.nodes());
         });
         phase("add and start all VMs", this::addVms);
+        return asked;
+    }
+
+    void run(Duration rest) throws IOException, InterruptedException {
+        fill();
         cluster.cutAllPower();
         phase("cold start", () -> {
             start();
@@ -109,22 +114,7 @@ final class ScaleTrial {
 
     private void addVms() throws IOException {
         try (Client client = cluster.client(status.getCoordinator())) {
-            ManyCalls.addVms(
-                    client,
-                    cluster.nodes().size(),
-                    vms.size(),
-                    number -> VmSpec.newBuilder()
-                            .setName(vms.get(number))
-                            .setMemory(128L << 20)
-                            .setCpus(1)
-                            // That describes a new VM, which no host has yet.
-                            .setBootImage("/guest.img")
-                            .setPriority(VmPriority.VM_PRIORITY_MEDIUM)
-                            .setLiveMigratable(true)
-                            .setFailback(FailbackMode.FAILBACK_MODE_POLICY)
-                            .setMaxRestarts(3)
-                            .setMaxRelocates(3)
-                            .build());
+            ManyCalls.addVms(client, cluster.nodes().size(), vms.size(), specs::get);
         }
         awaitRunning();
     }
@@ -170,7 +160,7 @@ final class ScaleTrial {
         }
         // A host is down, so the cluster is degraded.
         time("drover status", () -> cluster.command(asked, "status", 1));
-        for (String command : List.of("incident", "availability " + vms.get(1), "availability --csv")) {
+        for (String command : List.of("incident", "uptime " + vms.get(1), "uptime --csv")) {
             time("drover " + command, () -> cluster.command(asked, command, 0));
         }
     }

@@ -1,0 +1,168 @@
+package io.drover.sim.bench;
+
+import io.drover.proto.v1.VmSpec;
+import io.drover.sim.bench.AnswersTrial.Way;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Measures how long a person waits for an answer, through each interface and at each size. */
+@Command(
+        name = "answers",
+        description = {
+            "Times commands, HTTP calls, views of the web UI and cmdlets on three real agents with TLS, simulated"
+                    + " hypervisors and a year of history. A node that is not the coordinator is asked.",
+            "Prints medians in milliseconds, the slowest first. xHELLO compares the first size with a Java program that"
+                    + " only prints, and xFIRST the last size with the first. Bulk changes run once.",
+            "Needs a checkout in which deploy/check-page has run, and pwsh."
+        },
+        mixinStandardHelpOptions = true)
+final class AnswersBench extends Bench {
+    private static final int HOSTS = 3;
+    private static final Set<Way> TIMES = EnumSet.range(Way.COMMAND, Way.POWERSHELL);
+
+    @Option(
+            names = "--vms",
+            split = ",",
+            defaultValue = "12,200,2000",
+            description = "Sizes of the clusters. Default: ${DEFAULT-VALUE}.")
+    private List<Integer> sizes = List.of();
+
+    @Option(names = "--runs", defaultValue = "3", description = "Runs of each question. Default: 3.")
+    private int runs;
+
+    @Option(names = "--seed", defaultValue = "1", description = "Chooses the VMs. Default: 1.")
+    private long seed;
+
+    @Option(
+            names = "--only",
+            split = ",",
+            defaultValue = "COMMAND,HTTP,WEB_UI,POWERSHELL",
+            description = "The interfaces. Default: ${DEFAULT-VALUE}.")
+    private Set<Way> ways = Set.of();
+
+    @Mixin
+    private BaselineOption baseline = new BaselineOption();
+
+    private record Question(Way way, String text) {}
+
+    private record Column(boolean isBaseline, int vms) {}
+
+    private final Map<Question, Map<Column, Sample>> samples = new LinkedHashMap<>();
+    private final Sample hello = new Sample();
+
+    @Override
+    void measure(Path folder, RawFile figures) throws IOException, InterruptedException {
+        require(runs > 0, "--runs", runs, "> 0");
+        require(sizes.stream().allMatch(size -> size >= HOSTS && size <= 2_000), "--vms", sizes, "3 to 2000");
+        for (int size : sizes) {
+            measure(program(), new Column(false, size), Files.createTempDirectory(folder, "cluster"), figures);
+            Optional<Path> other = baseline.program();
+            if (other.isPresent()) {
+                measure(other.get(), new Column(true, size), Files.createTempDirectory(folder, "cluster"), figures);
+            }
+        }
+        print();
+    }
+
+    private void measure(Path program, Column column, Path folder, RawFile figures)
+            throws IOException, InterruptedException {
+        List<VmSpec> vms = GeneratedVms.of(column.vms(), seed);
+        try (ScaleCluster cluster = new ScaleCluster(program, folder, HOSTS)) {
+            String node = new ScaleTrial(cluster, vms, (what, value, unit) -> {}).fill();
+            AnswersTrial trial = new AnswersTrial(cluster, node, vms.get(1).getName(), folder, (way, text, value) -> {
+                samples.computeIfAbsent(new Question(way, text), unused -> new HashMap<>())
+                        .computeIfAbsent(column, unused -> new Sample())
+                        .add(value);
+                figures.write(figures.line(text)
+                        .put("way", way.name())
+                        .put("baseline", column.isBaseline())
+                        .put("vms", column.vms())
+                        .put("value", value));
+            });
+            ProcessBuilder yardstick = Hello.in(folder);
+            for (int run = 0; run < runs; run++) {
+                hello.add(trial.time(yardstick, 0));
+            }
+            ask(trial, program);
+        }
+    }
+
+    private void ask(AnswersTrial trial, Path program) throws IOException, InterruptedException {
+        Path deploy = Path.of(System.getProperty(COMMAND_PROPERTY, program().toString()))
+                .resolveSibling("..");
+        if (ways.contains(Way.HTTP)) {
+            trial.calls(runs);
+        }
+        if (ways.contains(Way.WEB_UI)) {
+            trial.views(deploy.resolve("page/answers.js"), runs);
+        }
+        if (ways.contains(Way.POWERSHELL)) {
+            trial.cmdlets(
+                    deploy.resolve("windows/check/Measure-Answers.ps1"),
+                    program.resolveSibling("../windows/Drover"),
+                    runs);
+        }
+        if (ways.contains(Way.COMMAND)) {
+            trial.commands(runs);
+            trial.bulkChanges();
+            trial.withoutQuorum(runs);
+        }
+    }
+
+    private void print() {
+        List<Column> columns = samples.values().stream()
+                .flatMap(row -> row.keySet().stream())
+                .distinct()
+                .sorted(Comparator.comparing(Column::isBaseline).thenComparing(column -> sizes.indexOf(column.vms())))
+                .toList();
+        Column first = new Column(false, sizes.get(0));
+        Column last = new Column(false, sizes.get(sizes.size() - 1));
+        out().printf(Locale.ROOT, "A Java program that only prints takes %.0f ms.%n", hello.median());
+        out().printf(
+                        "%-11s%-28s%7s%7s%s%n",
+                        "WAY",
+                        "QUESTION",
+                        "xHELLO",
+                        "xFIRST",
+                        columns.stream()
+                                .map(column -> String.format(
+                                        "%11s", column.isBaseline() ? "BASE " + column.vms() : column.vms() + " VMS"))
+                                .collect(Collectors.joining()));
+        samples.keySet().stream()
+                .sorted(Comparator.comparing((Question question) -> !TIMES.contains(question.way()))
+                        .thenComparing(question -> -median(question, last)))
+                .forEach(question -> out().printf(
+                                Locale.ROOT,
+                                "%-11s%-28s%7s%7.2f%s%n",
+                                question.way(),
+                                question.text(),
+                                TIMES.contains(question.way())
+                                        ? String.format(Locale.ROOT, "%.1f", median(question, first) / hello.median())
+                                        : "-",
+                                median(question, last) / median(question, first),
+                                columns.stream()
+                                        .map(column -> String.format(Locale.ROOT, "%11.0f", median(question, column)))
+                                        .collect(Collectors.joining())));
+    }
+
+    private double median(Question question, Column column) {
+        return Optional.ofNullable(samples.get(question))
+                .map(row -> row.get(column))
+                .map(Sample::median)
+                .orElse(Double.NaN);
+    }
+}
