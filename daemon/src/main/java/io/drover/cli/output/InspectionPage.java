@@ -46,7 +46,9 @@ public final class InspectionPage {
         page.add("Could each host be drained and rebooted?", view.hosts());
         page.add("If one node failed now", view.losses());
         for (WindowsCluster cluster : view.inspection().getWindowsClustersList()) {
-            page.add("Windows cluster " + WindowsView.summary(cluster), WindowsView.table(cluster.getName(), WindowsView.partsOf(cluster)));
+            page.add(
+                    "Windows cluster " + WindowsView.summary(cluster),
+                    WindowsView.table(cluster.getName(), WindowsView.partsOf(cluster)));
         }
         page.add("p", "Made by drover inspect, which changes nothing on the hosts.");
         return page.html.append("</html>\n").toString();
