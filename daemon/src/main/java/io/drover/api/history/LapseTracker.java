@@ -58,6 +58,11 @@ final class LapseTracker {
      * @param isNew whether the VM was just added, so that the wait for its first start is planned
      * @param ended receives each lapse when it ends
      */
+    /** The hosts of the last two confirmations. */
+    private String workedOn = "";
+
+    private String workedOnBefore = "";
+
     LapseTracker(VmId id, Instant now, boolean isNew, Consumer<Lapse> ended) {
         this.id = id;
         this.ended = ended;
@@ -187,6 +192,8 @@ final class LapseTracker {
         confirmedAt = at;
         acquaintance = Acquaintance.CONFIRMED;
         host = by.value();
+        workedOnBefore = workedOn;
+        workedOn = host;
     }
 
     private void lacks(VmRecord vm, ClusterView view, OutageCause found, Instant now) {
@@ -241,6 +248,11 @@ final class LapseTracker {
                         .setBackOn(backOn)
                         .build()));
         lapse = Optional.empty();
+    }
+
+    /** Returns where the VM worked before the lapse that has just ended, which may blame a host that could not start it. */
+    String formerHost() {
+        return lapse.isPresent() ? workedOn : workedOnBefore;
     }
 
     /** Returns the time of the last poll that found the VM working. */

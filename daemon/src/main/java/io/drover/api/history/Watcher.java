@@ -170,7 +170,10 @@ public final class Watcher {
         for (Lapse lapse : ended) {
             // The reports of its stop, and of its return, may have been held up.
             if (!DownReason.of(lapse.getCause(), "").cause().isPlanned()) {
-                Stream.of(lapse.getHost(), lapse.getBackOn())
+                String former = Optional.ofNullable(vms.get(new VmId(lapse.getVm())))
+                        .map(LapseTracker::formerHost)
+                        .orElse("");
+                Stream.of(former, lapse.getHost(), lapse.getBackOn())
                         .filter(host -> !host.isEmpty())
                         .forEach(host -> logs.missed(new NodeId(host), last));
             }
