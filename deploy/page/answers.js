@@ -33,7 +33,8 @@ try {
   const open = async (page, view) => {
     await page.goto(new URL(link).origin + "/#" + view.replace("NODE", node).replace("VM", vm), { waitUntil: "commit" });
     const drawn = await page.waitForFunction(
-      (content) => document.querySelector("main " + content) && !document.querySelector("main").textContent.includes("Loading…") && performance.now(),
+      (content) =>
+        document.querySelector("main " + content) && !document.querySelector("main").textContent.includes("Loading…") && performance.now(),
       VIEWS[view],
     );
     return drawn.jsonValue();

@@ -63,7 +63,13 @@ final class NeverTwo extends Invariant {
             }
         });
         doubles.forEach((vm, begun) -> executions.hosts(vm).forEach((host, execution) -> {
-            boolean isCause = execution.why() == GuestEvent.WAKES_UP && execution.since() >= begun;
+            // An owner that wakes is right to go on. Whatever else runs its VM has done so before.
+            boolean isCause = execution.why() == GuestEvent.WAKES_UP
+                    && execution.since() >= begun
+                    && executions
+                            .record(vm)
+                            .filter(record -> record.phase().nodes().contains(host))
+                            .isEmpty();
             if (isCause
                     && now - begun > moment
                     && !excuses(Excuse.UNGUARDED, cluster.machine(host).isUnguarded())) {

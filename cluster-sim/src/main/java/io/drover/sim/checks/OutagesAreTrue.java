@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * A guest has really been down in each unplanned outage that is reported, as far as polls can show. An outage never
- * changes once it is right, or once all hosts' logs have been read. {@link UptimeIsTrue} checks the opposite: that no
+ * changes once it is right. {@link UptimeIsTrue} checks the opposite: that no
  * outage is left out or cut short.
  */
 final class OutagesAreTrue extends Invariant {
@@ -100,12 +100,8 @@ final class OutagesAreTrue extends Invariant {
         }
         outages.stream()
                 .filter(outage -> outage.to() + SETTLING < report.until() && outage.to() - outage.from() >= POLL)
-                .filter(outage -> areAllLogsRead(outage) || isRight(outage, report))
+                .filter(outage -> isRight(outage, report))
                 .forEach(told::add);
-    }
-
-    private boolean areAllLogsRead(Checks.UptimeFigures.Outage outage) {
-        return cluster.world().machines().stream().allMatch(host -> uptime.heardUntil(host.id()) > outage.to() + POLLS);
     }
 
     private boolean isRight(Checks.UptimeFigures.Outage outage, Checks.UptimeFigures.Report report) {
