@@ -147,8 +147,9 @@ final class UnseenTime {
         Optional<DownReason> next = down.at(gap.to()).or(() -> Optional.ofNullable(downUntilStart.get(gap.to())));
         boolean isDisproved = presumed.before(gap.from()).isPresent()
                 && running.before(gap.from()).isPresent();
-        Optional<DownReason> evidence = reported.or(() -> presumption(gap).filter(unused -> !isDisproved))
-                .filter(found -> !found.isUnknown());
+        // A log that merely has a gap does not show that the guest ran: its host may have been asleep.
+        Optional<DownReason> evidence = reported.filter(found -> !found.isUnknown())
+                .or(() -> presumption(gap).filter(unused -> !isDisproved));
         return evidence.filter(UnseenTime::isHostLost)
                 .or(() -> next.filter(UnseenTime::isHostLost))
                 // Only the coordinator knows whether a stop was requested.
