@@ -79,7 +79,7 @@ public final class RemedyText {
             case CLEAR_QUARANTINE -> "node clear-quarantine " + subject(action, "NODE");
             case CLEAR_FAULTS -> "node clear-faults " + subject(action, "NODE");
             case REMOVE_NODE -> "node remove " + subject(action, "NODE");
-            case LEAVE_FOR_GOOD -> "node leave --for-good";
+            case LEAVE_FOR_GOOD -> "node leave --for-good --config FILE";
             case EVICT_NODE -> "node evict " + subject(action, "NODE");
             case INVITE_NODE -> "node token " + subject(action, "NAME");
             case REJOIN -> "certs rejoin TOKEN --config FILE";
