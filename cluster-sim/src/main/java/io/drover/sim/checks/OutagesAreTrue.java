@@ -26,8 +26,8 @@ final class OutagesAreTrue extends Invariant {
     /** Hosts and the coordinator each poll every second. */
     private static final long POLLS = Duration.ofSeconds(2).toNanos();
 
-    /** A host's log corrects only what is longer than those, and it may end a poll before its guest does. */
-    private static final long TOLERANCE = POLLS + Duration.ofSeconds(1).toNanos();
+    /** A host's log corrects only what is longer than those, at each end of an outage, and may end a poll early. */
+    private static final long TOLERANCE = 2 * POLLS + Duration.ofSeconds(1).toNanos();
 
     /** A host whose polls are further apart does not vouch for the time between them. */
     private static final long SLOWEST_POLL = Duration.ofSeconds(5).toNanos();
