@@ -78,12 +78,22 @@ final class VmTimeline {
         told.parts().stream()
                 .filter(part -> part.value().isUnknown())
                 .forEach(part -> told.remove(part.from(), part.to()));
-        List<GuestRun> aligned = logged.stream().map(run -> aligned(run, told)).toList();
+        List<GuestRun> aligned = logged.stream()
+                .filter(run -> !isMomentOfOutage(run, told))
+                .map(run -> aligned(run, told))
+                .toList();
         aligned.stream()
                 .filter(run -> !UnseenTime.mayBeOfCopy(run))
                 .forEach(run -> returns.putIfAbsent(Times.fromProto(run.getSince()), run.getHost()));
         runs.addAll(aligned);
         new UnseenTime(down, presumed, signsOfLife, runs).resolve();
+    }
+
+    /** A guest on a host that wakes up runs until it is stopped for its lease. That does not make two outages of one. */
+    private static boolean isMomentOfOutage(GuestRun run, PeriodMap<DownReason> told) {
+        Instant since = Times.fromProto(run.getSince());
+        Instant until = Times.fromProto(run.getUntil());
+        return until.isBefore(since.plus(UNREPORTED)) && told.covers(since.minus(UNREPORTED), until.plus(UNREPORTED));
     }
 
     /** A VM that came back has worked for a moment, even if it was never seen again. That keeps two outages apart. */
