@@ -114,11 +114,6 @@
             <id>default-test</id>
             <configuration>
               <excludedGroups>laboratory</excludedGroups>
-              <!-- The adapter's tests mostly wait for emulated hosts, so four threads leave the processors idle. -->
-              <systemPropertyVariables>
-                <junit.jupiter.execution.parallel.config.fixed.parallelism>8</junit.jupiter.execution.parallel.config.fixed.parallelism>
-                <junit.jupiter.execution.parallel.config.fixed.max-pool-size>8</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
-              </systemPropertyVariables>
             </configuration>
           </execution>
           <execution>
