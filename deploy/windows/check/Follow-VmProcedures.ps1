@@ -23,7 +23,7 @@ function Wait-RunningFrom([string] $Name, [string] $Folder) {
     }
 }
 
-function Read-StatusText { Read-Status | ConvertTo-Json -Depth 10 }
+function Read-StatusText { Read-Status | ConvertTo-Json -Depth 20 }
 
 function Test-Adoption {
     drover vm remove vm03
@@ -90,7 +90,7 @@ function Test-ConflictingCopy {
 }
 
 function Test-PreviousConfiguration {
-    # The restored VM starts on another host if its agent has not yet noticed the restore.
+    # The restored VM may have started on another host.
     if ((Get-ClusteredVm vm03).node -ne 'hv3') { drover vm migrate vm03 --to hv3 --wait }
     # Both other hosts try once. With the default, the attempts take over two minutes.
     drover vm set vm03 maxRelocates=1

@@ -139,7 +139,7 @@ public final class NodeCore {
             polls.failed(failed.id());
             core.lookFailure = failed.text();
         } else if (event instanceof NodeEvent.RecordRead read) {
-            core.find(read.vm()).ifPresent(vm -> reads.answered(vm, read.id(), read.found()));
+            core.find(read.vm()).ifPresent(vm -> recordRead(vm, read));
         } else if (event instanceof NodeEvent.RecordNotRead notRead) {
             core.find(notRead.vm()).ifPresent(vm -> reads.failed(vm, notRead.id()));
         } else if (event instanceof NodeEvent.RecordHinted hint) {
@@ -331,6 +331,15 @@ public final class NodeCore {
             core.lease.leave();
             core.decide(new NodeDecision.Rejoin(
                     isRevoked ? "the voters have revoked its lease" : "the cluster has declared it down"));
+        }
+    }
+
+    /** A question that a record raises about its guest does not wait for the next regular poll. */
+    private void recordRead(TrackedVm vm, NodeEvent.RecordRead read) {
+        boolean wasBlind = core.isBlind(vm);
+        reads.answered(vm, read.id(), read.found());
+        if (!wasBlind && core.isBlind(vm)) {
+            polls.poll();
         }
     }
 

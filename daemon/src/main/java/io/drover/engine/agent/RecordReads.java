@@ -3,6 +3,7 @@ package io.drover.engine.agent;
 import io.drover.model.vm.Assignments;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Phase;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -140,10 +141,17 @@ final class RecordReads {
         if (isNewOwner && vm.identity.hasCopy() && !vm.identity.hasRetired()) {
             core.touch(vm); // An operator may have made that copy the VM.
         }
+        if (isNewOwner && found.record().phase() instanceof Phase.Assigned && isOnlyRegistered(vm)) {
+            core.touch(vm); // Whoever asked for the start may have removed or restored the registration just before.
+        }
         if (vm.identity.compareWithRecord()) {
             core.touch(vm); // The next poll tells the two apart.
         }
         clustered.follow(vm);
+    }
+
+    private boolean isOnlyRegistered(TrackedVm vm) {
+        return core.hasRegistrations && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED));
     }
 
     /** Repeats a read that has timed out, or starts one that is due. */

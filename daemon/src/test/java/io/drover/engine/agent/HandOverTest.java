@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
@@ -50,6 +51,34 @@ class HandOverTest {
 
         assertThat(world.guest(VM)).isEmpty();
         assertThat(world.story).anyMatch(line -> line.contains("handed " + VM + " over to " + OTHER));
+    }
+
+    /** A repair and a restore each remove the registration, and ask for the start within a poll. */
+    @Test
+    void aVmWhoseRegistrationWasJustRemovedIsNotTakenForOneThatSomebodyMoved() {
+        world.hasRegistrations = true;
+        isStoppedHere();
+        world.guests.remove(VM);
+        world.failing.put(GuestControl.RESTORE, 1);
+
+        world.change(record().assignedTo(SELF));
+        world.settle();
+        world.failing.clear();
+        world.pass(Duration.ofSeconds(5));
+
+        assertThat(record().outsideAct()).isEmpty();
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void aRegisteredVmStartsWithoutWaitingForTheNextRegularPoll() {
+        world.hasRegistrations = true;
+        isStoppedHere();
+
+        world.change(record().assignedTo(SELF));
+        world.settle();
+
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
     }
 
     @Test
