@@ -63,13 +63,8 @@ final class NeverTwo extends Invariant {
             }
         });
         doubles.forEach((vm, begun) -> executions.hosts(vm).forEach((host, execution) -> {
-            // An owner that wakes is right to go on. Whatever else runs its VM has done so before.
-            boolean isCause = execution.why() == GuestEvent.WAKES_UP
-                    && execution.since() >= begun
-                    && executions
-                            .record(vm)
-                            .filter(record -> record.phase().nodes().contains(host))
-                            .isEmpty();
+            boolean isCause =
+                    execution.why() == GuestEvent.WAKES_UP && execution.since() >= begun && !isOwnerWithLease(vm, host);
             if (isCause
                     && now - begun > moment
                     && !excuses(Excuse.UNGUARDED, cluster.machine(host).isUnguarded())) {
@@ -78,6 +73,15 @@ final class NeverTwo extends Invariant {
                         + executions.hosts(vm).keySet());
             }
         }));
+    }
+
+    /** Such a host is right to go on when it wakes. Whatever else runs its VM has done so before. */
+    private boolean isOwnerWithLease(VmId vm, NodeId host) {
+        return OnlyWithLease.over(cluster.machine(host)) < 0
+                && executions
+                        .record(vm)
+                        .filter(record -> record.phase().nodes().contains(host))
+                        .isPresent();
     }
 
     private boolean canBeSettled(VmId vm) {

@@ -99,7 +99,7 @@ final class OnlyWithLease extends Invariant {
     }
 
     /** Returns how long ago a node's lease expired by its own clock, or a negative value if it has not. */
-    private static long over(Machine machine) {
+    static long over(Machine machine) {
         return machine.page()
                 .read()
                 .map(lease -> machine.clock().read() - lease.killAt())

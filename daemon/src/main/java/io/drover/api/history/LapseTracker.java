@@ -41,6 +41,11 @@ final class LapseTracker {
     private Instant hostAliveAt = Instant.MIN;
     private String host = "";
 
+    /** The hosts of the last two confirmations. */
+    private String workedOn = "";
+
+    private String workedOnBefore = "";
+
     /** How much this coordinator has seen of the VM. */
     private enum Acquaintance {
         /** Nothing is known from before, so what a view shows may have begun at any time. */
@@ -58,11 +63,6 @@ final class LapseTracker {
      * @param isNew whether the VM was just added, so that the wait for its first start is planned
      * @param ended receives each lapse when it ends
      */
-    /** The hosts of the last two confirmations. */
-    private String workedOn = "";
-
-    private String workedOnBefore = "";
-
     LapseTracker(VmId id, Instant now, boolean isNew, Consumer<Lapse> ended) {
         this.id = id;
         this.ended = ended;

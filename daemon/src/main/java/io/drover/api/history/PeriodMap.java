@@ -66,7 +66,7 @@ final class PeriodMap<T> {
 
     /** Whether a period lies within one part. */
     boolean covers(Instant from, Instant to) {
-        return at(from).isPresent() && !nextChange(from).isBefore(to);
+        return at(from).isPresent() && gaps(from, to).isEmpty();
     }
 
     /** Returns all parts in order. Adjacent parts have different values. */

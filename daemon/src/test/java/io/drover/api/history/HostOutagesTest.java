@@ -82,6 +82,19 @@ class HostOutagesTest {
     }
 
     @Test
+    void aMomentOnAWakingHostDoesNotSplitAnOutageThatChangesItsCauseThere() {
+        Watch.Builder watch = Watch.newBuilder()
+                .addLapses(lapse("unseen", 200, 220).setPresumedDown(true))
+                .addLapses(lapse("paused", 220, 240).setBackOn("hv3"));
+        List<Lapse> told = outages(watch);
+        assertThat(told).hasSize(1);
+
+        watch.addRuns(run("hv2", 219.5, 219.501).setEnd("paused"));
+
+        assertThat(outages(watch)).isEqualTo(told);
+    }
+
+    @Test
     void laterCopiesOfTheHostsLogsDoNotMoveAnOutage() {
         Watch.Builder watch = Watch.newBuilder()
                 .addLapses(lapse("unseen", 200, 500).setPresumedDown(true))
