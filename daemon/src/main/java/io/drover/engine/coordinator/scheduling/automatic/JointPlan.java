@@ -367,6 +367,12 @@ public final class JointPlan {
     }
 
     private static boolean frees(Round round, VmRecord vm, NodeId node) {
+        boolean isOwner =
+                vm.phase() instanceof Phase.Placed placed && placed.owner().equals(node);
+        if (isOwner && vm.stopRequest().isPresent() && !vm.failed()) {
+            // Its record still holds the room for a moment after its guest has stopped.
+            return true;
+        }
         if (Reports.guest(round.view(), vm.id(), node)
                 .filter(GuestReport::isInMemory)
                 .isEmpty()) {
@@ -375,13 +381,12 @@ public final class JointPlan {
         if (vm.phase() instanceof Phase.Migrating migrating) {
             return migrating.source().equals(node);
         }
-        if (vm.phase() instanceof Phase.Placed placed && placed.owner().equals(node)) {
-            boolean isToMove = round.operationOn(vm.id())
+        if (isOwner) {
+            return round.operationOn(vm.id())
                     .filter(Operation::isForPlacement)
                     .flatMap(operation -> operation.step(vm.id()))
                     .filter(step -> step.source().equals(Optional.of(node)))
                     .isPresent();
-            return isToMove || (vm.stopRequest().isPresent() && !vm.failed());
         }
         return vm.phase() instanceof Phase.Stopped
                 ? vm.desired() == DesiredState.RUNNING

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.scheduling.targets.TemporaryStop;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.StartSlots;
 import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Placement;
@@ -89,12 +90,21 @@ final class Preemptions {
                     .toList();
             List<Victims.Victim> victims = new Victims(hosts, round.affinity(), placed)
                     .toPlace(ofPriority.getValue(), (demand, node) -> stoppable(round, demand, node, spared));
-            if (!victims.isEmpty()) {
+            if (victims.stream().anyMatch(victim -> isLesserVmStarting(round, victim.vm()))) {
+                return false;
+            } else if (!victims.isEmpty()) {
                 victims.forEach(victim -> shutDown(round, victim.vm().id(), victim.beneficiary()));
                 return true;
             }
         }
         return false;
+    }
+
+    /** Such a VM can be shut down only once it runs, and may then make this victim needless. */
+    private static boolean isLesserVmStarting(Round round, VmSpec victim) {
+        return round.vms().unsettledOrAbsent().stream()
+                .filter(vm -> vm.spec().priority().compareTo(victim.priority()) > 0)
+                .anyMatch(vm -> StartSlots.holdsSlot(vm, round.view()));
     }
 
     /** Returns whether a host has more room than it reports, because a VM has just been shut down for another. */
