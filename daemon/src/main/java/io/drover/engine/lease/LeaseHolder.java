@@ -30,6 +30,9 @@ public final class LeaseHolder {
     private LeaseTerms terms;
     private long lengthNanos;
 
+    /** The terms before their last change, under which some promises may still be. */
+    private LeaseTerms formerTerms;
+
     /** Each voter's last promise; absent if it has made none. */
     private final Map<NodeId, Promise> promises = new HashMap<>();
 
@@ -74,6 +77,7 @@ public final class LeaseHolder {
     public LeaseHolder(long incarnation, LeaseTerms terms, VoterSet voters) {
         this.incarnation = incarnation;
         this.terms = terms;
+        this.formerTerms = terms;
         this.lengthNanos = lengthOf(terms.duration());
         this.longestWanted = terms.duration();
         this.voters = voters;
@@ -89,6 +93,7 @@ public final class LeaseHolder {
         if (next.duration().compareTo(terms.duration()) < 0) {
             keepDeadline();
         }
+        formerTerms = next.equals(terms) ? formerTerms : terms;
         terms = next;
         Duration wanted = wanted();
         lengthNanos = lengthOf(wanted);
@@ -297,7 +302,20 @@ public final class LeaseHolder {
         long granted = Math.max(0, Math.min(allowance.toNanos(), shortest - lengthOf(terms.duration())));
         // A promise from before the terms grew may be shorter than the time to pause.
         long afterTwoRenewals = Math.max(0, shortest - 2 * terms.renewEvery().toNanos());
-        return Math.min(terms.pauseBefore().toNanos() + granted, afterTwoRenewals);
+        long wanted = Math.min(terms.pauseBefore().toNanos() + granted, afterTwoRenewals);
+        return formerTerms.duration().compareTo(terms.duration()) < 0
+                ? Math.min(wanted, leadWhileGrowing(shortest))
+                : wanted;
+    }
+
+    /** A longer time to pause applies as the promises get longer, so that a host tolerates no less than before. */
+    private long leadWhileGrowing(long promised) {
+        long tolerated = Math.min(pausesAfter(formerTerms), pausesAfter(terms));
+        return Math.max(formerTerms.pauseBefore().toNanos(), promised - tolerated);
+    }
+
+    private long pausesAfter(LeaseTerms those) {
+        return lengthOf(those.duration()) - those.pauseBefore().toNanos();
     }
 
     /** Returns when the paused guests are saved. */

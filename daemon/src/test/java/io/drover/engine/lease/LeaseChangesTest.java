@@ -10,6 +10,7 @@ import static io.drover.engine.lease.Voting.TERMS;
 import static io.drover.engine.lease.Voting.seconds;
 import static io.drover.engine.lease.Voting.set;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.drover.model.UsualTerms;
 import io.drover.model.node.RenewalSeen;
@@ -97,13 +98,19 @@ class LeaseChangesTest {
     }
 
     @Test
-    void aLongerTimeToPauseLeavesAnEarlierPromiseTwoRenewals() {
+    void aLongerTimeToPauseAppliesOnlyToLongerPromises() {
+        LeaseTerms longer = TERMS.withPauseBefore(Duration.ofSeconds(6));
         holder.granted(A, 0);
         holder.granted(B, 0);
+        long pausesAt = holder.pausesAt();
 
-        holder.termsAre(TERMS.withPauseBefore(Duration.ofSeconds(6)));
+        holder.termsAre(longer);
+        assertThat(holder.pausesAt()).isCloseTo(pausesAt, withinPercentage(1));
 
-        assertThat(holder.pausesAt()).isEqualTo(2 * TERMS.renewEvery().toNanos());
+        holder.granted(A, 1, longer.duration());
+        holder.granted(B, 1, longer.duration());
+        assertThat(holder.endsAt() - holder.pausesAt())
+                .isEqualTo(longer.pauseBefore().toNanos());
     }
 
     @Test
