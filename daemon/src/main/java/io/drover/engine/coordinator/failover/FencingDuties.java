@@ -78,7 +78,7 @@ public final class FencingDuties {
         }
         Duration lease = view.settings().longestLease().duration();
         boolean isLongSilent =
-                !view.now().isBefore(SignsOfLife.lastOrKnown(node, view).plus(lease));
+                !view.now().isBefore(SignsOfLife.silentSince(node, view).plus(lease));
         return isLongSilent && new SilentHost(view, node).needsPowerOff()
                 ? Optional.of(Grounds.HOST_SILENT)
                 : Optional.empty();

@@ -118,9 +118,13 @@ public final class SignsOfLife {
         if (horizon.isEmpty()) {
             return Duration.ZERO;
         }
-        Instant from = TimeOrder.later(lastOrKnown(node, view), witnessedSince(node, view));
-        Duration silence = Duration.between(from, horizon.get());
+        Duration silence = Duration.between(silentSince(node, view), horizon.get());
         return silence.isNegative() ? Duration.ZERO : silence;
+    }
+
+    /** Returns since when a node is known to have been silent. Voters that are away or have restarted may know more. */
+    public static Instant silentSince(NodeView node, ClusterView view) {
+        return TimeOrder.later(lastOrKnown(node, view), witnessedSince(node, view));
     }
 
     /** Returns whether a node's {@link #silence} has reached a positive length. Quick for a node that reports. */
@@ -134,7 +138,7 @@ public final class SignsOfLife {
      * Returns since when a majority of the voters would remember a node's renewal. An agent forgets them when it restarts,
      * so one that names none speaks only for the time since it joined.
      */
-    private static Instant witnessedSince(NodeView node, ClusterView view) {
+    static Instant witnessedSince(NodeView node, ClusterView view) {
         List<Instant> times = new ArrayList<>();
         for (NodeId member : view.voters().members()) {
             NodeView voter = view.nodes().get(member);

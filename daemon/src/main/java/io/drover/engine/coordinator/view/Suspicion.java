@@ -161,9 +161,11 @@ public record Suspicion(NodeId node, String why, boolean isDue) {
                 .filter(voter -> !voter.equals(node.id()))
                 .map(NodeId::value)
                 .collect(Collectors.joining(", "));
+        Optional<Instant> renewed = SignsOfLife.lastRenewal(node, view)
+                .map(at -> TimeOrder.later(at, SignsOfLife.witnessedSince(node, view)));
         return "no report for " + seconds(age(SignsOfLife.lastReport(node), node, view)) + " and no renewal seen by "
                 + (voters.isEmpty() ? "any voter" : voters) + " for "
-                + seconds(age(SignsOfLife.lastRenewal(node, view), node, view));
+                + seconds(age(renewed, node, view));
     }
 
     /** Returns the longer of the times since the node's last report and since its last renewal. */
