@@ -4,7 +4,6 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
@@ -15,6 +14,7 @@ import io.drover.model.node.NodeMode;
 import io.drover.model.operation.StepState;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
+import io.drover.model.vm.GuestState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsNotes;
@@ -235,8 +235,12 @@ public final class RoleNotes {
         return new RoleLoss(loss.at(), isNodeOut, down, back, backOn);
     }
 
+    /** No lease covers a role, so it may run on a host that is fenced. */
     private boolean isRunningHere(NotedRole role) {
-        return NodeStates.isHeard(host, view.now()) && Reports.isRunningOn(view, role.vm(), host.id());
+        return NodeStates.isHeard(host, view.now())
+                && host.guest(role.vm())
+                        .filter(guest -> guest.state() == GuestState.RUNNING)
+                        .isPresent();
     }
 
     private boolean isElsewhere(NotedRole noted) {
