@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** When one VM was down, where it came back, and which failovers were decided for it. Not changed once it is built. */
 final class VmTimeline {
@@ -70,6 +71,7 @@ final class VmTimeline {
     }
 
     private void resolve(List<GuestRun> logged) {
+        NavigableSet<Instant> reportedReturns = new TreeSet<>(returns.keySet());
         List<GuestRun> runs = new ArrayList<>();
         returns.forEach((back, host) -> runs.add(moment(back, host)));
         runs.forEach(moment -> down.remove(Times.fromProto(moment.getSince()), Times.fromProto(moment.getUntil())));
@@ -87,6 +89,28 @@ final class VmTimeline {
                 .forEach(run -> returns.putIfAbsent(Times.fromProto(run.getSince()), run.getHost()));
         runs.addAll(aligned);
         new UnseenTime(down, presumed, signsOfLife, runs).resolve();
+        bridgeMoments(reportedReturns);
+    }
+
+    /** Work that no coordinator has seen, and that is too short for that, counts the same whichever record comes first. */
+    private void bridgeMoments(NavigableSet<Instant> reportedReturns) {
+        List<PeriodMap.Part<DownReason>> parts = down.parts();
+        for (int i = 1; i < parts.size(); i++) {
+            PeriodMap.Part<DownReason> before = parts.get(i - 1);
+            PeriodMap.Part<DownReason> after = parts.get(i);
+            boolean isMoment = after.from().isBefore(before.to().plus(UNREPORTED))
+                    && reportedReturns
+                            .subSet(before.to(), true, after.from(), true)
+                            .isEmpty();
+            List<DownReason> outages = Stream.of(before.value(), after.value())
+                    .filter(reason -> !reason.isUnknown())
+                    .toList();
+            if (isMoment
+                    && !outages.isEmpty()
+                    && outages.stream().allMatch(reason -> reason.cause().isUnplanned())) {
+                down.put(before.to(), after.from(), outages.size() == 2 ? before.value() : DownReason.UNKNOWN);
+            }
+        }
     }
 
     /** A guest on a host that wakes up runs until it is stopped for its lease. That does not make two outages of one. */

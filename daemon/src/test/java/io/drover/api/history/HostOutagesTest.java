@@ -95,6 +95,18 @@ class HostOutagesTest {
     }
 
     @Test
+    void aMomentOfWorkSplitsNoOutageThatOnlyTheHostsLogShows() {
+        Watch.Builder watch = Watch.newBuilder()
+                .addLapses(lapse("unseen", 200, 260).setBackOn("hv2"))
+                .addRuns(run("hv2", 0, 200).setEnd("paused"))
+                .addRuns(run("hv2", 220, 220.3).setEnd("paused"))
+                .addRuns(run("hv2", 260, 880));
+
+        assertThat(outages(watch))
+                .containsExactly(lapse("paused", 200, 260).setBackOn("hv2").build());
+    }
+
+    @Test
     void laterCopiesOfTheHostsLogsDoNotMoveAnOutage() {
         Watch.Builder watch = Watch.newBuilder()
                 .addLapses(lapse("unseen", 200, 500).setPresumedDown(true))
