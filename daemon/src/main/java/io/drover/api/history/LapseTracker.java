@@ -7,6 +7,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.OutageCause;
 import io.drover.model.node.FencingState;
+import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
@@ -206,6 +207,7 @@ final class LapseTracker {
         // A whole failover may fall between two looks.
         boolean hasNewOwner = VmWork.hasLeftSilentHost(vm, lapse.map(Open::host).orElse(host), view);
         boolean isTakenFromHost = (hasNewOwner || !(vm.phase() instanceof Phase.Placed))
+                && !vm.has(OutsideAct.Kind.TAKEN_AWAY)
                 && lapse.map(open -> open.cause == OutageCause.UNSEEN).orElse(!isFirstPoll());
         OutageCause cause = switch (found) {
             case NOT_STARTED -> intent.cause().orElse(isTakenFromHost ? OutageCause.HOST_LOST : found);

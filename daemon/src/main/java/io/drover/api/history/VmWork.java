@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.failover.SilentHost;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.status.PlannedOutages;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.CopyStates;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
@@ -18,10 +19,12 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
+import io.drover.model.report.CopyReport;
 import io.drover.model.report.GuestReport;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
@@ -92,7 +95,12 @@ final class VmWork {
                         .isPresent()
                 && view.nodes().values().stream()
                         .anyMatch(host -> !host.record().witness() && !NodeStates.isHeard(host, view.now()));
+        boolean mayBeCopy = vm.otherCopies().stream()
+                .filter(OtherCopy::isInConflict)
+                .flatMap(copy -> CopyStates.report(view, vm, copy.node()).stream())
+                .anyMatch(CopyReport::isRunning);
         return mayBeOnSilentHost
+                        || (mayBeCopy && vm.has(OutsideAct.Kind.TAKEN_AWAY))
                         || Reports.runsOn(view, vm.id(), vm.phase().node()).isPresent()
                 ? OutageCause.UNSEEN
                 : OutageCause.NOT_STARTED;

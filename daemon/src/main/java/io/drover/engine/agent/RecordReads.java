@@ -2,6 +2,7 @@ package io.drover.engine.agent;
 
 import io.drover.model.vm.Assignments;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import java.time.Duration;
@@ -146,6 +147,10 @@ final class RecordReads {
         }
         if (vm.identity.compareWithRecord()) {
             core.touch(vm); // The next poll tells the two apart.
+        }
+        if (found.record().copyOn(core.self).filter(OtherCopy::isInConflict).isPresent()) {
+            // No assignment tells this node that the other copy has gone, and that its own is the VM.
+            vm.reading.plan(core.in(OutsideActs.READ_EVERY));
         }
         clustered.follow(vm);
     }
