@@ -11,10 +11,11 @@ timeline:
   - {at: 5s, files: {vm: web, action: checkpoint-elsewhere}}
   - {at: 10s, power: {node: node1, on: false}}
   - {at: 35s, power: {node: node1, on: true}}
-  - {at: 90s, files: {vm: db, action: delete-checkpoints}}
-  - {at: 90s, files: {vm: web, action: delete-checkpoints}}
-  - {at: 120s, power: {node: node2, on: false}}
-until: 150s
+  # node1 has restarted vmms twice by now. A removal that meets a restart gets no answer, and bars its host for a while.
+  - {at: 112s, files: {vm: db, action: delete-checkpoints}}
+  - {at: 112s, files: {vm: web, action: delete-checkpoints}}
+  - {at: 140s, power: {node: node2, on: false}}
+until: 170s
 expect:
   vms:
     db: {node: node1, state: running, restarts: 2}
