@@ -38,7 +38,7 @@ import java.util.Set;
 
 /**
  * Assigns VMs that should run but have no owner, highest priority first. Each node limits its concurrent starts, so it
- * gets all its VMs at once, unless its version is too old to queue them.
+ * gets all its VMs at once.
  */
 public final class Starts {
     private Starts() {}
