@@ -90,6 +90,26 @@ final class VmTimeline {
         runs.addAll(aligned);
         new UnseenTime(down, presumed, signsOfLife, runs).resolve();
         bridgeMoments(reportedReturns);
+        separateFlickers(logged);
+    }
+
+    /** A guest that is paused again and again works in many moments, which count once they add up. */
+    private void separateFlickers(List<GuestRun> logged) {
+        PeriodMap<String> ran = new PeriodMap<>();
+        logged.stream()
+                .filter(run -> !UnseenTime.mayBeOfCopy(run))
+                .forEach(run ->
+                        ran.put(Times.fromProto(run.getSince()), Times.fromProto(run.getUntil()), run.getHost()));
+        for (PeriodMap.Part<DownReason> outage : Outages.joined(down.parts())) {
+            List<PeriodMap.Part<String>> inside = ran.parts(outage.from(), outage.to()).stream()
+                    .filter(run -> run.from().isAfter(outage.from()) && run.to().isBefore(outage.to()))
+                    .toList();
+            Duration worked = inside.stream().map(PeriodMap.Part::length).reduce(Duration.ZERO, Duration::plus);
+            if (outage.value().cause().isUnplanned() && worked.compareTo(UNREPORTED) > 0) {
+                inside.forEach(run -> down.remove(run.from(), run.to()));
+                inside.forEach(run -> returns.putIfAbsent(run.from(), run.value()));
+            }
+        }
     }
 
     /** Work that no coordinator has seen, and that is too short for that, counts the same whichever record comes first. */

@@ -6,6 +6,7 @@ import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GuestRun;
 import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.Watch;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -104,6 +105,19 @@ class HostOutagesTest {
 
         assertThat(outages(watch))
                 .containsExactly(lapse("paused", 200, 260).setBackOn("hv2").build());
+    }
+
+    @Test
+    void momentsOfWorkCountOnceTheyAddUp() {
+        Watch.Builder watch = Watch.newBuilder()
+                .addLapses(lapse("paused", 200, 260).setBackOn("hv2"))
+                .addRuns(run("hv2", 210, 211.5).setEnd("paused"))
+                .addRuns(run("hv2", 212, 213.5).setEnd("paused"));
+
+        assertThat(outages(watch))
+                .extracting(outage ->
+                        Duration.between(Times.fromProto(outage.getSince()), Times.fromProto(outage.getUntil())))
+                .containsExactly(Duration.ofSeconds(10), Duration.ofMillis(500), Duration.ofMillis(46_500));
     }
 
     @Test
