@@ -160,6 +160,7 @@ final class VmTimeline {
         Instant since = told.gaps(start, start.plus(UNREPORTED)).stream()
                 .findFirst()
                 .map(PeriodMap.Part::from)
+                .or(() -> lostSightAt(start))
                 .orElse(start);
         // A run that a single poll has seen ends an outage too.
         Instant end = TimeOrder.later(since.plusMillis(1), knownUntil(run));
@@ -171,6 +172,14 @@ final class VmTimeline {
                 .setSince(Times.toProto(since))
                 .setUntil(Times.toProto(until))
                 .build();
+    }
+
+    /** Returns where a coordinator's record of an outage breaks off just after a start, whatever follows it later. */
+    private Optional<Instant> lostSightAt(Instant start) {
+        return down.parts(start, start.plus(UNREPORTED)).stream()
+                .filter(part -> part.value().isUnknown() && part.from().isAfter(start))
+                .map(PeriodMap.Part::from)
+                .findFirst();
     }
 
     /** A log that was fetched during a run may end just before the report that has brought the VM back. */

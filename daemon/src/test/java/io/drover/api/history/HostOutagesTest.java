@@ -121,6 +121,19 @@ class HostOutagesTest {
     }
 
     @Test
+    void aLateReportOfTheReturnDoesNotMoveTheEndOfAnOutage() {
+        Watch.Builder watch = Watch.newBuilder()
+                .addLapses(lapse("host_lost", 200, 230))
+                .addLapses(lapse("unseen", 230, 300))
+                .addRuns(run("hv3", 228.5, 880));
+        List<Lapse> told = outages(watch);
+
+        watch.setLapses(1, lapse("unseen", 230, 300).setBackOn("hv3"));
+
+        assertThat(outages(watch)).isEqualTo(told).hasSize(1);
+    }
+
+    @Test
     void laterCopiesOfTheHostsLogsDoNotMoveAnOutage() {
         Watch.Builder watch = Watch.newBuilder()
                 .addLapses(lapse("unseen", 200, 500).setPresumedDown(true))
