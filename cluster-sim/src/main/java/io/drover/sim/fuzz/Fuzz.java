@@ -7,6 +7,7 @@ import io.drover.sim.scenario.Scenario;
 import io.drover.sim.shell.Defects;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
@@ -118,6 +119,6 @@ public final class Fuzz {
     public String command(long seed) {
         return "drover-sim fuzz --seeds " + seed + ".." + seed
                 + (nodes.isPresent() ? " --nodes " + nodes.getAsInt() : "") + " --profile "
-                + profile.name().toLowerCase(java.util.Locale.ROOT);
+                + profile.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -136,6 +136,16 @@ public final class NodeFacts {
         return strays;
     }
 
+    /** Returns whether a replica is taking the VM's place. Whatever a person still runs on this host is a copy then. */
+    public boolean isGivenUp(VmId vm) {
+        return record(vm)
+                .map(SeenVm::record)
+                .filter(record -> record.phase() instanceof Phase.Stopped)
+                .flatMap(record -> record.replica().planned())
+                .filter(planned -> planned.keepsVmOff() && planned.source().equals(core.self))
+                .isPresent();
+    }
+
     /** Returns what the host has to offer, without the shares that it does not reach. */
     public HostAbilities abilities() {
         List<VmId> copies = names(vm -> vm.identity.hasCopy() && vm.record() != null);

@@ -62,7 +62,9 @@ final class LatestPoll {
                 guests.put(
                         known.vm(), spec.map(vm -> diskEffects.apply(vm, found)).orElse(found));
             }
-            if (spec.isPresent() || core.facts().isListed(known.vm())) {
+            if (core.facts().isGivenUp(known.vm())) {
+                copies.add(known.vm());
+            } else if (spec.isPresent() || core.facts().isListed(known.vm())) {
                 identified.add(known.vm());
             } else if (clustered.contains(known.hypervisorId())) {
                 copies.add(known.vm());
