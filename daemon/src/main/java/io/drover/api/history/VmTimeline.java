@@ -71,7 +71,7 @@ final class VmTimeline {
     }
 
     private void resolve(List<GuestRun> logged) {
-        NavigableSet<Instant> reportedReturns = new TreeSet<>(returns.keySet());
+        NavigableSet<Instant> realReturns = new TreeSet<>(returns.keySet());
         List<GuestRun> runs = new ArrayList<>();
         returns.forEach((back, host) -> runs.add(moment(back, host)));
         runs.forEach(moment -> down.remove(Times.fromProto(moment.getSince()), Times.fromProto(moment.getUntil())));
@@ -89,7 +89,11 @@ final class VmTimeline {
                 .forEach(run -> returns.putIfAbsent(Times.fromProto(run.getSince()), run.getHost()));
         runs.addAll(aligned);
         new UnseenTime(down, presumed, signsOfLife, runs).resolve();
-        bridgeMoments(reportedReturns);
+        // A run that had not ended when its log was fetched may have lasted for any time.
+        aligned.stream()
+                .filter(run -> run.getEnd().isEmpty())
+                .forEach(run -> realReturns.add(Times.fromProto(run.getSince())));
+        bridgeMoments(realReturns);
         separateFlickers(logged);
     }
 
@@ -113,15 +117,13 @@ final class VmTimeline {
     }
 
     /** Work that no coordinator has seen, and that is too short for that, counts the same whichever record comes first. */
-    private void bridgeMoments(NavigableSet<Instant> reportedReturns) {
+    private void bridgeMoments(NavigableSet<Instant> realReturns) {
         List<PeriodMap.Part<DownReason>> parts = down.parts();
         for (int i = 1; i < parts.size(); i++) {
             PeriodMap.Part<DownReason> before = parts.get(i - 1);
             PeriodMap.Part<DownReason> after = parts.get(i);
             boolean isMoment = after.from().isBefore(before.to().plus(UNREPORTED))
-                    && reportedReturns
-                            .subSet(before.to(), true, after.from(), true)
-                            .isEmpty();
+                    && realReturns.subSet(before.to(), true, after.from(), true).isEmpty();
             List<DownReason> outages = Stream.of(before.value(), after.value())
                     .filter(reason -> !reason.isUnknown())
                     .toList();
