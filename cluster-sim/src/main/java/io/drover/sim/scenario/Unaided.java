@@ -332,9 +332,8 @@ final class Unaided {
 
     /** Leaves out the voters that have lost their disks, or whose names have passed to second agents, which never vote. */
     List<NodeId> withTheirState(Collection<NodeId> voters) {
-        List<NodeId> replaced = cluster.namesakes().takenNames();
         return voters.stream()
-                .filter(voter -> !replaced.contains(voter)
+                .filter(voter -> !cluster.namesakes().holdsName(voter)
                         && !cluster.machine(voter).disk().hasForgottenVoters())
                 .toList();
     }

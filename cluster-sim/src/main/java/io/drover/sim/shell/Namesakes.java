@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Duplicate agents, started with a copy of another node's configuration. */
 public final class Namesakes {
@@ -53,10 +54,19 @@ public final class Namesakes {
 
     /** Returns the unfenced nodes whose names were last held by duplicate agents. */
     public List<NodeId> takenNames() {
-        return cluster.world().ensemble().truth(RecordKind.NODES).stream()
-                .filter(node -> node.fencing() != FencingState.FENCED && isCopy(node.home()))
+        return records()
+                .filter(node -> node.fencing() != FencingState.FENCED)
                 .map(NodeRecord::id)
                 .toList();
+    }
+
+    /** Returns whether a duplicate agent held a node's name last. Its vote went with the name, even if it is fenced. */
+    public boolean holdsName(NodeId node) {
+        return records().anyMatch(record -> record.id().equals(node));
+    }
+
+    private Stream<NodeRecord> records() {
+        return cluster.world().ensemble().truth(RecordKind.NODES).stream().filter(node -> isCopy(node.home()));
     }
 
     /** Returns whether a home is a duplicate agent's. The writer's name cannot tell, because it is the node's own. */
