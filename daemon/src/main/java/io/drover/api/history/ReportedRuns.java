@@ -6,10 +6,12 @@ import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GuestRun;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -18,6 +20,7 @@ import java.util.TreeMap;
  */
 final class ReportedRuns {
     private final Map<String, NavigableMap<Instant, GuestRun>> byHost = new TreeMap<>();
+    private final Set<Instant> seenUnfinished = new HashSet<>();
 
     /** Takes the runs in the order in which they were stored. */
     void add(GuestRun fact, Instant since, Instant until) {
@@ -30,6 +33,9 @@ final class ReportedRuns {
             Timestamp start = first.map(GuestRun::getSince).orElse(Times.toProto(since));
             Instant end = first.map(known -> extended(Times.fromProto(known.getUntil()), until, fact))
                     .orElse(until);
+            if (fact.getEnd().isEmpty()) {
+                seenUnfinished.add(Times.fromProto(start));
+            }
             runs.put(
                     Times.fromProto(start),
                     fact.toBuilder()
@@ -55,6 +61,11 @@ final class ReportedRuns {
     private static boolean hasMiddleIn(Instant since, Instant until, Instant from, Instant to) {
         Instant middle = since.plus(Duration.between(since, until).dividedBy(2));
         return !middle.isBefore(from) && !middle.isAfter(to);
+    }
+
+    /** Returns whether one of {@link #all} was first fetched before its end, when it might have lasted for any time. */
+    boolean wasSeenUnfinished(GuestRun run) {
+        return seenUnfinished.contains(Times.fromProto(run.getSince()));
     }
 
     List<GuestRun> all() {

@@ -150,8 +150,12 @@ final class UnseenTime {
         // A log that merely has a gap does not show that the guest ran: its host may have been asleep.
         Optional<DownReason> evidence = reported.filter(found -> !found.isUnknown())
                 .or(() -> presumption(gap).filter(unused -> !isDisproved));
-        return evidence.filter(UnseenTime::isHostLost)
-                .or(() -> next.filter(UnseenTime::isHostLost))
+        Optional<DownReason> lostOwner = next.filter(UnseenTime::isHostLost);
+        // A host that dies just after a migration still has the VM in its log. A longer gap can hide a failover.
+        return lostOwner
+                .filter(unused -> gap.length().compareTo(TOLERANCE) < 0)
+                .or(() -> evidence.filter(UnseenTime::isHostLost))
+                .or(() -> lostOwner)
                 // Only the coordinator knows whether a stop was requested.
                 .or(() -> next.filter(found -> isShort(gap) && found.cause().isPlanned()))
                 // Without evidence, the guest may have run until just before it was found down.

@@ -54,7 +54,7 @@ final class VmTimeline {
                 add(lapse, entry.since(), entry.until());
             }
         }
-        resolve(runs.all());
+        resolve(runs);
     }
 
     private void add(Lapse lapse, Instant since, Instant until) {
@@ -70,7 +70,8 @@ final class VmTimeline {
         }
     }
 
-    private void resolve(List<GuestRun> logged) {
+    private void resolve(ReportedRuns reported) {
+        List<GuestRun> logged = reported.all();
         NavigableSet<Instant> realReturns = new TreeSet<>(returns.keySet());
         List<GuestRun> runs = new ArrayList<>();
         returns.forEach((back, host) -> runs.add(moment(back, host)));
@@ -84,15 +85,16 @@ final class VmTimeline {
                 .filter(run -> !isMomentOfOutage(run, told))
                 .map(run -> aligned(run, told))
                 .toList();
+        // Such a run has ended an outage, which stays as it was told if the run turns out to be a moment.
+        logged.stream()
+                .filter(run -> reported.wasSeenUnfinished(run) && !isMomentOfOutage(run, told))
+                .forEach(run ->
+                        realReturns.add(Times.fromProto(aligned(run, told).getSince())));
         aligned.stream()
                 .filter(run -> !UnseenTime.mayBeOfCopy(run))
                 .forEach(run -> returns.putIfAbsent(Times.fromProto(run.getSince()), run.getHost()));
         runs.addAll(aligned);
         new UnseenTime(down, presumed, signsOfLife, runs).resolve();
-        // A run that had not ended when its log was fetched may have lasted for any time.
-        aligned.stream()
-                .filter(run -> run.getEnd().isEmpty())
-                .forEach(run -> realReturns.add(Times.fromProto(run.getSince())));
         bridgeMoments(realReturns);
         separateFlickers(logged);
     }
@@ -100,8 +102,9 @@ final class VmTimeline {
     /** A guest that is paused again and again works in many moments, which count once they add up. */
     private void separateFlickers(List<GuestRun> logged) {
         PeriodMap<String> ran = new PeriodMap<>();
+        // An unfinished run may be the one that ends the outage.
         logged.stream()
-                .filter(run -> !UnseenTime.mayBeOfCopy(run))
+                .filter(run -> !UnseenTime.mayBeOfCopy(run) && !run.getEnd().isEmpty())
                 .forEach(run ->
                         ran.put(Times.fromProto(run.getSince()), Times.fromProto(run.getUntil()), run.getHost()));
         for (PeriodMap.Part<DownReason> outage : Outages.joined(down.parts())) {

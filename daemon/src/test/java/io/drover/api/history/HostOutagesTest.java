@@ -121,6 +121,42 @@ class HostOutagesTest {
     }
 
     @Test
+    void anOutageStaysAsItWasToldIfTheRunAfterItTurnsOutToBeAMoment() {
+        Watch.Builder watch = Watch.newBuilder()
+                .addLapses(lapse("unseen", 200, 260).setBackOn("hv2"))
+                .addRuns(run("hv2", 0, 200).setEnd("paused"))
+                .addRuns(run("hv2", 220, 221));
+        Lapse told = outages(watch).get(0);
+
+        watch.addRuns(run("hv2", 220, 221.5).setEnd("paused")).addRuns(run("hv2", 260, 880));
+
+        assertThat(outages(watch)).hasSize(2).first().isEqualTo(told);
+    }
+
+    @Test
+    void theLogOfAHostThatTheVmHadJustLeftDoesNotRenameItsOutage() {
+        Watch.Builder watch = Watch.newBuilder()
+                .addLapses(lapse("unseen", 200, 208))
+                .addLapses(lapse("host_lost", 208, 210).setBackOn("hv3"));
+        List<Lapse> told = outages(watch);
+
+        watch.addRuns(run("hv1", 0, 199).setEnd("host_lost"));
+
+        assertThat(outages(watch)).isEqualTo(told).hasSize(1);
+    }
+
+    @Test
+    void theRunThatEndsAnOutageIsNoMomentOfIt() {
+        Watch.Builder watch = Watch.newBuilder()
+                .addLapses(lapse("paused", 200, 260).setBackOn("hv2"))
+                .addRuns(run("hv2", 210, 211.5).setEnd("paused"))
+                .addRuns(run("hv2", 258.5, 259.999));
+
+        assertThat(outages(watch))
+                .containsExactly(lapse("paused", 200, 260).setBackOn("hv2").build());
+    }
+
+    @Test
     void aLateReportOfTheReturnDoesNotMoveTheEndOfAnOutage() {
         Watch.Builder watch = Watch.newBuilder()
                 .addLapses(lapse("host_lost", 200, 230))
