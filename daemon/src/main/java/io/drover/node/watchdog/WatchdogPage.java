@@ -76,7 +76,7 @@ public final class WatchdogPage {
 
     private static final int AT_COPY = AT_INCARNATION + TO_COPY;
 
-    /** The two incarnations of the last {@link #noteSuccession}. */
+    /** The first and the last incarnation of the latest unbroken {@link #noteSuccession succession}. */
     static final int AT_SUCCESSION = AT_COPY - Long.BYTES;
 
     private final ByteBuffer page;
@@ -177,16 +177,24 @@ public final class WatchdogPage {
      * agent, for a watchdog process that was stalled and did not see that itself.
      */
     public void noteSuccession(long previous, long next) {
-        set(AT_SUCCESSION, succession(previous, next));
+        long noted = get(AT_SUCCESSION);
+        // The watchdog process may stall through several restarts of the agent.
+        long first = noted != 0 && lastOf(noted) == previous ? firstOf(noted) : previous;
+        set(AT_SUCCESSION, first << Integer.SIZE ^ next);
     }
 
     /** Returns whether the lease is known to have passed from one incarnation to the other without a gap. */
     public boolean isSuccession(long previous, long next) {
-        return get(AT_SUCCESSION) == succession(previous, next);
+        long noted = get(AT_SUCCESSION);
+        return lastOf(noted) == next && (previous == firstOf(noted) || (firstOf(noted) < previous && previous < next));
     }
 
-    private static long succession(long previous, long next) {
-        return previous << Integer.SIZE ^ next;
+    private static long firstOf(long succession) {
+        return succession >>> Integer.SIZE;
+    }
+
+    private static long lastOf(long succession) {
+        return Integer.toUnsignedLong((int) succession);
     }
 
     public StandInPage standIn() {

@@ -100,4 +100,19 @@ class InheritedLeaseTest {
         assertThat(page.isSuccession(4, 5)).isEqualTo(isSuccession);
         assertThat(page.isSuccession(3, 5)).isFalse();
     }
+
+    @Test
+    void successionsAddUpUntilTheLeaseHasAGap() {
+        WatchdogPage page = new WatchdogPage();
+        page.noteSuccession(2, 3);
+        page.noteSuccession(3, 4);
+
+        assertThat(LongStream.rangeClosed(1, 4).filter(from -> page.isSuccession(from, 4)))
+                .containsExactly(2L, 3L);
+
+        page.noteSuccession(5, 6);
+
+        assertThat(LongStream.rangeClosed(1, 6).filter(from -> page.isSuccession(from, 6)))
+                .containsExactly(5L);
+    }
 }
