@@ -21,7 +21,8 @@ final class WindowsNotesCodec {
                 .addAllRoles(toProto(notes.roles()))
                 .setEmptied(notes.isEmptied())
                 .setBootId(notes.bootId())
-                .setIsolated(notes.isIsolated());
+                .setIsolated(notes.isIsolated())
+                .setCoordinator(notes.isCoordinator());
         notes.away()
                 .forEach(away ->
                         message.addAwayBuilder().setRole(toProto(away.role())).setNode(away.node()));
@@ -65,7 +66,8 @@ final class WindowsNotesCodec {
                         .toList(),
                 message.getEmptied(),
                 message.getBootId(),
-                message.getIsolated());
+                message.getIsolated(),
+                message.getCoordinator());
     }
 
     private static List<WindowsNotes.NotedRole> fromProto(List<NotedRole> roles) {

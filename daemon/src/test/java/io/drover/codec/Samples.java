@@ -310,6 +310,7 @@ final class Samples {
                         List.of(new WindowsNotes.AwayRole(role("sql3"), "HV2")),
                         true,
                         "b007",
+                        true,
                         true));
     }
 

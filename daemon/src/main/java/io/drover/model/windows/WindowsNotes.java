@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param isEmptied whether the node was paused there, and ran no role, when it last took part
  * @param bootId that of the host when the roles were noted; empty if unknown
  * @param isIsolated whether Windows has isolated the node since, so that the roles could not be live migrated
+ * @param isCoordinator whether the host has noted its roles itself, so that none can have left while nobody noted it
  */
 public record WindowsNotes(
         String node,
@@ -31,9 +32,10 @@ public record WindowsNotes(
         List<AwayRole> away,
         boolean isEmptied,
         String bootId,
-        boolean isIsolated) {
+        boolean isIsolated,
+        boolean isCoordinator) {
     public static final WindowsNotes NONE =
-            new WindowsNotes("", 0, List.of(), Optional.empty(), List.of(), false, "", false);
+            new WindowsNotes("", 0, List.of(), Optional.empty(), List.of(), false, "", false, false);
 
     /** A role, by the name of its VM and by its own. */
     public record NotedRole(VmId vm, String group) {}

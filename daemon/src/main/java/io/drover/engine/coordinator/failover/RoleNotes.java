@@ -40,7 +40,7 @@ public final class RoleNotes {
     /** A new agent reports no Windows cluster until it has asked. */
     private static final Duration FIRST_ANSWER = Duration.ofMinutes(1);
 
-    /** A new coordinator waits for the reports of all hosts before it notes anything. */
+    /** A new coordinator waits for the reports of all hosts before it notes what they run. */
     private static final Duration FIRST_ROUNDS = Duration.ofSeconds(10);
 
     private final Round round;
@@ -62,10 +62,21 @@ public final class RoleNotes {
         List<NodeView> members = round.view().nodes().values().stream()
                 .filter(WindowsClusters::isMember)
                 .toList();
-        if (!members.isEmpty() && !NodeStates.isSettling(round.view())) {
+        if (!members.isEmpty()) {
             WindowsClusters windows = new WindowsClusters(round.view());
-            members.forEach(host -> new RoleNotes(round, windows, host).store());
+            boolean isSettling = NodeStates.isSettling(round.view());
+            members.stream()
+                    .map(host -> new RoleNotes(round, windows, host))
+                    .filter(notes -> !isSettling || notes.isKnownToBeDown())
+                    .forEach(RoleNotes::store);
         }
+    }
+
+    /** That cannot wait for the last report: a role that runs again by then may as well have been live migrated. */
+    private boolean isKnownToBeDown() {
+        return host.heard().isEmpty()
+                && windows.stateOf(host).equals(Optional.of(WindowsNodeState.DOWN))
+                && !windows.mayRunUnseen();
     }
 
     private void store() {
@@ -106,7 +117,8 @@ public final class RoleNotes {
                 new AwayRoles(view, windows).of(host, roles),
                 state.isPaused() && roles.isEmpty(),
                 answer.isPresent() ? bootId() : before.bootId(),
-                answer.isEmpty() && before.isIsolated());
+                answer.isEmpty() && before.isIsolated(),
+                answer.isPresent() ? view.findings().self().equals(Optional.of(host.id())) : before.isCoordinator());
     }
 
     private WindowsNotes whileOut(WindowsNodeState state) {
@@ -131,7 +143,8 @@ public final class RoleNotes {
                 new AwayRoles(view, windows).of(host, kept),
                 before.isEmptied(),
                 before.bootId(),
-                !kept.isEmpty() && (before.isIsolated() || state == WindowsNodeState.ISOLATED));
+                !kept.isEmpty() && (before.isIsolated() || state == WindowsNodeState.ISOLATED),
+                !kept.isEmpty() && before.isCoordinator());
     }
 
     /** Windows waits minutes for an isolated node, which joins again with its guests if it has only lost its network. */
@@ -183,15 +196,26 @@ public final class RoleNotes {
                         .isPresent();
     }
 
-    /** A role that was being moved, and already runs elsewhere, may have arrived just before its host failed. */
+    /**
+     * A role that already runs elsewhere may have arrived just before its host failed, if it was being moved. Or its host
+     * may have shut down in good order while there was no coordinator.
+     */
     private boolean mayHaveArrivedLive(NotedRole role) {
+        boolean wasUnwatched = host.heard().isEmpty() && !before.isCoordinator() && !before.isIsolated();
+        return runsElsewhere(role) && (wasUnwatched || isBeingMoved(role));
+    }
+
+    private boolean runsElsewhere(NotedRole role) {
         return isElsewhere(role)
-                && windows.role(role, host).flatMap(windows::runsOn).isPresent()
-                && view.operations().values().stream()
-                        .flatMap(operation -> operation.roles().stream())
-                        .anyMatch(step -> step.is(StepState.RUNNING)
-                                && step.role().equals(role)
-                                && step.source().equals(host.id()));
+                && windows.role(role, host).flatMap(windows::runsOn).isPresent();
+    }
+
+    private boolean isBeingMoved(NotedRole role) {
+        return view.operations().values().stream()
+                .flatMap(operation -> operation.roles().stream())
+                .anyMatch(step -> step.is(StepState.RUNNING)
+                        && step.role().equals(role)
+                        && step.source().equals(host.id()));
     }
 
     private Instant reportingSince() {
