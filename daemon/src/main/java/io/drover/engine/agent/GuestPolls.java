@@ -108,6 +108,9 @@ final class GuestPolls {
             if (!isSame) {
                 changes(vm, before);
                 OutsideActs.notice(core, vm, before, isFirst || isOnlyRenamed(vm));
+                if (before != null && isOnlyRetired(vm, before, named)) {
+                    vm.presence.explained();
+                }
             }
             if (vm.isOff() && turnedOff.contains(vm.id)) {
                 vm.memory = vm.memory.withStartable(true);
@@ -121,6 +124,12 @@ final class GuestPolls {
                 core.changed(vm);
             }
         }
+    }
+
+    /** A guest with an earlier definition is the VM only while it is in memory. Nobody has taken it away after that. */
+    private static boolean isOnlyRetired(TrackedVm vm, GuestStatus before, List<GuestStatus> named) {
+        return vm.identity.hasRetired()
+                && named.stream().anyMatch(guest -> guest.definition().equalsIgnoreCase(before.definition()));
     }
 
     /** Memory that has lain here under another name may be older than the VM's disks. */

@@ -197,7 +197,7 @@ final class OutsideActs implements VmRule {
             vm.presence.acknowledge(vm.known.request());
         }
         if (phase.nodes().contains(core.self) && !(phase instanceof Phase.Placed)) {
-            vm.presence.expected();
+            vm.presence.explained();
         }
         if (core.isPlacedHere(seen) && !vm.hasSession && !held.hasStopped(vm, seen)) {
             ReportedCrashes.observe(core, vm, record);

@@ -53,8 +53,8 @@ final class Presence {
         return wentWhileOff;
     }
 
-    /** Notes that the cluster is bringing the VM here, and so knows that it is not. */
-    void expected() {
+    /** Notes that its absence is explained: the cluster is bringing the VM here, or its registration is stale. */
+    void explained() {
         if (state == State.VANISHED) {
             state = State.LEFT;
         }

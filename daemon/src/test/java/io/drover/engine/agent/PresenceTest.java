@@ -40,7 +40,7 @@ class PresenceTest {
         presence.went(false, false);
         assertThat(presence.hasVanished()).isTrue();
 
-        presence.expected();
+        presence.explained();
         assertThat(presence.hasVanished()).isFalse();
         assertThat(presence.isGone()).isTrue();
     }
