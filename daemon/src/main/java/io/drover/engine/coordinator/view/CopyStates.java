@@ -278,6 +278,11 @@ public final class CopyStates {
         return view.findings().reportingSince().getOrDefault(node.id(), SignsOfLife.knownSince(node, view));
     }
 
+    /** Returns whether a copy is a guest of its own. One that has conflicted for long is not the VM at the end of a move. */
+    static boolean isOfItsOwn(ClusterView view, OtherCopy copy) {
+        return copy.isKnownToHaveRun() || (copy.isProvisional() && !isRecent(view, copy.since()));
+    }
+
     private static boolean isRecent(ClusterView view, Instant time) {
         return view.now().isBefore(time.plus(MATCHING));
     }

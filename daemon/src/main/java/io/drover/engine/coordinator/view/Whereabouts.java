@@ -7,10 +7,10 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.report.GuestReport;
 import io.drover.model.vm.GuestState;
-import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -116,7 +116,9 @@ public sealed interface Whereabouts {
      */
     static boolean isEarlierCopy(ClusterView view, VmRecord vm, NodeId host) {
         if (!vm.has(OutsideAct.Kind.TAKEN_AWAY)
-                || vm.copyOn(host).filter(OtherCopy::isKnownToHaveRun).isEmpty()) {
+                || vm.copyOn(host)
+                        .filter(copy -> CopyStates.isOfItsOwn(view, copy))
+                        .isEmpty()) {
             return false;
         }
         NodeId left = vm.outsideAct().orElseThrow().node();
@@ -124,7 +126,16 @@ public sealed interface Whereabouts {
                 || view.nodes().values().stream()
                         .filter(other ->
                                 !other.record().witness() && !other.id().equals(left))
-                        .anyMatch(other -> !NodeStates.isInContact(other, view));
+                        .anyMatch(other -> !NodeStates.isInContact(other, view) || hasOlderPoll(view, other, host));
+    }
+
+    /** A host whose poll hangs goes on reporting the guests that it had before the VM left its owner. */
+    private static boolean hasOlderPoll(ClusterView view, NodeView other, NodeId finder) {
+        Instant polledAt = other.heard().orElseThrow().polledAt();
+        return view.node(finder)
+                .flatMap(NodeView::heard)
+                .filter(heard -> polledAt.isBefore(heard.polledAt()))
+                .isPresent();
     }
 
     /** Until it has read the record, a new agent takes its host's copy for the VM. */
