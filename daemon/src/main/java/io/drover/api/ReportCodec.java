@@ -241,6 +241,7 @@ public final class ReportCodec {
                 .setLockedOut(guest.awaited().kind() == GuestWait.Kind.LOCKED_OUT)
                 .setMoveExtended(guest.move().filter(MoveProgress::isExtended).isPresent())
                 .setWarmingUp(guest.isWarmingUp())
+                .setHeld(guest.isHeld())
                 .setHypervisorId(guest.identifier())
                 .setNameOnHost(guest.nameOnHost())
                 .setVitals(Enums.VITALS.toProto(guest.vitals()));
@@ -362,6 +363,7 @@ public final class ReportCodec {
                 message.getExpected(),
                 message.getWaitsForDependencies() ? GuestWait.DEPENDENCIES : other,
                 message.getWarmingUp(),
+                message.getHeld(),
                 Enums.VITALS.find(message.getVitals()).orElse(Vitals.UNKNOWN),
                 message.getHypervisorId(),
                 message.getNameOnHost());

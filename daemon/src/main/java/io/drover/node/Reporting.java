@@ -400,6 +400,7 @@ final class Reporting {
                     keeper.isExpected(guest.vm()),
                     keeper.waitsFor(guest.vm()),
                     keeper.isWarmingUp(guest.vm()),
+                    keeper.isHeld(guest.vm()),
                     guest.vitals(),
                     guest.isReplica() && guest.replicationRole() != ReplicationRole.PROMOTED
                             ? ""

@@ -79,6 +79,7 @@ class ReportCodecTest {
                 true,
                 wait,
                 false,
+                false,
                 Vitals.UNKNOWN,
                 "5A1C",
                 "payroll");

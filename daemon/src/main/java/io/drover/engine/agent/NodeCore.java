@@ -103,7 +103,7 @@ public final class NodeCore {
                 starts,
                 surveys,
                 ailing);
-        facts = new NodeFacts(core, clustered, reconciler, surveys);
+        facts = new NodeFacts(core, clustered, reconciler, surveys, held);
     }
 
     public NodeFacts facts() {

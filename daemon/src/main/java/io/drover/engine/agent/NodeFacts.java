@@ -28,12 +28,14 @@ public final class NodeFacts {
     private final ClusteredGuests clustered;
     private final VmReconciler reconciler;
     private final Surveys surveys;
+    private final HeldGuests held;
 
-    NodeFacts(CoreState core, ClusteredGuests clustered, VmReconciler reconciler, Surveys surveys) {
+    NodeFacts(CoreState core, ClusteredGuests clustered, VmReconciler reconciler, Surveys surveys, HeldGuests held) {
         this.core = core;
         this.clustered = clustered;
         this.reconciler = reconciler;
         this.surveys = surveys;
+        this.held = held;
     }
 
     /** Returns why the node cannot receive a guest now, or empty if it can. */
@@ -257,6 +259,11 @@ public final class NodeFacts {
     /** Returns the VM's current problem on this node, or an empty string. */
     public String trouble(VmId vm) {
         return core.find(vm).map(found -> found.ownership().trouble).orElse("");
+    }
+
+    /** Returns whether Drover has paused a guest, and resumes it unasked. */
+    public boolean isHeld(VmId vm) {
+        return core.find(vm).filter(held::isHeldHere).isPresent();
     }
 
     /** Returns the cluster settings as last read. */

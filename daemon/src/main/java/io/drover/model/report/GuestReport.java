@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     enough to write one
  * @param awaited what has to end before it can be started or moved
  * @param isWarmingUp whether the node has started it, and its {@code readyAfter} or {@code readyWhen} is still to come
+ * @param isHeld whether Drover has paused it, and resumes it unasked; release 0.7.0 does not say
  * @param vitals whether it does its work
  * @param identifier the hypervisor's; empty if there is none, if the agent is too old to say, and for a standby or
  *     test replica
@@ -39,6 +40,7 @@ public record GuestReport(
         boolean isExpected,
         GuestWait awaited,
         boolean isWarmingUp,
+        boolean isHeld,
         Vitals vitals,
         String identifier,
         String nameOnHost) {
@@ -50,7 +52,7 @@ public record GuestReport(
 
     /** Creates a report for a guest covered by the node's lease. */
     public GuestReport(VmId vm, GuestState state, long memory, String message, Optional<MoveProgress> move) {
-        this(vm, state, memory, message, move, true, true, GuestWait.NONE, false, Vitals.UNKNOWN, "", "");
+        this(vm, state, memory, message, move, true, true, GuestWait.NONE, false, false, Vitals.UNKNOWN, "", "");
     }
 
     /** Says what it waits for, to people; empty if nothing. */
@@ -76,6 +78,7 @@ public record GuestReport(
                 && isExpected == that.isExpected
                 && Objects.equals(awaited, that.awaited)
                 && isWarmingUp == that.isWarmingUp
+                && isHeld == that.isHeld
                 && vitals == that.vitals
                 && identifier.equals(that.identifier)
                 && nameOnHost.equals(that.nameOnHost);

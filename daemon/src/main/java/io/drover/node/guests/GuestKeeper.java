@@ -7,6 +7,7 @@ import io.drover.engine.agent.GuestCall;
 import io.drover.engine.agent.NodeCore;
 import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
+import io.drover.engine.agent.NodeFacts;
 import io.drover.engine.agent.SeenVm;
 import io.drover.engine.agent.WatchedRecord;
 import io.drover.model.NodeId;
@@ -462,7 +463,12 @@ public final class GuestKeeper {
         return core.facts().waitsFor(vm);
     }
 
-    /** See {@link NodeCore#isWarmingUp}. */
+    /** See {@link NodeFacts#isHeld}. */
+    public boolean isHeld(VmId vm) {
+        return core.facts().isHeld(vm);
+    }
+
+    /** See {@link NodeFacts#isWarmingUp}. */
     public boolean isWarmingUp(VmId vm) {
         return core.facts().isWarmingUp(vm);
     }

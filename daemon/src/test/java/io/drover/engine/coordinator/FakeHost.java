@@ -413,6 +413,7 @@ public final class FakeHost {
                         !unlisted.contains(guest.getKey()),
                         GuestWait.NONE,
                         false,
+                        false,
                         isExecuting(guest.getKey())
                                 ? vitals.getOrDefault(guest.getKey(), Vitals.UNKNOWN)
                                 : Vitals.UNKNOWN,

@@ -92,6 +92,6 @@ class PartialReportTest {
 
     private static GuestReport guest(VmId vm, GuestState state) {
         return new GuestReport(
-                vm, state, 1, "", Optional.empty(), true, true, GuestWait.NONE, false, Vitals.BEATING, "", "");
+                vm, state, 1, "", Optional.empty(), true, true, GuestWait.NONE, false, false, Vitals.BEATING, "", "");
     }
 }

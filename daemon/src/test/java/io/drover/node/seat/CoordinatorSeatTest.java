@@ -343,6 +343,7 @@ class CoordinatorSeatTest {
                 isListed,
                 GuestWait.NONE,
                 false,
+                false,
                 Vitals.UNKNOWN,
                 "",
                 "");

@@ -35,6 +35,7 @@ class GuestNamesTest {
                 false,
                 GuestWait.NONE,
                 false,
+                false,
                 Vitals.UNKNOWN,
                 identifier,
                 "");

@@ -88,6 +88,7 @@ class WhereaboutsTest {
                 false,
                 GuestWait.NONE,
                 false,
+                false,
                 Vitals.UNKNOWN,
                 "",
                 "");

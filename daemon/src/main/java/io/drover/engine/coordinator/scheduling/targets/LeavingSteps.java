@@ -150,10 +150,8 @@ public final class LeavingSteps {
     public static boolean isPausedAndSavable(Round round, VmRecord vm) {
         ClusterView view = round.view();
         return Reports.isResumable(view, vm)
-
-                // An agent that cannot resume a guest which it has paused itself says so.
                 && Reports.guest(view, vm.id(), vm.phase().node().orElseThrow())
-                        .filter(guest -> guest.message().isEmpty())
+                        .filter(guest -> !guest.isHeld() && guest.message().isEmpty())
                         .isPresent()
                 && objectionToStop(round, Immovable.SAVE, vm).isEmpty();
     }
