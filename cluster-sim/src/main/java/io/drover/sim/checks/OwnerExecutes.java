@@ -10,7 +10,9 @@ import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Eras;
 import io.drover.sim.world.GuestEvent;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,6 +22,9 @@ import java.util.Optional;
 final class OwnerExecutes extends Invariant {
     private final Executions executions;
 
+    /** The VMs that a host which was left behind has started, and still runs. */
+    private final Map<VmId, NodeId> startedApart = new HashMap<>();
+
     OwnerExecutes(SimCluster cluster, Executions executions, Judgements judgements) {
         super("owner executes", cluster, judgements);
         this.executions = executions;
@@ -27,7 +32,11 @@ final class OwnerExecutes extends Invariant {
 
     @Override
     void executes(VmId vm, NodeId host, boolean isExecuting, GuestEvent why, boolean isUnforeseen) {
+        startedApart.remove(vm, host);
         if (isExecuting) {
+            if (cluster.world().eras().isLeftBehind(host)) {
+                startedApart.put(vm, host);
+            }
             executions.record(vm).ifPresent(record -> check(vm, record, "begins (" + why + ")"));
         }
     }
@@ -61,7 +70,12 @@ final class OwnerExecutes extends Invariant {
     /** A host that a forced quorum has left behind has only its own ensemble's records. {@link NeverTwo} still judges it. */
     private boolean isOwner(NodeId host, VmRecord latest) {
         Eras eras = cluster.world().eras();
+        // Without a lease, the guest goes on when its host rejoins, and the record can only follow.
+        boolean isYetToBeFound = host.equals(startedApart.get(latest.id()))
+                && latest.spec().isUnleased()
+                && latest.phase().equals(new Phase.Stopped(Optional.of(host)));
         return latest.phase().nodes().contains(host)
+                || isYetToBeFound
                 || (eras.isLeftBehind(host)
                         && eras.of(cluster.machine(host))
                                 .truth(RecordKey.of(latest.id()))
