@@ -2,6 +2,7 @@ package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
@@ -265,7 +266,7 @@ final class NoHarm extends Invariant {
         long now = cluster.world().kernel().now();
         Duration before = lengthened
                 .filter(last -> now - last.at() <= REJOIN)
-                .map(Lengthening::interruptionBefore)
+                .map(last -> TimeOrder.shorter(last.interruptionBefore(), terms.toleratedInterruption()))
                 .orElse(terms.toleratedInterruption());
         lengthened = Optional.of(new Lengthening(now, before));
     }
