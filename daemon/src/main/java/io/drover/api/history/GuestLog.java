@@ -118,7 +118,7 @@ public final class GuestLog {
                     (unused, run) -> isIdentified && !run.getGuestId().isEmpty()
                             ? run.toBuilder().clearGuestId().clearDefinition().build()
                             : run);
-        } else if (isIdentified || !guest.hypervisorId().isEmpty()) {
+        } else if (isIdentified || (!guest.hypervisorId().isEmpty() && !guest.isReplica())) {
             GuestRun.Builder run = GuestRun.newBuilder().setVm(vm.value()).setSince(Times.toProto(poll.at()));
             earliestStart.map(Times::toProto).ifPresent(run::setEarliestStart);
             running.put(

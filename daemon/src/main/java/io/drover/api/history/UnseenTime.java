@@ -104,8 +104,12 @@ final class UnseenTime {
         // The coordinator may lose sight of the VM again right after that report.
         boolean hasEnded =
                 down.at(outage.to()).filter(next -> !next.isUnknown()).isEmpty();
-        if (hasEnded && running.covers(start, outage.to())) {
+        boolean isDisproved = hasEnded && running.covers(start, outage.to());
+        if (isDisproved) {
             down.remove(outage.from(), outage.to());
+        }
+        // The cause must not depend on how much of the run is known yet.
+        if (isDisproved || running.at(gap.to()).isPresent()) {
             downUntilStart.put(start, outage.value());
         }
     }

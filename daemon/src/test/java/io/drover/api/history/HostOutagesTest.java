@@ -146,6 +146,20 @@ class HostOutagesTest {
     }
 
     @Test
+    void theCauseOfAnOutageDoesNotWaitForTheRestOfTheRunAfterIt() {
+        Watch.Builder watch = Watch.newBuilder()
+                .addLapses(lapse("unseen", 190, 226))
+                .addLapses(lapse("host_lost", 226, 230))
+                .addRuns(run("hv2", 0, 200).setEnd("paused"))
+                .addRuns(run("hv3", 224, 227));
+        Lapse told = outages(watch).get(0);
+
+        watch.addRuns(run("hv3", 224, 880));
+
+        assertThat(outages(watch)).containsExactly(told);
+    }
+
+    @Test
     void theRunThatEndsAnOutageIsNoMomentOfIt() {
         Watch.Builder watch = Watch.newBuilder()
                 .addLapses(lapse("paused", 200, 260).setBackOn("hv2"))
