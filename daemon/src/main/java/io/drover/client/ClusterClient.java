@@ -1,5 +1,7 @@
 package io.drover.client;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Lists;
 import io.drover.model.problem.RefusalCode;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ClusterHealth;
@@ -12,17 +14,24 @@ import io.drover.proto.v1.VmSelection;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import io.grpc.InsecureChannelCredentials;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +46,9 @@ public final class ClusterClient implements AutoCloseable {
 
     /** The default per-agent timeout for a change. */
     public static final Duration WRITE_TRY = Duration.ofSeconds(10);
+
+    /** The coordinator decides requests before all else, so a failover may wait for a whole batch. */
+    public static final int BATCH = 64;
 
     private static final Duration STREAM_WINDOW = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(250);
@@ -129,6 +141,51 @@ public final class ClusterClient implements AutoCloseable {
             }
             pause();
         }
+    }
+
+    /**
+     * Prepares changes whose order does not matter. They go out in batches, each when one of its answers is first asked
+     * for, so that they share the wait for the hosts' next reports.
+     *
+     * @return the answers in the same order; each throws as {@link #write(Function)} does
+     */
+    public <Q, R> List<Supplier<R>> writeAll(MethodDescriptor<Q, R> method, List<Q> requests, Duration within) {
+        List<Supplier<R>> answers = new ArrayList<>();
+        for (List<Q> batch : Lists.partition(requests, BATCH)) {
+            Supplier<Optional<List<Future<R>>>> sent = Suppliers.memoize(() -> once(
+                    stub -> batch.stream()
+                            .<Future<R>>map(request -> ClientCalls.futureUnaryCall(
+                                    stub.getChannel().newCall(method, stub.getCallOptions()), request))
+                            .toList(),
+                    shorter(within, timeout)));
+            IntStream.range(0, batch.size())
+                    .forEach(index -> answers.add(Suppliers.memoize(() -> sent.get()
+                            .flatMap(calls -> answerOf(calls.get(index)))
+                            .orElseGet(() -> write(stub -> call(stub, method, batch.get(index)), within)))));
+        }
+        return answers;
+    }
+
+    /** Returns empty if the call is worth repeating. */
+    private <R> Optional<R> answerOf(Future<R> call) {
+        try {
+            return Optional.of(call.get());
+        } catch (ExecutionException e) {
+            StatusRuntimeException failure =
+                    Status.fromThrowable(e).asRuntimeException(Status.trailersFromThrowable(e));
+            Problem problem = CallFailures.of(failure, connections.get(current).address());
+            if (CallFailures.worthAnotherTry(failure, problem)) {
+                return Optional.empty();
+            }
+            throw CommandException.of(problem);
+        } catch (InterruptedException e) {
+            throw interrupted();
+        }
+    }
+
+    /** Calls a method that is not known at compile time. */
+    public static <Q, R> R call(ClusterServiceBlockingStub stub, MethodDescriptor<Q, R> method, Q request) {
+        return ClientCalls.blockingUnaryCall(stub.getChannel(), method, stub.getCallOptions(), request);
     }
 
     /**

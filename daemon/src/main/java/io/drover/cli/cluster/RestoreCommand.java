@@ -5,16 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.cli.command.RequiredPath;
 import io.drover.cli.command.WriteCommand;
 import io.drover.client.ClusterClient;
-import io.drover.model.problem.RefusalCode;
 import io.drover.model.text.Summaries;
 import io.drover.platform.backup.BackupFile;
 import io.drover.proto.v1.AddRuleRequest;
-import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AffinityRule;
 import io.drover.proto.v1.ArmRequest;
 import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
-import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.IntegrationRecord;
@@ -24,18 +21,13 @@ import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.SetConfigRequest;
 import io.drover.proto.v1.SetIntegrationRequest;
 import io.drover.proto.v1.SetRackRequest;
-import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -69,7 +61,7 @@ public final class RestoreCommand extends WriteCommand {
      *
      * @param isEssential whether its refusal ends the restore, because VMs must not start without it
      */
-    private record Step(String text, boolean isEssential, Runnable change) {}
+    record Step(String text, boolean isEssential, Runnable change) {}
 
     private final List<String> effects = new ArrayList<>();
     private final List<String> refusals = new ArrayList<>();
@@ -221,23 +213,7 @@ public final class RestoreCommand extends WriteCommand {
                                         request.setContext(context).build()))));
             }
         }
-        Set<String> stopped = Set.copyOf(missing.getStoppedVmsList());
-        inStartOrder(missing.getVmsList()).forEach(vm -> {
-            // Unless records were lost, somebody has removed the VM, and it may now run in another cluster.
-            boolean mayStart = isInSafeMode
-                    && !stopped.contains(vm.getName())
-                    && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
-            steps.add(
-                    mayStart
-                            ? new Step(
-                                    "add " + vm.getName() + ", and start it if it is off",
-                                    false,
-                                    add(client, vm, DesiredState.DESIRED_STATE_RUNNING))
-                            : new Step(
-                                    "add " + vm.getName() + " without starting it",
-                                    false,
-                                    () -> addOffOrAdopt(client, vm)));
-        });
+        steps.addAll(new RestoredVms(this, client).steps(missing, status));
         if (isInSafeMode) {
             steps.add(new Step("resume automatic failover", false, () -> arm(client)));
         }
@@ -246,41 +222,6 @@ public final class RestoreCommand extends WriteCommand {
 
     private Runnable call(ClusterClient client, BiFunction<ClusterServiceBlockingStub, RequestContext, ?> request) {
         return () -> write(client, request, false);
-    }
-
-    private Runnable add(ClusterClient client, VmSpec vm, DesiredState desired) {
-        AddVmRequest.Builder request = AddVmRequest.newBuilder().setSpec(vm).setDesired(desired);
-        return call(
-                client,
-                (stub, context) -> stub.addVm(request.setContext(context).build()));
-    }
-
-    /** Sorts by priority, but a VM after those that it starts after: the cluster waits only for VMs that it has. */
-    private static Collection<VmSpec> inStartOrder(List<VmSpec> vms) {
-        Map<String, VmSpec> left = new HashMap<>();
-        vms.forEach(vm -> left.put(vm.getName(), vm));
-        List<VmSpec> ordered = new ArrayList<>();
-        vms.stream().sorted(Comparator.comparing(VmSpec::getPriority)).forEach(vm -> take(vm.getName(), left, ordered));
-        return ordered;
-    }
-
-    private static void take(String name, Map<String, VmSpec> left, List<VmSpec> ordered) {
-        VmSpec vm = left.remove(name);
-        if (vm != null) {
-            vm.getStartAfterList().forEach(earlier -> take(earlier, left, ordered));
-            ordered.add(vm);
-        }
-    }
-
-    private void addOffOrAdopt(ClusterClient client, VmSpec vm) {
-        try {
-            add(client, vm, DesiredState.DESIRED_STATE_OFF).run();
-        } catch (CommandException e) {
-            if (e.refusal() != RefusalCode.VM_RUNS) {
-                throw e;
-            }
-            add(client, vm, DesiredState.DESIRED_STATE_RUNNING).run();
-        }
     }
 
     private void arm(ClusterClient client) {
@@ -298,13 +239,17 @@ public final class RestoreCommand extends WriteCommand {
                 false);
     }
 
+    static boolean isRefusal(CommandException failure) {
+        return failure.code() == ExitCode.REFUSED || failure.code() == ExitCode.USAGE;
+    }
+
     private void attempt(Step step) {
         try {
             step.change().run();
             effects.add(step.text());
             program().note("done: " + step.text());
         } catch (CommandException e) {
-            if (step.isEssential() || (e.code() != ExitCode.REFUSED && e.code() != ExitCode.USAGE)) {
+            if (step.isEssential() || !isRefusal(e)) {
                 throw e;
             }
             refusals.add(e.getMessage() + ": " + e.why());

@@ -14,7 +14,9 @@ import io.drover.shell.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /** Finds nodes and VMs in a status by name, as the coordinator does. */
 public final class Lookup {
@@ -98,5 +100,12 @@ public final class Lookup {
         NearMiss.of(name, known).ifPresent(nearest -> remedies.add("did you mean '" + nearest + "'?"));
         remedies.add("list them with: drover " + kind + " list");
         return new CommandException(ExitCode.USAGE, "unknown " + noun + " '" + name + "'", why, remedies);
+    }
+
+    /** Returns the names of the VMs that hosts have in memory, and that are not in the cluster. */
+    public static Set<String> runningOutside(GetStatusResponse status) {
+        return status.getNodesList().stream()
+                .flatMap(node -> node.getOtherVmsList().stream())
+                .collect(Collectors.toSet());
     }
 }

@@ -214,7 +214,8 @@ public abstract class WriteCommand extends BaseCommand.Client {
         }
     }
 
-    private static List<String> told(List<String> effects) {
+    /** Returns the lines for a change that had these effects. */
+    public static List<String> told(List<String> effects) {
         return effects.isEmpty() ? List.of("no change was needed") : effects;
     }
 
@@ -249,7 +250,7 @@ public abstract class WriteCommand extends BaseCommand.Client {
     }
 
     /** Prints the response for programs, or the lines for people. */
-    protected final void print(Message answer, List<String> lines) {
+    public final void print(Message answer, List<String> lines) {
         program().printer().print(() -> ProtoJson.tree(answer), () -> program().inLocalTime(lines));
     }
 

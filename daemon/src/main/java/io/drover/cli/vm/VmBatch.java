@@ -2,6 +2,7 @@ package io.drover.cli.vm;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.drover.cli.command.Lookup;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.StateLabels;
@@ -10,6 +11,7 @@ import io.drover.client.ClusterClient;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
 import io.drover.proto.v1.Care;
+import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.DiscoverVmsResponse;
 import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.Disk;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -190,9 +194,29 @@ final class VmBatch {
     }
 
     private List<Outcome> tryEach(List<AddVmRequest> requests, boolean isDry) {
+        // Only VMs that run already are added together. For the others, the order decides where they start.
+        Set<String> running = Lookup.runningOutside(client.statusOf());
+        List<AddVmRequest> atOnce = requests.stream()
+                .filter(request -> !request.getTakeOver())
+                .filter(request -> runningOn.isEmpty()
+                        ? running.contains(request.getSpec().getName())
+                        : runningOn.containsKey(request))
+                .toList();
+        Iterator<Supplier<AddVmResponse>> answers = client.writeAll(
+                        ClusterServiceGrpc.getAddVmMethod(),
+                        atOnce.stream()
+                                .map(request -> request.toBuilder()
+                                        .setContext(command.context(isDry))
+                                        .build())
+                                .toList(),
+                        WriteCommand.WITH_HOSTS)
+                .iterator();
+        Map<AddVmRequest, Supplier<AddVmResponse>> sent = new HashMap<>();
+        atOnce.forEach(request -> sent.put(request, answers.next()));
         List<Outcome> outcomes = new ArrayList<>();
         for (AddVmRequest request : requests) {
-            outcomes.add(tryOne(request, isDry));
+            outcomes.add(
+                    tryOne(request, sent.getOrDefault(request, () -> call(command, client, request, isDry)), isDry));
             if (!isDry && outcomes.size() % PROGRESS_STEP == 0) {
                 command.program().note(outcomes.size() + " of " + requests.size() + " done");
             }
@@ -201,10 +225,10 @@ final class VmBatch {
         return outcomes;
     }
 
-    private Outcome tryOne(AddVmRequest request, boolean isDry) {
+    private Outcome tryOne(AddVmRequest request, Supplier<AddVmResponse> call, boolean isDry) {
         String name = request.getSpec().getName();
         try {
-            AddVmResponse answer = call(command, client, request, isDry);
+            AddVmResponse answer = call.get();
             VmStatus vm = answer.getVm();
             String node = vm.getNode().isEmpty() ? runningOn.getOrDefault(request, "") : vm.getNode();
             return isDry

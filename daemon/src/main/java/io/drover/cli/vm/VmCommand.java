@@ -3,6 +3,7 @@ package io.drover.cli.vm;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.Choices;
 import io.drover.cli.command.Lookup;
+import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StatusView;
@@ -10,6 +11,7 @@ import io.drover.cli.output.VmDetails;
 import io.drover.client.ClusterClient;
 import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.CancelVmRequest;
+import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.DiskPlace;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.MigrateVmRequest;
@@ -88,17 +90,21 @@ public final class VmCommand {
 
     /** {@code drover vm remove}. */
     @Command(name = "remove", description = "Removes a VM from the cluster. The VM is not stopped or deleted.")
-    static final class Remove extends VmsCommand {
+    static final class Remove extends WriteCommand {
+        @Parameters(paramLabel = "VM", arity = "1..*", description = VmsCommand.NAMES)
+        private List<String> given = List.of();
+
         @Override
-        protected ExitCode run(ClusterClient client, String name) {
-            return carryOutAtOnce(
-                    client,
-                    "remove VM " + name + " from the cluster; the VM is not stopped or deleted",
-                    (stub, context) -> stub.removeVm(RemoveVmRequest.newBuilder()
-                            .setContext(context)
-                            .setVm(name)
-                            .build()),
-                    answer -> List.of("removed VM " + name));
+        protected ExitCode run(ClusterClient client) {
+            return new VmChange<>(
+                            ClusterServiceGrpc.getRemoveVmMethod(),
+                            vm -> "remove VM " + vm + " from the cluster; the VM is not stopped or deleted",
+                            (vm, context) -> RemoveVmRequest.newBuilder()
+                                    .setContext(context)
+                                    .setVm(vm)
+                                    .build(),
+                            (vm, answer) -> List.of("removed VM " + vm))
+                    .applyTo(new VmNames(given), this, client);
         }
     }
 

@@ -25,6 +25,10 @@ record VmNames(List<String> given) {
         return given.stream().anyMatch(VmNames::isPattern);
     }
 
+    boolean isOne() {
+        return given.size() == 1 && !hasPattern();
+    }
+
     /** Returns which of the hosts' names are meant, in any case. What is one of them is no pattern. */
     Predicate<String> among(Set<String> names) {
         return given.stream()
@@ -40,7 +44,7 @@ record VmNames(List<String> given) {
 
     /** Acts on the clustered VMs that are meant, one after the other. With several, a refusal does not hold up the rest. */
     ExitCode each(RootCommand program, ClusterClient client, Function<String, ExitCode> act) {
-        if (given.size() == 1 && !hasPattern()) {
+        if (isOne()) {
             String typed = given.get(0);
             // Only a name that the cluster cannot have needs the status.
             return act.apply(
@@ -49,7 +53,10 @@ record VmNames(List<String> given) {
                             : Lookup.byNameOnHost(client.statusOf(typed), typed).orElse(typed));
         }
         // A mistyped name is found before anything is changed.
-        List<String> names = in(client.status());
+        return eachOf(in(client.status()), program, act);
+    }
+
+    static ExitCode eachOf(List<String> names, RootCommand program, Function<String, ExitCode> act) {
         return program.printingOneList(() -> {
             ExitCode code = ExitCode.DONE;
             for (String name : names) {

@@ -5,8 +5,8 @@ import io.drover.cli.command.WriteCommand;
 import io.drover.client.ClusterClient;
 import io.drover.model.settings.SettingDefinition;
 import io.drover.model.vm.VmSpec;
+import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.SetVmRequest;
-import io.drover.proto.v1.SetVmResponse;
 import io.drover.shell.ExitCode;
 import java.util.Iterator;
 import java.util.List;
@@ -79,21 +79,18 @@ final class VmSetCommand extends WriteCommand {
         Map<String, String> values = SettingArguments.of(assignments.subList(firstSetting, assignments.size()));
         List<String> names = Stream.concat(Stream.of(name), assignments.stream().limit(firstSetting))
                 .toList();
-        return new VmNames(names).each(program(), client, vm -> set(client, vm, values));
-    }
-
-    private ExitCode set(ClusterClient client, String vm, Map<String, String> values) {
         String what = values.entrySet().stream()
                 .map(value -> value.getKey() + "=" + value.getValue())
                 .collect(Collectors.joining(", "));
-        return carryOutChange(
-                client,
-                "set VM " + vm + ": " + what,
-                (stub, context) -> stub.setVm(SetVmRequest.newBuilder()
-                        .setContext(context)
-                        .setVm(vm)
-                        .putAllValues(values)
-                        .build()),
-                SetVmResponse::getEffectsList);
+        return new VmChange<>(
+                        ClusterServiceGrpc.getSetVmMethod(),
+                        vm -> "set VM " + vm + ": " + what,
+                        (vm, context) -> SetVmRequest.newBuilder()
+                                .setContext(context)
+                                .setVm(vm)
+                                .putAllValues(values)
+                                .build(),
+                        (vm, answer) -> told(answer.getEffectsList()))
+                .applyTo(new VmNames(names), this, client);
     }
 }

@@ -8,7 +8,9 @@ import picocli.CommandLine.Parameters;
 
 /** A command that acts on VMs, one after the other. */
 abstract class VmsCommand extends WriteCommand {
-    @Parameters(paramLabel = "VM", arity = "1..*", description = "Names of the VMs, or patterns with * and ?.")
+    static final String NAMES = "Names of the VMs, or patterns with * and ?.";
+
+    @Parameters(paramLabel = "VM", arity = "1..*", description = NAMES)
     private List<String> given = List.of();
 
     abstract ExitCode run(ClusterClient client, String name);
