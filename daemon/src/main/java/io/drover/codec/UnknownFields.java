@@ -47,7 +47,7 @@ final class UnknownFields {
         for (int i = 0; i < result.getRepeatedFieldCount(field); i++) {
             Message next = (Message) result.getRepeatedField(field, i);
             Message old = byName.get(next.getField(name));
-            if (old != null) {
+            if (old != null && !old.equals(next)) {
                 result.setRepeatedField(field, i, carry(next, old));
             }
         }

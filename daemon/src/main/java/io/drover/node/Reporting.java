@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.node.NodeHome;
 import io.drover.model.node.ProbeStatus;
@@ -56,6 +57,8 @@ final class Reporting {
 
     /** Changes in quick succession share one report. */
     private static final Duration AFTER_CHANGE = Duration.ofMillis(10);
+
+    private static final Duration AFTER_CHANGE_PER_GUEST = Duration.ofNanos(200_000);
 
     private final Identity self;
     private final NodePorts ports;
@@ -245,7 +248,9 @@ final class Reporting {
     void changed() {
         if (!isDue) {
             isDue = true;
-            loop.after(AFTER_CHANGE, this::reportChange);
+            // A report lists all guests, so a burst of changes on a large host must share it.
+            Duration wait = AFTER_CHANGE_PER_GUEST.multipliedBy(inventory().size());
+            loop.after(TimeOrder.longer(AFTER_CHANGE, wait), this::reportChange);
         }
     }
 

@@ -124,7 +124,9 @@ public final class References {
 
     /** A guest that is put into the cluster keeps its host's spelling. Under another, it would be started twice. */
     private static VmId guest(ClusterView view, VmId typed) {
-        if (view.vms().containsKey(typed)) {
+        if (view.vms().containsKey(typed)
+                || view.nodes().values().stream()
+                        .anyMatch(node -> node.guest(typed).isPresent())) {
             return typed;
         }
         Set<String> unmanaged = view.nodes().values().stream()
