@@ -133,7 +133,11 @@ choose_service() {
 service_flags='-XX:+ExitOnOutOfMemoryError -Xms64m -Xmx512m'
 choose_memory() {
     case $service in
-        command) memory='-Xms32m -Xmx256m' ;;
+        command)
+            # Most commands end before their first garbage collection.
+            memory='-Xms96m -Xmn64m -Xmx256m'
+            use_large_pages
+            ;;
         *) memory=$service_flags ;;
     esac
 }
@@ -146,7 +150,11 @@ tune_for_fuzzing() {
     flags="$flags -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000"
     flags="$flags -XX:Tier4CompileThreshold=40000"
     memory='-Xms256m -Xmn128m -Xmx2g'
-    # Java warns if it is asked for large pages that the kernel does not offer.
+    use_large_pages
+}
+
+# Adds to memory. Java warns if it is asked for large pages that the kernel does not offer.
+use_large_pages() {
     large_pages=/sys/kernel/mm/transparent_hugepage/enabled
     if [ -r "$large_pages" ] && read -r offered <"$large_pages"; then
         case $offered in

@@ -59,7 +59,7 @@ set "flags=%flags% %netty%.handler.ssl.noOpenSsl=true"
 if %major% GEQ 24 set "flags=%flags% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
 set "service_flags=-XX:+ExitOnOutOfMemoryError -Xms64m -Xmx512m"
 set "memory=%service_flags%"
-if "%service%"=="command" set "memory=-Xms32m -Xmx256m"
+if "%service%"=="command" set "memory=-Xms96m -Xmn64m -Xmx256m"
 rem The JVM itself rejects an archive that is older than the jars.
 set "archives=%jar:~0,-4%-%version%"
 set "use_archive="

@@ -1,6 +1,8 @@
 package io.drover.cli.command;
 
+import io.drover.client.AgentList;
 import io.drover.client.ClientWarmUp;
+import io.drover.shell.CommandException;
 import io.drover.shell.Surroundings;
 import io.grpc.netty.shaded.io.netty.util.internal.logging.InternalLoggerFactory;
 import io.grpc.netty.shaded.io.netty.util.internal.logging.JdkLoggerFactory;
@@ -28,9 +30,11 @@ public final class Quiet {
         Thread loading = new Thread(
                 () -> {
                     try {
-                        ClientWarmUp.tls();
                         configure(surroundings);
                         ClientWarmUp.grpc();
+                        AgentList.credentialsFile(surroundings).ifPresent(unused -> ClientWarmUp.tls());
+                    } catch (CommandException e) {
+                        // The command meets the same error in the client file, and reports it.
                     } finally {
                         LOADING.release();
                     }

@@ -112,8 +112,10 @@ public final class RootCommand {
 
     /** Returns a client for the agents named by the options, the environment or a file. */
     public ClusterClient client() {
+        // The credentials are read while the libraries still load.
+        AgentList found = AgentList.find(Optional.ofNullable(agents), surroundings);
         Quiet.libraries(surroundings);
-        return client(AgentList.find(Optional.ofNullable(agents), surroundings));
+        return client(found);
     }
 
     public ClusterClient client(AgentList list) {

@@ -17,12 +17,16 @@ public final class ProtoWords {
 
     /** Returns the name: empty if unspecified, {@code Unrecognized} if unknown to this version. */
     public static String of(ProtocolMessageEnum value) {
-        try {
-            return of(value.getValueDescriptor());
-        } catch (IllegalStateException unrecognized) {
-            // Generated enums have no descriptor for a number added by a newer protocol version.
+        // Not by its descriptor: building those of the whole protocol takes a tenth of a command's time.
+        Enum<?> constant = (Enum<?>) value;
+        if (constant.name().equals("UNRECOGNIZED")) {
             return UNRECOGNIZED;
         }
+        return value.getNumber() == 0
+                ? ""
+                : withoutPrefix(
+                        constant.name(),
+                        constant.getDeclaringClass().getEnumConstants()[0].name());
     }
 
     /** Returns the name for a value descriptor. */
@@ -33,8 +37,11 @@ public final class ProtoWords {
         if (value.getNumber() == 0) {
             return "";
         }
-        String unspecified = value.getType().getValues().get(0).getName();
-        return upperCamel(value.getName().substring(unspecified.length() - UNSPECIFIED.length()));
+        return withoutPrefix(value.getName(), value.getType().getValues().get(0).getName());
+    }
+
+    private static String withoutPrefix(String name, String unspecified) {
+        return upperCamel(name.substring(unspecified.length() - UNSPECIFIED.length()));
     }
 
     /** Returns the names of all values but the unspecified one. */
