@@ -18,7 +18,7 @@ const VIEWS = {
 };
 const IDLE_VIEWS = ["hosts", "vms", "vm?name=VM"];
 
-/** As long as one stream of the agent lasts, so that one whole snapshot is counted. */
+/** As long as one stream of the agent lasts, so that one reconnection is counted. */
 const IDLE_SECONDS = 18;
 
 const browser = await launch();

@@ -1,6 +1,8 @@
 package io.drover.api.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import io.drover.platform.polling.Poll;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
@@ -8,7 +10,9 @@ import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -26,6 +30,11 @@ final class LiveStatus {
 
     private final Supplier<GetStatusResponse> source;
     private final LongSupplier nanoTime;
+
+    /** What each page had when its stream ended, by the id of the last event. */
+    private final Cache<String, ObjectNode> ended =
+            CacheBuilder.newBuilder().maximumSize(32).softValues().build();
+
     private SoftReference<GetStatusResponse> latest = new SoftReference<>(null);
     private long outdatedAt;
 
@@ -34,10 +43,16 @@ final class LiveStatus {
         this.nanoTime = nanoTime;
     }
 
-    /** Sends the selection, and then what changes, until the server's time limit. The browser then connects again by itself. */
-    void stream(Selection selection, Visitor visitor, String scheme, Page.Events events) throws IOException {
+    /**
+     * Sends the selection, and then what changes, until the server's time limit. The browser then connects again by itself.
+     *
+     * @param lastId of the last event that the browser has, so that it need not get the selection again
+     */
+    void stream(Selection selection, Visitor visitor, String scheme, Optional<String> lastId, Page.Events events)
+            throws IOException {
         long end = nanoTime.getAsLong() + PageServer.ANSWER_LIMIT.toNanos();
-        ObjectNode sent = null;
+        ObjectNode sent = lastId.map(ended.asMap()::remove).orElse(null);
+        String id;
         do {
             GetStatusResponse status = status();
             ObjectNode tree = selection
@@ -47,9 +62,12 @@ final class LiveStatus {
                     .put("name", visitor.name())
                     .put("hasLogin", visitor.hasLogin());
             others(status, scheme).forEach(tree.putArray("others")::add);
-            events.send(sent == null ? "message" : "changes", sent == null ? tree : JsonChanges.between(sent, tree));
+            id = UUID.randomUUID().toString();
+            events.send(
+                    sent == null ? "message" : "changes", id, sent == null ? tree : JsonChanges.between(sent, tree));
             sent = tree;
         } while (Poll.pause(EVERY) && nanoTime.getAsLong() - end < 0);
+        ended.put(id, sent);
     }
 
     synchronized GetStatusResponse status() {

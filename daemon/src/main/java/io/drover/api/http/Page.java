@@ -32,7 +32,12 @@ final class Page {
 
     /** Sends one event at a time, and fails once the reader has gone. */
     interface Events {
-        void send(String name, JsonNode data) throws IOException;
+        default void send(String name, JsonNode data) throws IOException {
+            send(name, "", data);
+        }
+
+        /** A browser that connects again sends the last {@code id} that it has received. Empty for none. */
+        void send(String name, String id, JsonNode data) throws IOException;
     }
 
     /** Produces the events of a stream, which ends when it returns. */
@@ -72,8 +77,9 @@ final class Page {
         return new Page(200, EVENTS, 0, stream -> {
             stream.write(utf8("retry: 100\n\n"));
             stream.flush();
-            source.run((name, data) -> {
-                stream.write(utf8("event: " + name + "\ndata: " + ProtoJson.compact(data) + "\n\n"));
+            source.run((name, id, data) -> {
+                String idLine = id.isEmpty() ? "" : "id: " + id + "\n";
+                stream.write(utf8(idLine + "event: " + name + "\ndata: " + ProtoJson.compact(data) + "\n\n"));
                 stream.flush();
             });
         });

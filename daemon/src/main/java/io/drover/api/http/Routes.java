@@ -52,7 +52,9 @@ final class Routes {
         PageFiles.assets().forEach((path, file) -> get(path, (exchange, visitor) -> file.get()));
         get("/live", (exchange, visitor) -> {
             Selection selection = Query.selection(exchange.getRequestURI());
-            return Page.events(events -> live.stream(selection, visitor, scheme, events));
+            Optional<String> lastId =
+                    Optional.ofNullable(exchange.getRequestHeaders().getFirst("Last-Event-ID"));
+            return Page.events(events -> live.stream(selection, visitor, scheme, lastId, events));
         });
         get("/healthz", (exchange, visitor) -> condition(pages.alive()));
         get("/readyz", (exchange, visitor) -> condition(pages.ready()));
