@@ -26,12 +26,13 @@ import picocli.CommandLine.Option;
             "Times commands, HTTP calls, views of the web UI and cmdlets on three real agents with TLS, simulated"
                     + " hypervisors and a year of history. A node that is not the coordinator is asked.",
             "Prints medians in milliseconds, the slowest first. xHELLO compares the first size with a Java program that"
-                    + " only prints, and xFIRST the last size with the first. Bulk changes run once.",
+                    + " only prints, and xFIRST the last size with the first. Bulk changes run once, and so does inspect, on an emulated Windows cluster of that size.",
             "Needs a checkout in which deploy/check-page has run, and pwsh."
         },
         mixinStandardHelpOptions = true)
 final class AnswersBench extends Bench {
     private static final int HOSTS = 3;
+    private static final int ROLES_OF_NODE = 125;
     private static final Set<Way> TIMES = EnumSet.range(Way.COMMAND, Way.POWERSHELL);
 
     @Option(
@@ -83,21 +84,38 @@ final class AnswersBench extends Bench {
         List<VmSpec> vms = GeneratedVms.of(column.vms(), seed);
         try (ScaleCluster cluster = new ScaleCluster(program, folder, HOSTS)) {
             String node = new ScaleTrial(cluster, vms, (what, value, unit) -> {}).fill();
-            AnswersTrial trial = new AnswersTrial(cluster, node, vms.get(1).getName(), folder, (way, text, value) -> {
-                samples.computeIfAbsent(new Question(way, text), unused -> new HashMap<>())
-                        .computeIfAbsent(column, unused -> new Sample())
-                        .add(value);
-                figures.write(figures.line(text)
-                        .put("way", way.name())
-                        .put("baseline", column.isBaseline())
-                        .put("vms", column.vms())
-                        .put("value", value));
-            });
+            AnswersTrial trial = new AnswersTrial(cluster, node, vms.get(1).getName(), folder, into(column, figures));
             ProcessBuilder yardstick = Hello.in(folder);
             for (int run = 0; run < runs; run++) {
                 hello.add(trial.time(yardstick, 0));
             }
             ask(trial, program);
+        }
+        if (ways.contains(Way.COMMAND) && !column.isBaseline()) {
+            inspect(program, column, Files.createDirectory(folder.resolve("inspected")), figures);
+        }
+    }
+
+    private AnswersTrial.Figures into(Column column, RawFile figures) {
+        return (way, text, value) -> {
+            samples.computeIfAbsent(new Question(way, text), unused -> new HashMap<>())
+                    .computeIfAbsent(column, unused -> new Sample())
+                    .add(value);
+            figures.write(figures.line(text)
+                    .put("way", way.name())
+                    .put("baseline", column.isBaseline())
+                    .put("vms", column.vms())
+                    .put("value", value));
+        };
+    }
+
+    /** The first run has Java compile the emulator, and is not counted. */
+    private void inspect(Path program, Column column, Path folder, RawFile figures)
+            throws IOException, InterruptedException {
+        int nodes = Math.max(HOSTS, column.vms() / ROLES_OF_NODE);
+        try (InspectedCluster hosts = new InspectedCluster(folder, nodes, column.vms(), 0)) {
+            var unused = hosts.inspect(program);
+            into(column, figures).add(Way.COMMAND, "inspect", 1000 * hosts.inspect(program));
         }
     }
 

@@ -1,11 +1,5 @@
 package io.drover.sim.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.drover.sim.hyperv.EmulatedHosts;
-import io.drover.sim.lab.DroverProgram;
-import io.drover.sim.lab.EmulatorControl;
-import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -61,24 +55,14 @@ final class InspectBench extends Bench {
             int nodes = Integer.parseInt(size.substring(0, size.indexOf('x')));
             int vms = nodes * Integer.parseInt(size.substring(size.indexOf('x') + 1));
             Path place = Files.createDirectory(folder.resolve(size));
-            try (EmulatorProcess emulated = new EmulatorProcess(
-                    place,
-                    "--hosts=" + nodes,
-                    "--vms=0",
-                    "--windows-cluster=" + vms,
-                    "--named",
-                    "--basic",
-                    "--call-ms=" + callMillis)) {
+            try (InspectedCluster emulated = new InspectedCluster(place, nodes, vms, callMillis)) {
                 measure(place, emulated, nodes, vms, figures);
             }
         }
     }
 
-    private void measure(Path folder, EmulatorProcess emulated, int nodes, int vms, RawFile figures)
+    private void measure(Path folder, InspectedCluster emulated, int nodes, int vms, RawFile figures)
             throws IOException, InterruptedException {
-        JsonNode site = emulated.addresses();
-        EmulatorControl control = new EmulatorControl(site);
-        control.ask("POST", "cluster?version=s2d-2022");
         Sample seconds = new Sample();
         Sample own = new Sample();
         Sample ofHosts = new Sample();
@@ -86,14 +70,14 @@ final class InspectBench extends Bench {
         long calls = 0;
         double load = 0;
         for (int run = -warmUp; run < runs; run++) {
-            long before = calls(control);
+            long before = emulated.calls();
             load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
             double ownBefore = secondsOfEndedChildren();
             Duration hostsBefore = emulated.processorTime();
-            double took = inspect(folder, site, nodes, vms);
+            double took = emulated.inspect(program());
             double cpu = secondsOfEndedChildren() - ownBefore;
             double hostsCpu = emulated.processorTime().minus(hostsBefore).toMillis() / 1000.0;
-            calls = calls(control) - before;
+            calls = emulated.calls() - before;
             int mebibytes = COLLECTION
                     .matcher(Files.readString(folder.resolve("gc.log")))
                     .results()
@@ -136,41 +120,5 @@ final class InspectBench extends Bench {
                 .replaceFirst(".*\\) ", "")
                 .split(" ", -1);
         return (Long.parseLong(fields[13]) + Long.parseLong(fields[14])) / 100.0;
-    }
-
-    private static long calls(EmulatorControl control) {
-        return control.ask("GET", "calls")
-                .lines()
-                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
-                .sum();
-    }
-
-    /** Returns the seconds of one run, which must have read everything. */
-    private double inspect(Path folder, JsonNode site, int nodes, int vms) throws IOException, InterruptedException {
-        Path report = folder.resolve("report.json");
-        ProcessBuilder command = DroverProgram.of(program(), folder)
-                .drover(List.of(
-                        "inspect",
-                        site.at("/hosts/hv1").asText(),
-                        "--trusted-certificates=" + site.get("trust").asText(),
-                        "--user=" + EmulatedHosts.USER,
-                        "--password-file=" + Files.writeString(folder.resolve("password"), EmulatedHosts.USER),
-                        "--limit=5m",
-                        "--output=json"))
-                .redirectOutput(report.toFile());
-        command.environment()
-                .put(
-                        "DROVER_JAVA_OPTS",
-                        "-Djdk.net.hosts.file=" + site.get("names").asText() + " -Xlog:gc:file="
-                                + folder.resolve("gc.log"));
-        long begun = System.nanoTime();
-        DroverProgram.run(command, folder.resolve("inspect.log"), Duration.ofMinutes(6), 0);
-        double seconds = Waits.millisSince(begun) / 1000.0;
-        JsonNode found = new JsonMapper().readTree(report.toFile());
-        if (found.get("hosts").size() != nodes
-                || found.at("/windowsClusters/0/roles").size() != vms) {
-            throw new IllegalStateException(report + " does not have " + nodes + " hosts and " + vms + " roles");
-        }
-        return seconds;
     }
 }

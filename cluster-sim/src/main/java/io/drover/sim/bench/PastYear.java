@@ -134,29 +134,26 @@ final class PastYear {
     void writeEvents(String host, Path data) {
         int number = hosts.indexOf(host);
         for (int day = 1; day + 7 < DAYS; day += MONTH) {
-            try (EventJournal journal = EventJournal.open(data.resolve("events"), new NodeId(host), () -> now)) {
-                now = noon(day);
-                if (day % hosts.size() == number) {
-                    log(journal, number, Severity.WARNING, EventKind.VM_LOST_ITS_HOST, "has lost its host " + host);
-                }
-                now = morning(day + 7).plusSeconds(600L * number);
-                for (String step : List.of("leaves ", "has left ", "returns to ", "has returned to ")) {
-                    log(
-                            journal,
-                            number,
-                            Severity.INFO,
-                            EventKind.MIGRATION,
-                            step + host + " by live migration, for the monthly update");
-                }
+            now = noon(day);
+            if (day % hosts.size() == number) {
+                log(data, number, Severity.WARNING, EventKind.VM_LOST_ITS_HOST, "has lost its host " + host);
+            }
+            now = morning(day + 7).plusSeconds(600L * number);
+            for (String step : List.of("leaves ", "has left ", "returns to ", "has returned to ")) {
+                String text = step + host + " by live migration, for the monthly update";
+                log(data, number, Severity.INFO, EventKind.MIGRATION, text);
             }
         }
     }
 
-    private void log(EventJournal journal, int host, Severity severity, EventKind kind, String text) {
-        vmsOf(host).forEach(vm -> {
-            now = now.plusMillis(100);
-            journal.append(Reason.of(severity, kind, vms.get(vm), text));
-        });
+    /** A journal drops the events that come faster than it writes them, and closing it waits for the writes. */
+    private void log(Path data, int host, Severity severity, EventKind kind, String text) {
+        try (EventJournal journal = EventJournal.open(data.resolve("events"), new NodeId(hosts.get(host)), () -> now)) {
+            vmsOf(host).forEach(vm -> {
+                now = now.plusMillis(100);
+                journal.append(Reason.of(severity, kind, vms.get(vm), text));
+            });
+        }
     }
 
     private IntStream vmsOf(int host) {
