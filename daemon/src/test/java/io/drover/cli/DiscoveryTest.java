@@ -103,7 +103,7 @@ class DiscoveryTest {
         Run.Result result = drover("vm add --all");
 
         assertThat(result.exit()).isZero();
-        assertThat(added()).containsExactly("files", "dc1");
+        assertThat(added()).containsExactlyInAnyOrder("files", "dc1");
         Golden.assertOutput("vm-add-all.txt", result.out());
     }
 
@@ -112,7 +112,7 @@ class DiscoveryTest {
         drover("vm add --all --protection monitor-only");
         drover("vm add --all --adopt");
 
-        assertThat(added()).containsExactly("files", "dc1", "erp", "files", "dc1", "erp");
+        assertThat(added()).containsExactlyInAnyOrder("files", "dc1", "erp", "files", "dc1", "erp");
     }
 
     @Test

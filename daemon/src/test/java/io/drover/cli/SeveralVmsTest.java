@@ -3,20 +3,26 @@ package io.drover.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.drover.client.ClusterClient;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DiscoverVmsResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.OperationState;
+import io.drover.proto.v1.ProblemKind;
+import io.drover.proto.v1.RemoveVmRequest;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.StartVmRequest;
 import io.drover.shell.ExitCode;
+import io.grpc.Status;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -164,7 +170,36 @@ class SeveralVmsTest {
 
         assertThat(cluster.requests(AddVmRequest.class))
                 .extracting(request -> request.getSpec().getName())
-                .containsExactly("sql1", "SQL2");
+                .containsExactlyInAnyOrder("sql1", "SQL2");
+    }
+
+    @Test
+    void aRefusalHoldsUpNoOtherChangeOfItsBatchOrTheNext() {
+        GetStatusResponse.Builder status = Samples.status().toBuilder().clearVms();
+        IntStream.rangeClosed(0, ClusterClient.BATCH)
+                .forEach(number -> status.addVmsBuilder().setName("vm" + number));
+        cluster.status(status.build())
+                .atNext(RemoveVmRequest.class)
+                .refuse(Status.FAILED_PRECONDITION, ProblemKind.PROBLEM_KIND_REFUSED, "not removed", "it migrates");
+
+        Run.Result result = drover("vm remove * --yes");
+
+        assertThat(result.exit()).isEqualTo(ExitCode.REFUSED.number());
+        assertThat(result.err()).contains("it migrates");
+        assertThat(result.out().lines()).hasSize(ClusterClient.BATCH).endsWith("removed VM vm" + ClusterClient.BATCH);
+    }
+
+    @Test
+    void aChangeOfABatchThatMeetsNoCoordinatorIsRepeatedWithItsId() {
+        cluster.atNext(RemoveVmRequest.class)
+                .refuse(Status.UNAVAILABLE, ProblemKind.PROBLEM_KIND_NO_COORDINATOR, "not now", "no coordinator");
+
+        Run.Result result = drover("vm remove web* --yes");
+
+        assertThat(result.exit()).isZero();
+        assertThat(result.out().lines()).containsExactly("removed VM Web1", "removed VM web2");
+        assertThat(cluster.requests(RemoveVmRequest.class)).hasSize(3);
+        assertThat(Set.copyOf(cluster.requests(RemoveVmRequest.class))).hasSize(2);
     }
 
     @Test
@@ -173,6 +208,6 @@ class SeveralVmsTest {
 
         assertThat(cluster.requests(SetVmRequest.class))
                 .extracting(request -> request.getVm() + request.getValuesMap())
-                .containsExactly("db.1{priority=high}", "Web1{priority=high}", "web2{priority=high}");
+                .containsExactlyInAnyOrder("db.1{priority=high}", "Web1{priority=high}", "web2{priority=high}");
     }
 }

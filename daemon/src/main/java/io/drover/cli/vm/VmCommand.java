@@ -96,7 +96,7 @@ public final class VmCommand {
 
         @Override
         protected ExitCode run(ClusterClient client) {
-            return new VmChange<>(
+            return new BulkChange<>(
                             ClusterServiceGrpc.getRemoveVmMethod(),
                             vm -> "remove VM " + vm + " from the cluster; the VM is not stopped or deleted",
                             (vm, context) -> RemoveVmRequest.newBuilder()

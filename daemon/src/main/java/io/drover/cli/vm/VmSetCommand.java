@@ -82,7 +82,7 @@ final class VmSetCommand extends WriteCommand {
         String what = values.entrySet().stream()
                 .map(value -> value.getKey() + "=" + value.getValue())
                 .collect(Collectors.joining(", "));
-        return new VmChange<>(
+        return new BulkChange<>(
                         ClusterServiceGrpc.getSetVmMethod(),
                         vm -> "set VM " + vm + ": " + what,
                         (vm, context) -> SetVmRequest.newBuilder()

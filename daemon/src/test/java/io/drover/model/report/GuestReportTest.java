@@ -25,6 +25,7 @@ class GuestReportTest {
                 true,
                 GuestWait.NONE,
                 true,
+                true,
                 Vitals.BEATING,
                 "a",
                 "one name");
@@ -37,6 +38,7 @@ class GuestReportTest {
                 false,
                 false,
                 GuestWait.SHUTDOWN,
+                false,
                 false,
                 Vitals.SILENT,
                 "b",

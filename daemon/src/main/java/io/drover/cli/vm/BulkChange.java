@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  *
  * @param lines says what was done
  */
-record VmChange<Q, R extends Message>(
+record BulkChange<Q, R extends Message>(
         MethodDescriptor<Q, R> method,
         Function<String, String> title,
         BiFunction<String, RequestContext, Q> request,
