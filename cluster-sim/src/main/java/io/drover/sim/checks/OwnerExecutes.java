@@ -70,10 +70,11 @@ final class OwnerExecutes extends Invariant {
     /** A host that a forced quorum has left behind has only its own ensemble's records. {@link NeverTwo} still judges it. */
     private boolean isOwner(NodeId host, VmRecord latest) {
         Eras eras = cluster.world().eras();
-        // Without a lease, the guest goes on when its host rejoins, and the record can only follow.
-        boolean isYetToBeFound = host.equals(startedApart.get(latest.id()))
-                && latest.spec().isUnleased()
-                && latest.phase().equals(new Phase.Stopped(Optional.of(host)));
+        // A guest without a lease goes on while its host is shut out, and the record can follow only once that rejoins.
+        boolean wasShutOut = host.equals(startedApart.get(latest.id()))
+                || cluster.namesakes().holdsName(host);
+        boolean isYetToBeFound =
+                wasShutOut && latest.spec().isUnleased() && latest.phase().equals(new Phase.Stopped(Optional.of(host)));
         return latest.phase().nodes().contains(host)
                 || isYetToBeFound
                 || (eras.isLeftBehind(host)
