@@ -5,6 +5,7 @@ import io.drover.sim.bench.AnswersTrial.Way;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -54,6 +55,12 @@ final class AnswersBench extends Bench {
             defaultValue = "COMMAND,HTTP,WEB_UI,POWERSHELL",
             description = "The interfaces. Default: ${DEFAULT-VALUE}.")
     private Set<Way> ways = Set.of();
+
+    @Option(
+            names = "--limit",
+            defaultValue = "120",
+            description = "Seconds after which a bulk change is ended, and shown as Infinity. Default: 120.")
+    private int limit;
 
     @Mixin
     private BaselineOption baseline = new BaselineOption();
@@ -136,7 +143,7 @@ final class AnswersBench extends Bench {
         }
         if (ways.contains(Way.COMMAND)) {
             trial.commands(runs);
-            trial.bulkChanges();
+            trial.bulkChanges(Duration.ofSeconds(limit));
             trial.withoutQuorum(runs);
         }
     }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Times the answers of one running cluster through each interface. VM and NODE in a question stand for real names. */
@@ -141,14 +142,36 @@ final class AnswersTrial {
                 String.valueOf(runs)));
     }
 
-    /** Changes all VMs, then removes them from the cluster, and restores them. */
-    void bulkChanges() throws IOException, InterruptedException {
+    /**
+     * Changes all VMs, then removes them from the cluster, and restores them.
+     *
+     * @param limit after which a change is ended, and counts as infinitely slow
+     */
+    void bulkChanges(Duration limit) throws IOException, InterruptedException {
         Path backup = folder.resolve("all.backup");
-        command("vm set '*'", "vm set * maxRelocates=2", 0);
         var unused = output(cluster.drover(node, List.of("backup", backup.toString())), 0);
-        command("vm remove '*'", "vm remove * --yes", 0);
-        command("restore", "restore " + backup + " --yes", 0);
+        bulkChange("vm set '*'", List.of("vm", "set", "*", "maxRelocates=2"), limit);
+        bulkChange("vm remove '*'", List.of("vm", "remove", "*", "--yes"), limit);
+        bulkChange("restore", List.of("restore", backup.toString(), "--yes"), limit);
         figures.add(Way.HEAP_MIB, "an agent, with garbage", cluster.peakHeap());
+    }
+
+    private void bulkChange(String question, List<String> arguments, Duration limit)
+            throws IOException, InterruptedException {
+        Path log = folder.resolve("bulk.log");
+        long begun = System.nanoTime();
+        Process change = cluster.drover(node, arguments)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        if (!change.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+            change.destroyForcibly().waitFor();
+            figures.add(Way.COMMAND, question, Double.POSITIVE_INFINITY);
+        } else if (change.exitValue() == 0) {
+            figures.add(Way.COMMAND, question, Waits.millisSince(begun));
+        } else {
+            throw new IOException(question + " has ended with " + change.exitValue() + "; see " + log);
+        }
     }
 
     /** Ends the other hosts. */
