@@ -26,6 +26,7 @@ import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Priority;
 import io.drover.model.vm.VmRecord;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -197,6 +198,7 @@ public final class RuleRepair {
         List<Repair.Step> steps = steps(round, hosts, component);
         if (!steps.isEmpty()
                 && !AutoMoves.rest(round, component)
+                && !hasJustMoved(round, component)
                 && component.stream().noneMatch(vm -> isRejoining(round, vm))) {
             Repair.Step step = SpareCapacity.sparing(
                     round,
@@ -220,6 +222,16 @@ public final class RuleRepair {
                 && round.node(placed.owner())
                         .filter(node -> node.incarnation() != placed.incarnation())
                         .isPresent();
+    }
+
+    /** Only a host's next measurement shows the room that a VM has left there, and the next VMs would avoid that host. */
+    private static boolean hasJustMoved(Round round, Set<VmId> component) {
+        Instant since = round.view().now().minus(Reports.NEXT_REPORT);
+        return round.operations().stream()
+                .filter(operation -> operation.isForPlacement()
+                        && operation.finishedAt().filter(since::isBefore).isPresent())
+                .flatMap(operation -> operation.steps().stream())
+                .anyMatch(step -> component.contains(step.vm()));
     }
 
     private static List<Host> full(List<Host> hosts, Set<NodeId> spared) {
