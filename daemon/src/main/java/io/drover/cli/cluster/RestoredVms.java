@@ -60,10 +60,7 @@ final class RestoredVms {
     private List<Step> started(List<VmSpec> vms) {
         Map<VmSpec, Supplier<AddVmResponse>> answers = add(vms, DesiredState.DESIRED_STATE_RUNNING);
         return vms.stream()
-                .map(vm -> new Step(
-                        "add " + vm.getName() + ", and start it if it is off",
-                        false,
-                        Objects.requireNonNull(answers.get(vm))::get))
+                .map(vm -> step("add " + vm.getName() + ", and start it if it is off", vm, () -> answers))
                 .toList();
     }
 
@@ -78,11 +75,15 @@ final class RestoredVms {
             return last;
         });
         return batch.stream()
-                .map(vm -> new Step(
-                        "add " + vm.getName() + " without starting it",
-                        false,
-                        () -> Objects.requireNonNull(answers.get().get(vm)).get()))
+                .map(vm -> step("add " + vm.getName() + " without starting it", vm, answers))
                 .toList();
+    }
+
+    /** Asking for the VM's answer sends its batch, and throws its refusal. */
+    private static Step step(String text, VmSpec vm, Supplier<Map<VmSpec, Supplier<AddVmResponse>>> answers) {
+        return new Step(text, false, () -> {
+            var unused = Objects.requireNonNull(answers.get().get(vm)).get();
+        });
     }
 
     private static boolean isRefusedAsRunning(Supplier<AddVmResponse> answer) {
