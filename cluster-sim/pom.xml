@@ -64,7 +64,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- A client for WS-Management that others wrote, and what a JDK without JAX-WS lacks for it. Without their parsers:

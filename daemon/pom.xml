@@ -41,7 +41,7 @@
       <!-- Needed by the ZooKeeper server to read snapshots; it declares the library as provided. -->
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
-      <version>1.1.10.8</version>
+      <version>1.1.10.13</version>
     </dependency>
     <dependency>
       <!-- ZooKeeper needs it for TLS, and declares it as optional. -->
@@ -55,6 +55,13 @@
       <artifactId>netty-transport-classes-epoll</artifactId>
       <version>${zookeeper.netty.version}</version>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <!-- Only for the compiler: a class of ZooKeeper that Drover extends names it, for a server that is turned off. -->
+      <groupId>jakarta.servlet</groupId>
+      <artifactId>jakarta.servlet-api</artifactId>
+      <version>6.1.0</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
@@ -181,7 +188,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -235,7 +242,7 @@
         <!-- The profiles use it. It comes after the plugins that make the jar and copy its libraries, since it needs both. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.1</version>
       </plugin>
       <plugin>
         <!-- Only deploy/mutation-test runs it, and names the classes to mutate. -->

@@ -33,36 +33,27 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Sets os.detected.classifier. It runs as a goal, because Eclipse and VS Code do not run it as an extension. -->
-        <groupId>kr.motd.maven</groupId>
-        <artifactId>os-maven-plugin</artifactId>
-        <version>1.7.1</version>
-        <executions>
-          <execution>
-            <phase>initialize</phase>
-            <goals>
-              <goal>detect</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.xolstice.maven.plugins</groupId>
+        <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>0.6.1</version>
+        <version>5.1.14</version>
         <configuration>
           <!-- Generated code needs a runtime at least as new as its generator, also in the programs of users. -->
-          <protocArtifact>com.google.protobuf:protoc:4.33.5:exe:${os.detected.classifier}</protocArtifact>
-          <pluginId>grpc-java</pluginId>
-          <pluginArtifact>io.grpc:protoc-gen-grpc-java:1.83.1:exe:${os.detected.classifier}</pluginArtifact>
-          <pluginParameter>@generated=omit</pluginParameter>
-          <checkStaleness>${proto.reuse}</checkStaleness>
+          <protoc>4.33.5</protoc>
+          <plugins>
+            <plugin kind="binary-maven">
+              <groupId>io.grpc</groupId>
+              <artifactId>protoc-gen-grpc-java</artifactId>
+              <version>1.83.1</version>
+              <options>@generated=omit</options>
+            </plugin>
+          </plugins>
+          <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
+          <incrementalCompilation>${proto.reuse}</incrementalCompilation>
         </configuration>
         <executions>
           <execution>
             <goals>
-              <goal>compile</goal>
-              <goal>compile-custom</goal>
+              <goal>generate</goal>
             </goals>
           </execution>
         </executions>

@@ -34,11 +34,12 @@ jobs:
       image: debian:12
       options: --privileged --init
     steps:
-      - run: apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates curl git procps python3
+      - run: apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates curl git maven procps python3
       - uses: actions/checkout@v5
         # The upgrades build earlier releases.
         with: {persist-credentials: false, fetch-depth: 0}
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: ./.github/actions/tools
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
       # CI=true extends the static checks of the default tier to all files, but would shorten the long parts.
@@ -58,7 +59,7 @@ jobs:
     steps:
       - id: java
         uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: '17'}
+        with: {distribution: zulu, java-version: '25'}
       - uses: actions/upload-artifact@v6
         with:
           name: windows-jdk
@@ -74,9 +75,8 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
-      - uses: actions/setup-java@v5
+      - uses: ./.github/actions/tools
         with:
-          distribution: temurin
           java-version: ${{ needs.windows-jdk.outputs.version }}
       - uses: actions/download-artifact@v7
         with:

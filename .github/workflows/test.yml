@@ -14,8 +14,7 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: '17', cache: maven}
+      - uses: ./.github/actions/tools
       - run: deploy/test
       - run: deploy/test linters
       - if: failure()

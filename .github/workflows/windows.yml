@@ -24,8 +24,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with: {distribution: temurin, java-version: '17', cache: maven}
+      - uses: ./.github/actions/tools
       - name: Build the zip
         run: mvn --batch-mode --no-transfer-progress -Pquick -Pwindows-zip -pl daemon -am package
       - name: Install it and run the self-test

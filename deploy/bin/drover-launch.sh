@@ -9,7 +9,7 @@
 # The caller sets its variables, "command" is a word here, and every sh in use knows -nt.
 # shellcheck disable=SC2154,SC2209,SC3013
 
-java_oldest=17
+java_oldest=25
 
 # Says what is wrong and what to do, and ends as for a wrong configuration (2).
 fail() {
@@ -34,8 +34,7 @@ find_java() {
             "Set JAVA_HOME to a Java $java_oldest (or newer) directory, or unset it to use the java on the PATH."
     fi
     java=$(command -v java) || fail "Java was not found (JAVA_HOME is not set and there is no java on the PATH)." \
-        "Install Java $java_oldest or newer, on Debian or Ubuntu: apt-get install openjdk-17-jre-headless" \
-        "or set JAVA_HOME to where it is installed."
+        "Install Java $java_oldest or newer, or set JAVA_HOME to where it is installed."
     if [ -L "$java" ]; then
         java=$(resolve_links "$java")
     fi
@@ -78,8 +77,7 @@ read_java_version() {
     [ -n "$java_major" ] || fail "$java does not say which version it is." \
         "Set JAVA_HOME to a Java $java_oldest (or newer) directory."
     [ "$java_major" -ge "$java_oldest" ] || fail "Java $java_version at $java is too old." \
-        "Drover needs Java $java_oldest or newer, on Debian or Ubuntu: apt-get install openjdk-17-jre-headless" \
-        "If a newer one is installed, set JAVA_HOME to its directory."
+        "Drover needs Java $java_oldest or newer. If a newer one is installed, set JAVA_HOME to its directory."
 }
 
 # Sets jar_file: from a package (../lib), else from a checkout that has been built.
@@ -115,10 +113,8 @@ common_flags() {
     netty=-Dio.grpc.netty.shaded.io.netty
     flags="$flags $netty.allocator.numDirectArenas=1 $netty.allocator.numHeapArenas=1 $netty.allocator.maxOrder=5"
     flags="$flags $netty.jfr.enabled=false"
-    if [ "$java_major" -ge 24 ]; then
-        # Netty and protobuf still use what these versions warn about at each start.
-        flags="$flags --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
-    fi
+    # Netty and protobuf still use what Java warns about at each start.
+    flags="$flags --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
 }
 
 # Sets service: the one that the first argument names, "command" for everything else.

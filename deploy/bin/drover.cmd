@@ -1,6 +1,6 @@
 @echo off
 rem Runs the Drover CLI and services (drover agent, drover zookeeper). See drover --help.
-rem Like the Unix launcher, it takes Java 17 or newer from the package (..\runtime), then JAVA_HOME, then the PATH.
+rem Like the Unix launcher, it takes Java 25 or newer from the package (..\runtime), then JAVA_HOME, then the PATH.
 rem It takes the jar from a package (..\lib), then from a checkout built with "mvn -q -DskipTests package".
 rem drover-sim.cmd calls this script with the simulator's names.
 setlocal EnableExtensions DisableDelayedExpansion
@@ -39,7 +39,7 @@ if not defined version goto no_version
 set "plain=%version%"
 if "%plain:~0,2%"=="1." set "plain=%plain:~2%"
 for /f "delims=.+-" %%m in ("%plain%") do set "major=%%m"
-if %major% LSS 17 goto old_java
+if %major% LSS 25 goto old_java
 
 set "jar=%root%\lib\%DROVER_JAR%.jar"
 if not exist "%jar%" set "jar=%checkout%\%DROVER_MODULE%\target\%DROVER_JAR%.jar"
@@ -56,7 +56,7 @@ set "flags=%flags% %netty%.allocator.numDirectArenas=1 %netty%.allocator.numHeap
 set "flags=%flags% %netty%.allocator.maxOrder=5 %netty%.jfr.enabled=false"
 rem TLS comes from the JDK. Each process would unpack gRPC's native library, and Windows cannot delete a loaded DLL.
 set "flags=%flags% %netty%.handler.ssl.noOpenSsl=true"
-if %major% GEQ 24 set "flags=%flags% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
+set "flags=%flags% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
 set "service_flags=-XX:+ExitOnOutOfMemoryError -Xms64m -Xmx512m"
 set "memory=%service_flags%"
 if "%service%"=="command" set "memory=-Xms96m -Xmn64m -Xmx256m"
@@ -93,22 +93,22 @@ exit /b %code%
 
 :no_java
 >&2 echo %DROVER_PROGRAM%: Java was not found (JAVA_HOME is not set and there is no java on the PATH).
->&2 echo   Install Java 17 or newer, or set JAVA_HOME to where it is installed.
+>&2 echo   Install Java 25 or newer, or set JAVA_HOME to where it is installed.
 exit /b 2
 
 :wrong_home
 >&2 echo %DROVER_PROGRAM%: JAVA_HOME is %JAVA_HOME%, but there is no program %java%.
->&2 echo   Set JAVA_HOME to a Java 17 (or newer) directory, or unset it to use the java on the PATH.
+>&2 echo   Set JAVA_HOME to a Java 25 (or newer) directory, or unset it to use the java on the PATH.
 exit /b 2
 
 :no_version
 >&2 echo %DROVER_PROGRAM%: %java% does not say which version it is.
->&2 echo   Set JAVA_HOME to a Java 17 (or newer) directory.
+>&2 echo   Set JAVA_HOME to a Java 25 (or newer) directory.
 exit /b 2
 
 :old_java
 >&2 echo %DROVER_PROGRAM%: Java %version% at %java% is too old.
->&2 echo   Drover needs Java 17 or newer. If a newer one is installed, set JAVA_HOME to its directory.
+>&2 echo   Drover needs Java 25 or newer. If a newer one is installed, set JAVA_HOME to its directory.
 exit /b 2
 
 :no_jar

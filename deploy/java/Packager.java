@@ -230,9 +230,9 @@ public final class Packager {
     private static String modules() {
         String classes = BUILD.resolve("classes").toString();
         List<String> arguments = List.of(
-                "--multi-release", "17", "--ignore-missing-deps", "--no-recursive", "--print-module-deps", classes);
+                "--multi-release", "25", "--ignore-missing-deps", "--no-recursive", "--print-module-deps", classes);
         return run("jdeps", arguments)
-                + ",java.logging,java.security.sasl,jdk.crypto.ec,jdk.naming.dns,jdk.security.auth,jdk.unsupported";
+                + ",java.logging,java.security.sasl,jdk.naming.dns,jdk.security.auth,jdk.unsupported";
     }
 
     private static void linkWindowsRuntime(Path jdk) throws IOException {
@@ -247,7 +247,7 @@ public final class Packager {
         }
 
         List<String> arguments = new ArrayList<>();
-        // jlink finds the modules of its own JDK, which from version 24 on may have no jmods.
+        // jlink finds the modules of its own JDK, which may have no jmods.
         if (!Files.isSameFile(jdk, Path.of(System.getProperty("java.home")))) {
             require(Files.exists(jdk.resolve("jmods/java.base.jmod")), jdk + " lacks jmods" + remedy);
             Collections.addAll(arguments, "--module-path", jdk.resolve("jmods").toString());

@@ -25,13 +25,12 @@ needs_micromamba() { # WHAT
     command -v micromamba >/dev/null || die "$1 needs micromamba, which fetches it from conda-forge"
 }
 
+# Debian's own are too old. The build itself checks the versions.
 needs_to_build() {
-    # A runtime alone will not do.
-    local major
-    major=$(javac -version 2>&1 | sed -n 's/^javac \([0-9]*\).*/\1/p')
-    [[ ${major:-0} -ge 17 || -x ${JAVA_HOME:-/nonexistent}/bin/javac ]] || lacks openjdk-17-jdk-headless
-    needs mvn maven
+    command -v mvn >/dev/null || die "Maven was not found" "install JDK 25 and Maven 3.10, or newer"
 }
+
+needs_to_build_releases() { needs "$(jdk_of_releases)/bin/javac" openjdk-17-jdk-headless; }
 
 needs_qemu() {
     needs qemu-system-x86_64 qemu-system-x86
@@ -79,10 +78,8 @@ needs_samba_module() { # FILE PACKAGE
     [[ -n $(find /usr/lib*/ -maxdepth 4 -path "*/samba/$1" -print -quit) ]] || lacks "$2"
 }
 
-# A node from another source includes its own npm.
 needs_node() {
-    needs node nodejs
-    needs npm npm
+    node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)' 2>/dev/null || die "Node.js 26 or newer was not found"
 }
 
 needs_zip() {
@@ -125,6 +122,7 @@ needs_of() { # PART
             needs_node
             ;;
         upgrade-*)
+            needs_to_build_releases
             needs_qemu
             # Releases up to 0.4.0 assemble their demonstration guest.
             needs as binutils
@@ -178,6 +176,7 @@ needs_of() { # PART
             wants_powershell=1
             ;;
         wine)
+            needs_to_build_releases
             needs_peers
             [[ $(uname -m) == x86_64 ]] || die "wine needs an x86-64 processor"
             [[ -d ${XDG_CACHE_HOME:-$HOME/.cache}/drover/windows-jdk ]] || needs_micromamba "the JDK for Wine"
@@ -193,8 +192,6 @@ needs_of() { # PART
             ;;
         packages)
             needs_root packages
-            needs_micromamba "the JDK of the Windows package"
-            needs_zip
             needs_linux_guest
             needs ip iproute2
             needs pgrep procps
@@ -203,6 +200,13 @@ needs_of() { # PART
             needs go-md2man go-md2man
             needs mmdebstrap mmdebstrap
             needs systemd-nspawn systemd-container
+            ;;
+        windows-zip)
+            needs_micromamba "the JDK of the Windows package"
+            needs_zip
+            needs as binutils
+            needs rpmbuild rpm
+            needs go-md2man go-md2man
             ;;
         *) needs_of_classes "$1" ;;
     esac
@@ -216,8 +220,6 @@ is_known() { # PACKAGE...
 }
 
 install_packages() {
-    # Newer releases have dropped Java 17 for a later one.
-    [[ ${missing[0]} != openjdk-17-jdk-headless ]] || is_known "${missing[0]}" || missing[0]=default-jdk-headless
     DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "${missing[@]}"
 }
 

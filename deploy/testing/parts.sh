@@ -16,7 +16,7 @@ full_parts() {
 # Prints what the release tier adds to the full tier.
 release_parts() {
     printf '%s\n' defects mistakes seeds crashes rehearsals damage long-clusters quickstart-busy endurance soak wine \
-        packages reproducible
+        packages windows-zip reproducible
     upgrade_parts | sed '$d'
 }
 
@@ -70,7 +70,7 @@ minutes_of() { # PART
 # Whether a part's result depends on docs/ or the pages at the top. Named test classes are assumed to.
 follows_manual() { # PART
     case $1 in
-        fast | usual | search | scripts | procedures-* | packages | [!a-z]*) ;;
+        fast | usual | search | scripts | procedures-* | packages | windows-zip | [!a-z]*) ;;
         *) return 1 ;;
     esac
 }
@@ -90,6 +90,22 @@ has_history_for() { # PART
         upgrade-*) find_commit "${1#upgrade-}" >/dev/null ;;
         reproducible) find_commit HEAD >/dev/null ;;
     esac
+}
+
+# Whether a part needs a JDK for Windows that conda-forge is known not to have. A search that fails proves nothing.
+lacks_windows_jdk() { # PART
+    local version offered
+    case $1 in
+        wine)
+            [[ ! -d ${XDG_CACHE_HOME:-$HOME/.cache}/drover/windows-jdk ]] || return 1
+            version=25
+            ;;
+        windows-zip) version=$(jlink --version) ;;
+        *) return 1 ;;
+    esac
+    offered=$(micromamba search --json --override-channels --channel conda-forge --platform win-64 openjdk |
+        grep -o '"version": *"[0-9.]*"') || return 1
+    ! grep -q "\"${version}[.\"]" <<<"$offered"
 }
 
 # Prints the files of the tests with whole clusters, except the one that deploy/check-upgrade runs.
@@ -266,7 +282,8 @@ run_part() { # PART
         endurance)
             run_classes LinuxGuestLabTest "$retry" -Ddrover.endurance=true -Ddrover.endurance.rounds="$(repeats 20)"
             ;;
-        packages) deploy/package && deploy/check-packages ;;
+        packages) deploy/package --linux && deploy/check-packages ;;
+        windows-zip) deploy/package && deploy/check-windows-package target/packages/*-windows.zip ;;
         reproducible) deploy/check-reproducible ;;
         upgrade-*) deploy/check-upgrade "${1#upgrade-}" ;;
         *) if has_clusters "$1"; then run_classes "$1" "$retry"; else run_classes "$1"; fi ;;

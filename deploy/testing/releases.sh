@@ -15,6 +15,9 @@ releases() {
 # Prints the whole name of a commit. Fails in a clone that lacks it.
 find_commit() { git rev-parse --quiet --verify "$1^{commit}" 2>/dev/null; }
 
+# The releases up to 0.7.0 do not compile on today's JDK.
+jdk_of_releases() { echo "/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)"; }
+
 # Builds a commit unless it is in the cache, and prints a folder with its jars and launchers, laid out as in a checkout.
 build_release() ( # COMMIT
     commit=$(find_commit "$1") || exit 1
@@ -23,6 +26,8 @@ build_release() ( # COMMIT
         sources=$(mktemp -d)
         trap 'rm -rf "$sources"' EXIT
         git archive "$commit" | tar -x -C "$sources" && cd "$sources" || exit 1
+        ! grep -q '<maven.compiler.release>17<' pom.xml || JAVA_HOME=$(jdk_of_releases)
+        export JAVA_HOME
         # The first release has no profile "quick", and is built with its checks.
         mvn -q -B -Pquick -Darchive.skip -Dmaven.test.skip -pl daemon -am package >&2 || exit 1
         # The rename keeps an interrupted copy from passing for a release.

@@ -126,7 +126,7 @@ Fully qualified names of the other hosts. The script allows them in the firewall
 -Cluster, it also prints a join command for each. Default: the other nodes of this host's Windows failover cluster.
 
 .PARAMETER JavaHome
-Folder of a 64-bit Java 17 or newer. Default: the package's runtime, or else the JAVA_HOME environment variable.
+Folder of a 64-bit Java 25 or newer. Default: the package's runtime, or else the JAVA_HOME environment variable.
 
 .PARAMETER Start
 Starts the service at the end.

@@ -499,13 +499,13 @@ Test-Case 'with several domain controllers, a new root key has to be waited for'
 
 Test-Case 'it passes paths with spaces, "&" and a trailing backslash whole, and keeps JAVA_HOME' {
     Set-Content "$env:STAND_IN/R&D.yaml" ''
-    Install @{ JavaHome = 'C:\Program Files\Java 17\' }
+    Install @{ JavaHome = 'C:\Program Files\Java 25\' }
     Remove-Item "$env:MACHINE/service"
     Install @{ ConfigPath = "$env:STAND_IN/R&D.yaml" }
-    $first = "service install --config ""$data/agent.yaml"" --java-home ""C:\Program Files\Java 17"""
+    $first = "service install --config ""$data/agent.yaml"" --java-home ""C:\Program Files\Java 25"""
     $second = "service install --config ""$env:STAND_IN/R&D.yaml"""
     Assert-Equal (Get-Content "$env:STAND_IN/drover") (@(
-            "$first --dry-run with JAVA_HOME=C:\Program Files\Java 17", "$first with JAVA_HOME=C:\Program Files\Java 17"
+            "$first --dry-run with JAVA_HOME=C:\Program Files\Java 25", "$first with JAVA_HOME=C:\Program Files\Java 25"
             "$second --dry-run with JAVA_HOME=C:\own", "$second with JAVA_HOME=C:\own") -join '; ')
     Assert-Equal $machine.Services['drover-agent'].Status 'Stopped'
 }
@@ -614,11 +614,11 @@ Test-Case 'an upgrade takes back what an earlier release gave to a shared accoun
 Test-Case 'it checks the version of -JavaHome' {
     $java = @{ JavaHome = $env:STAND_IN; WhatIf = $true }
     Assert-Like (Install $java) 'The version of -JavaHome was not checked*'
-    foreach ($version in '1.8.0_402', '11.0.22') {
+    foreach ($version in '1.8.0_402', '17.0.15') {
         Set-Content "$env:STAND_IN/release" 'IMPLEMENTOR="A"', "JAVA_VERSION=`"$version`""
         Assert-Failure { Install $java } "*Java $version in * is too old*"
     }
-    Set-Content "$env:STAND_IN/release" 'JAVA_VERSION="17"'
+    Set-Content "$env:STAND_IN/release" 'JAVA_VERSION="25"'
     Assert-Equal (Install $java) ''
 }
 

@@ -30,7 +30,7 @@ mount -t tmpfs -o size=1m volume "$server/vms/volume"
 
 cd "$WINEPREFIX/drive_c"
 cp "$built/drover-daemon.jar" "$built"/lib/{jna,slf4j-api}-*.jar .
-javac --release 17 -proc:none -cp './*' -d . "$here/ShareCheck.java" "$here/WorkerCheck.java" "$here/MachineCheck.java"
+javac -proc:none -cp './*' -d . "$here/ShareCheck.java" "$here/WorkerCheck.java" "$here/MachineCheck.java"
 "$wine" "$1" -XX:TieredStopAtLevel=1 -cp '.;./*' io.drover.hyperv.files.ShareCheck </dev/null
 "$wine" "$1" -XX:TieredStopAtLevel=1 -cp '.;./*' io.drover.hyperv.guests.WorkerCheck </dev/null
 "$wine" "$1" -XX:TieredStopAtLevel=1 -cp '.;./*' io.drover.runtime.hostsetup.MachineCheck </dev/null

@@ -183,9 +183,9 @@ function Assert-JavaHome {
     $release = "$JavaHome\release"
     $text = if (Test-Path -LiteralPath $release) { Get-Content -LiteralPath $release -Raw }
     if ("$text" -notmatch '(?m)^JAVA_VERSION="((\d+)[^"]*)"') {
-        Write-Warning "The version of -JavaHome was not checked, because $release does not name it. Drover needs Java 17 or newer."
-    } elseif ([int] $Matches[2] -lt 17) {
-        throw "Java $($Matches[1]) in $JavaHome is too old. Specify Java 17 or newer with -JavaHome."
+        Write-Warning "The version of -JavaHome was not checked, because $release does not name it. Drover needs Java 25 or newer."
+    } elseif ([int] $Matches[2] -lt 25) {
+        throw "Java $($Matches[1]) in $JavaHome is too old. Specify Java 25 or newer with -JavaHome."
     }
 }
 

@@ -38,7 +38,7 @@ final class FullHandshakes extends SSLContextSpi {
             context.init(new KeyManager[] {shown}, new TrustManager[] {trust}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new AssertionError("Java 17 has TLS 1.3", e);
+            throw new AssertionError("Java has TLS 1.3", e);
         }
     }
 

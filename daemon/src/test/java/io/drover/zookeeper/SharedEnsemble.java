@@ -23,7 +23,7 @@ public final class SharedEnsemble implements ParameterResolver {
     public TestEnsemble resolveParameter(ParameterContext parameter, ExtensionContext context) {
         return context.getRoot()
                 .getStore(NAMESPACE)
-                .getOrComputeIfAbsent("ensemble", key -> Running.start(), Running.class)
+                .computeIfAbsent("ensemble", key -> Running.start(), Running.class)
                 .ensemble();
     }
 

@@ -18,6 +18,8 @@ final class JavaProcess {
             "-XX:TieredStopAtLevel=1",
             "-Xss512k",
             "-XX:-UsePerfData",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
             "-Xlog:cds=off",
             "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false");
 

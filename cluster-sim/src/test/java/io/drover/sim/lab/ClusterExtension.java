@@ -24,7 +24,7 @@ final class ClusterExtension implements ParameterResolver, BeforeAllCallback, Af
     public Clusters resolveParameter(ParameterContext parameter, ExtensionContext context) {
         ClusterPool pool = pool(context);
         return context.getStore(NAMESPACE)
-                .getOrComputeIfAbsent(context.getUniqueId(), id -> new Clusters(pool), Clusters.class);
+                .computeIfAbsent(context.getUniqueId(), id -> new Clusters(pool), Clusters.class);
     }
 
     @Override
@@ -54,6 +54,6 @@ final class ClusterExtension implements ParameterResolver, BeforeAllCallback, Af
     }
 
     private static ClusterPool pool(ExtensionContext context) {
-        return context.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(ClusterPool.class);
+        return context.getRoot().getStore(NAMESPACE).computeIfAbsent(ClusterPool.class);
     }
 }

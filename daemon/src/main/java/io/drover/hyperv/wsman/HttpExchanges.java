@@ -376,14 +376,13 @@ final class HttpExchanges implements AutoCloseable {
         return request.what() + " at " + settings.endpoint() + ": ";
     }
 
-    /**
-     * Cancels requests in flight. Java 17's client cannot be closed, so its idle connections and their thread remain
-     * until this object is garbage collected.
-     */
+    /** Cancels requests in flight, and closes the connections without waiting for that. */
     @Override
     public void close() {
         closed = true;
         underWay.values().forEach(each -> each.cancel(true));
+        shared.ifPresent(HttpClient::shutdown);
+        idle.forEach(HttpClient::shutdown);
         prover.close();
     }
 }

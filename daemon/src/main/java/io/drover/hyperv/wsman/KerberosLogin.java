@@ -1,7 +1,5 @@
 package io.drover.hyperv.wsman;
 
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -10,7 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KerberosTicket;
@@ -40,7 +40,7 @@ final class KerberosLogin {
     private static final Duration REPLACEMENT_WAIT = Duration.ofSeconds(3);
 
     private final WsmanAuthentication.Ticket source;
-    private final PrivilegedExceptionAction<?> fetchServiceTicket;
+    private final Callable<?> fetchServiceTicket;
     private final InstantSource clock;
     private volatile @Nullable Tickets held;
     private CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
@@ -71,8 +71,7 @@ final class KerberosLogin {
      *
      * @param fetchServiceTicket adds the service ticket to the subject that runs it; called on any thread
      */
-    KerberosLogin(
-            WsmanAuthentication.Ticket source, PrivilegedExceptionAction<?> fetchServiceTicket, InstantSource clock) {
+    KerberosLogin(WsmanAuthentication.Ticket source, Callable<?> fetchServiceTicket, InstantSource clock) {
         this.source = source;
         this.fetchServiceTicket = fetchServiceTicket;
         this.clock = clock;
@@ -82,9 +81,9 @@ final class KerberosLogin {
      * Returns a subject with valid tickets. Waits for the KDC only if there are none, or briefly after a rejection.
      *
      * @throws LoginException if no ticket-granting ticket is available
-     * @throws PrivilegedActionException if no service ticket is available
+     * @throws CompletionException if no service ticket is available
      */
-    Subject subject() throws LoginException, PrivilegedActionException {
+    Subject subject() throws LoginException {
         Tickets present = held;
         Instant now = clock.instant();
         if (present == null || !now.isBefore(present.end)) {
@@ -107,10 +106,10 @@ final class KerberosLogin {
         return Objects.requireNonNull(held).subject;
     }
 
-    private Subject logIn() throws LoginException, PrivilegedActionException {
+    private Subject logIn() throws LoginException {
         Subject subject = new Subject();
         new LoginContext("drover-wsman", subject, null, configuration()).login();
-        Subject.doAs(subject, fetchServiceTicket);
+        Subject.callAs(subject, fetchServiceTicket);
         held = new Tickets(subject, clock.instant());
         return subject;
     }
@@ -118,7 +117,7 @@ final class KerberosLogin {
     private void renew() {
         try {
             logIn();
-        } catch (LoginException | PrivilegedActionException e) {
+        } catch (LoginException | CompletionException e) {
             // The settings probe reports a renewal that keeps failing.
             LOG.debug("the Kerberos tickets were not renewed", e);
         }

@@ -1,9 +1,8 @@
 package io.drover.hyperv.wsman;
 
+import com.google.common.base.Throwables;
 import io.drover.hyperv.wsman.CimException.Kind;
 import java.net.http.HttpHeaders;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +10,7 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -135,15 +135,18 @@ final class KerberosProver implements Prover {
             }
             boolean isHeld = login.hasTickets();
             Subject subject = login.subject();
-            return Subject.doAs(subject, (PrivilegedExceptionAction<Proof>)
+            return Subject.callAs(
+                    subject,
                     () -> token(Jgss.ofJava(new Oid(SPNEGO)), () -> {
                         login.reject(subject);
                         return isHeld;
                     }));
         } catch (LoginException e) {
             throw login.hasExpired() ? KerberosFailures.expired(service(), e) : KerberosFailures.of(service(), e);
-        } catch (PrivilegedActionException e) {
-            throw KerberosFailures.of(service(), e.getCause() == null ? e : e.getCause());
+        } catch (CompletionException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            Throwables.throwIfUnchecked(cause);
+            throw KerberosFailures.of(service(), cause);
         }
     }
 

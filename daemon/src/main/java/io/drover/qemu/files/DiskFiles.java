@@ -1,7 +1,6 @@
 package io.drover.qemu.files;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.sun.nio.file.ExtendedOpenOption;
 import io.drover.model.vm.DiskSpec;
 import io.drover.platform.polling.Poll;
 import io.drover.qemu.host.HostProgram;
@@ -73,11 +72,10 @@ public final class DiskFiles {
 
     /** Some local file systems, such as tmpfs, do not. QEMU then drops the cache when a guest arrives. */
     private static boolean allowsDirectAccess(DiskSpec disk) {
-        try (FileChannel file =
-                FileChannel.open(Path.of(disk.path()), StandardOpenOption.READ, ExtendedOpenOption.DIRECT)) {
+        try (FileChannel file = DirectAccess.openForReading(Path.of(disk.path()))) {
             return !driver(disk).equals("raw") || file.size() % BLOCK == 0;
         } catch (IOException | UnsupportedOperationException e) {
-            return false; // Java reports a refused direct access as either. QEMU reports a missing file itself.
+            return false; // QEMU reports a missing file itself.
         }
     }
 

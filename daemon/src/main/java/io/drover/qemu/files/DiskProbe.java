@@ -1,6 +1,5 @@
 package io.drover.qemu.files;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.VmId;
 import io.drover.model.report.DiskAccess;
@@ -12,7 +11,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -107,7 +105,7 @@ public final class DiskProbe {
 
     /** Bypasses the cache, which would hide dead storage. Some file systems cannot do that. */
     private static void readFirstBlock(Path file) throws IOException {
-        try (FileChannel direct = FileChannel.open(file, StandardOpenOption.READ, ExtendedOpenOption.DIRECT)) {
+        try (FileChannel direct = DirectAccess.openForReading(file)) {
             direct.read(ByteBuffer.allocateDirect(2 * BLOCK).alignedSlice(BLOCK).limit(BLOCK));
         } catch (IOException | UnsupportedOperationException e) {
             // If the storage is the cause, this fails too.

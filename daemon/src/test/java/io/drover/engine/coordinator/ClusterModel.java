@@ -420,7 +420,6 @@ public final class ClusterModel {
         return records.vms().get(new VmId(vm));
     }
 
-    /** The node that a VM's record names as its own. */
     /** Returns what the status offers for a VM, as the command line words it. */
     public String toDo(String vm) {
         return RemedyText.of(Diagnosis.of(view(), Validation.NONE, any -> Optional.empty())

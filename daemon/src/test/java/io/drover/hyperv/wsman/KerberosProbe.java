@@ -10,13 +10,12 @@ import java.io.InputStreamReader;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
@@ -102,9 +101,7 @@ final class KerberosProbe {
         String header = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
         try {
             byte[] token = Base64.getDecoder().decode(header.substring("Negotiate ".length()));
-            byte[] reply = service.isEmpty()
-                    ? accept(token)
-                    : Subject.doAs(service.get(), (PrivilegedExceptionAction<byte[]>) () -> accept(token));
+            byte[] reply = service.isEmpty() ? accept(token) : Subject.callAs(service.get(), () -> accept(token));
             if (!silent) {
                 exchange.getResponseHeaders()
                         .set(
@@ -112,7 +109,7 @@ final class KerberosProbe {
                                 "Negotiate " + Base64.getEncoder().encodeToString(reply));
             }
             ScriptedHost.respond(exchange, 200, IDENTIFIED);
-        } catch (PrivilegedActionException | GSSException e) {
+        } catch (CompletionException | GSSException e) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Negotiate");
             ScriptedHost.respond(exchange, 401, "");
         }

@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.PrivilegedExceptionAction;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -113,8 +112,7 @@ public final class SspiProbe implements SecurityLibrary {
                 newContext.dwLower = new Pointer(++handles);
             }
             byte[] reply = buffer(input, Sspi.SECBUFFER_TOKEN).orElse(new byte[0]);
-            byte[] token = Subject.doAs(
-                    subject, (PrivilegedExceptionAction<byte[]>) () -> context.initSecContext(reply, 0, reply.length));
+            byte[] token = Subject.callAs(subject, () -> context.initSecContext(reply, 0, reply.length));
             Sspi.SecBuffer made = ((ManagedSecBufferDesc) output).getBuffer(0);
             made.cbBuffer = token == null ? 0 : token.length;
             made.pvBuffer.write(0, token == null ? new byte[0] : token, 0, made.cbBuffer);

@@ -5,11 +5,10 @@ import com.sun.net.httpserver.HttpsExchange;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviours;
 import java.nio.file.Path;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KeyTab;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -70,7 +69,7 @@ public final class KerberosAuthentication implements Authentication {
         try {
             byte[] token =
                     Base64.getDecoder().decode(given.substring(SCHEME.length()).strip());
-            byte[] answer = Subject.doAs(subject, (PrivilegedExceptionAction<byte[]>) () -> accept(token));
+            byte[] answer = Subject.callAs(subject, () -> accept(token));
             if (!isBoundWell(token, (HttpsExchange) exchange)) {
                 return false;
             }
@@ -81,7 +80,7 @@ public final class KerberosAuthentication implements Authentication {
                                 SCHEME + " " + Base64.getEncoder().encodeToString(answer));
             }
             return true;
-        } catch (PrivilegedActionException | IllegalArgumentException e) {
+        } catch (CompletionException | IllegalArgumentException e) {
             return false;
         }
     }
