@@ -112,22 +112,13 @@ public final class Probes implements AutoCloseable {
     private static Check check(
             ProbeConfig config, NodeId node, HypervisorAnswer hypervisor, HostAnswer host, MemorySource memory) {
         ProbeConfig.Check check = config.check();
-        if (check instanceof ProbeConfig.Check.HypervisorAnswers) {
-            return new HypervisorCheck(hypervisor);
-        }
-        if (check instanceof ProbeConfig.Check.FreeMemory limits) {
-            return new MemoryCheck(memory, limits);
-        }
-        if (check instanceof ProbeConfig.Check.Disk limits) {
-            return new DiskCheck(config.name(), node, limits);
-        }
-        if (check instanceof ProbeConfig.Check.Host side) {
-            return new HostCheck(host, side);
-        }
-        if (check instanceof ProbeConfig.Check.Command command) {
-            return new CommandCheck(command.command());
-        }
-        throw new AssertionError("unhandled check: " + check);
+        return switch (check) {
+            case ProbeConfig.Check.HypervisorAnswers _ -> new HypervisorCheck(hypervisor);
+            case ProbeConfig.Check.FreeMemory limits -> new MemoryCheck(memory, limits);
+            case ProbeConfig.Check.Disk limits -> new DiskCheck(config.name(), node, limits);
+            case ProbeConfig.Check.Host side -> new HostCheck(host, side);
+            case ProbeConfig.Check.Command command -> new CommandCheck(command.command());
+        };
     }
 
     private static ThreadFactory threads(String name) {

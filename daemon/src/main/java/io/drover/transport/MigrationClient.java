@@ -73,9 +73,8 @@ public final class MigrationClient implements MoveStreams {
         }
 
         @Override
-        public void send(MigrationAction message) {
-            send(MigrationCodec.request(message, attempt)
-                    .orElseThrow(() -> new AssertionError("not for a source: " + message)));
+        public void send(MigrationAction.Message message) {
+            send(MigrationCodec.request((MigrationAction.ToTarget) message, attempt));
         }
 
         private void send(MigrateRequest request) {

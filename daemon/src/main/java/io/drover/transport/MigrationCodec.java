@@ -24,7 +24,6 @@ import io.drover.proto.v1.Resumed;
 import io.drover.proto.v1.SourceFailed;
 import io.drover.proto.v1.TargetFailed;
 import java.time.Duration;
-import java.util.Optional;
 
 /** Converts between migration stream messages and engine types. */
 final class MigrationCodec {
@@ -37,24 +36,21 @@ final class MigrationCodec {
         return MigrateRequest.newBuilder().setOffer(offer).build();
     }
 
-    /** Encodes a source's message. Returns empty if the action is not a message. */
-    static Optional<MigrateRequest> request(MigrationAction action, Attempt attempt) {
+    static MigrateRequest request(MigrationAction.ToTarget action, Attempt attempt) {
         MigrateRequest.Builder request = MigrateRequest.newBuilder();
-        if (action instanceof MigrationAction.SendProgress progress) {
-            request.setProgress(progress(progress.progress(), attempt));
-        } else if (action instanceof MigrationAction.SendCancel cancel) {
-            request.setCancel(Cancel.newBuilder().setReason(cancel.why()));
-        } else if (action instanceof MigrationAction.SendHandOver handOver) {
-            request.setHandOver(HandOver.newBuilder()
-                    .setPausedFor(Times.toProto(handOver.pausedFor()))
-                    .setHypervisorTime(Times.toProto(handOver.hypervisorTime()))
-                    .setBytes(handOver.bytes()));
-        } else if (action instanceof MigrationAction.SendSourceFailed failed) {
-            request.setFailed(SourceFailed.newBuilder().setText(failed.text()));
-        } else {
-            return Optional.empty();
+        switch (action) {
+            case MigrationAction.SendProgress progress -> request.setProgress(progress(progress.progress(), attempt));
+            case MigrationAction.SendCancel cancel ->
+                request.setCancel(Cancel.newBuilder().setReason(cancel.why()));
+            case MigrationAction.SendHandOver handOver ->
+                request.setHandOver(HandOver.newBuilder()
+                        .setPausedFor(Times.toProto(handOver.pausedFor()))
+                        .setHypervisorTime(Times.toProto(handOver.hypervisorTime()))
+                        .setBytes(handOver.bytes()));
+            case MigrationAction.SendSourceFailed failed ->
+                request.setFailed(SourceFailed.newBuilder().setText(failed.text()));
         }
-        return Optional.of(request.build());
+        return request.build();
     }
 
     /**
@@ -78,30 +74,26 @@ final class MigrationCodec {
         };
     }
 
-    /** Encodes a target's message. Returns empty if the action is not a message. */
-    static Optional<MigrateResponse> response(MigrationAction action, long memory) {
+    static MigrateResponse response(MigrationAction.ToSource action, long memory) {
         MigrateResponse.Builder response = MigrateResponse.newBuilder();
-        if (action instanceof MigrationAction.SendAccept accept) {
-            response.setAccept(Accept.newBuilder()
-                    .setEndpoint(accept.endpoint())
-                    .setExpiry(Times.toProto(accept.expiry()))
-                    .setMemoryPromised(memory)
-                    // A source of release 0.7 reads this.
-                    .setAnswersProgress(true));
-        } else if (action instanceof MigrationAction.SendAlive) {
-            response.setAlive(Alive.getDefaultInstance());
-        } else if (action instanceof MigrationAction.SendReject reject) {
-            response.setReject(reject(reject.refusal()));
-        } else if (action instanceof MigrationAction.SendResumed) {
-            response.setResumed(Resumed.getDefaultInstance());
-        } else if (action instanceof MigrationAction.SendCommitted committed) {
-            response.setCommitted(Committed.newBuilder().setGeneration(committed.generation()));
-        } else if (action instanceof MigrationAction.SendTargetFailed failed) {
-            response.setFailed(TargetFailed.newBuilder().setText(failed.text()).setRemedy(failed.remedy()));
-        } else {
-            return Optional.empty();
+        switch (action) {
+            case MigrationAction.SendAccept accept ->
+                response.setAccept(Accept.newBuilder()
+                        .setEndpoint(accept.endpoint())
+                        .setExpiry(Times.toProto(accept.expiry()))
+                        .setMemoryPromised(memory)
+                        // A source of release 0.7 reads this.
+                        .setAnswersProgress(true));
+            case MigrationAction.SendAlive _ -> response.setAlive(Alive.getDefaultInstance());
+            case MigrationAction.SendReject reject -> response.setReject(reject(reject.refusal()));
+            case MigrationAction.SendResumed _ -> response.setResumed(Resumed.getDefaultInstance());
+            case MigrationAction.SendCommitted committed ->
+                response.setCommitted(Committed.newBuilder().setGeneration(committed.generation()));
+            case MigrationAction.SendTargetFailed failed ->
+                response.setFailed(
+                        TargetFailed.newBuilder().setText(failed.text()).setRemedy(failed.remedy()));
         }
-        return Optional.of(response.build());
+        return response.build();
     }
 
     /**

@@ -28,13 +28,12 @@ final class TargetStream implements MoveStreams.Stream, StreamObserver<MigrateRe
     }
 
     @Override
-    public synchronized void send(MigrationAction message) {
+    public synchronized void send(MigrationAction.Message message) {
         if (message instanceof MigrationAction.SendAlive && !wantsAnswers) {
             return;
         }
         if (!isOver) {
-            responses.onNext(MigrationCodec.response(message, memory)
-                    .orElseThrow(() -> new AssertionError("not for a target: " + message)));
+            responses.onNext(MigrationCodec.response((MigrationAction.ToSource) message, memory));
         }
     }
 

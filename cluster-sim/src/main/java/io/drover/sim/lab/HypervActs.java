@@ -80,20 +80,19 @@ final class HypervActs {
     /** As in the simulator, an act that Hyper-V refuses does nothing. */
     void perform(Act act) {
         synchronized (hosts.site().lock()) {
-            if (act instanceof Act.Storage storage) {
-                Optional.ofNullable(hostOf.get(storage.node().value()))
-                        .ifPresent(host -> hosts.hangShare(host, !storage.isUp()));
-            } else if (act instanceof Act.FileServer server) {
-                hosts.site().fileServer().keepHandles(server.keeps());
-            } else if (act instanceof Act.GuestCrash crash) {
-                with(crash.vm(), (host, vm) -> new OtherHands(host, vm).endWorker());
-            } else if (act instanceof Act.GuestShutdown shutdown) {
-                with(shutdown.vm(), (host, vm) -> new OtherHands(host, vm).request(EnabledState.OFF));
-            } else if (act instanceof Act.Backup backup) {
-                with(backup.vm(), (host, vm) -> backUp(new Backups(host, vm), backup));
-            } else {
-                Act.Outside byHand = (Act.Outside) act;
-                with(byHand.vm(), (host, vm) -> handle(new OtherHands(host, vm), byHand));
+            switch (act) {
+                case Act.Storage storage ->
+                    Optional.ofNullable(hostOf.get(storage.node().value()))
+                            .ifPresent(host -> hosts.hangShare(host, !storage.isUp()));
+                case Act.FileServer server -> hosts.site().fileServer().keepHandles(server.keeps());
+                case Act.GuestCrash crash -> with(crash.vm(), (host, vm) -> new OtherHands(host, vm).endWorker());
+                case Act.GuestShutdown shutdown ->
+                    with(shutdown.vm(), (host, vm) -> new OtherHands(host, vm).request(EnabledState.OFF));
+                case Act.Backup backup -> with(backup.vm(), (host, vm) -> backUp(new Backups(host, vm), backup));
+                default -> {
+                    Act.Outside byHand = (Act.Outside) act;
+                    with(byHand.vm(), (host, vm) -> handle(new OtherHands(host, vm), byHand));
+                }
             }
         }
     }

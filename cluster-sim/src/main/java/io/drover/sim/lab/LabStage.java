@@ -53,32 +53,23 @@ final class LabStage implements AutoCloseable {
 
     /** Injects or clears a fault. */
     void perform(Act act) {
-        if (act instanceof Act.Power power) {
-            power(power.node().value(), power.isOn());
-        } else if (act instanceof Act.Shutdown shutdown) {
-            shutdowns.execute(() -> shutDown(shutdown.node().value(), false));
-        } else if (act instanceof Act.Reboot reboot) {
-            shutdowns.execute(() -> shutDown(reboot.node().value(), true));
-        } else if (act instanceof Act.Probe probe) {
-            lab.node(probe.node().value()).setProbe(exitCodeOf(probe.level()), "as the scenario says");
-        } else if (act instanceof Act.ProcessFault fault) {
-            process(fault);
-        } else if (act instanceof Act.Network network) {
-            lab.plug(network.node().value(), network.isUp());
-        } else if (act instanceof Act.Partition partition) {
-            partition(partition);
-        } else if (act instanceof Act.Link link) {
-            lab.cut(link.from().value(), link.to().value(), !link.isUp());
-        } else if (act instanceof Act.Heal) {
-            lab.heal();
-        } else if (act instanceof Act.Coordination coordination) {
-            lab.setServersDown(servers, !coordination.isUp());
-        } else if (act instanceof Act.Server server) {
-            lab.setServersDown(Set.of(server.number() + 1), !server.isUp());
-        } else if (act instanceof Act.RepairAll) {
-            repairAll();
-        } else {
-            guests.perform(act);
+        switch (act) {
+            case Act.Power power -> power(power.node().value(), power.isOn());
+            case Act.Shutdown shutdown ->
+                shutdowns.execute(() -> shutDown(shutdown.node().value(), false));
+            case Act.Reboot reboot ->
+                shutdowns.execute(() -> shutDown(reboot.node().value(), true));
+            case Act.Probe probe ->
+                lab.node(probe.node().value()).setProbe(exitCodeOf(probe.level()), "as the scenario says");
+            case Act.ProcessFault fault -> process(fault);
+            case Act.Network network -> lab.plug(network.node().value(), network.isUp());
+            case Act.Partition partition -> partition(partition);
+            case Act.Link link -> lab.cut(link.from().value(), link.to().value(), !link.isUp());
+            case Act.Heal _ -> lab.heal();
+            case Act.Coordination coordination -> lab.setServersDown(servers, !coordination.isUp());
+            case Act.Server server -> lab.setServersDown(Set.of(server.number() + 1), !server.isUp());
+            case Act.RepairAll _ -> repairAll();
+            default -> guests.perform(act);
         }
     }
 

@@ -112,18 +112,19 @@ final class RollingUpdateNight {
     }
 
     private void carryOut(RollingUpdateStep step, Consumer<StepResult> then) {
-        if (step instanceof RollingUpdateStep.Wait || step instanceof RollingUpdateStep.Follow) {
-            after(SECOND, () -> then.accept(StepResult.NONE));
-
-        } else if (step instanceof RollingUpdateStep.Execute execute) {
-            poll(execute, then);
-        } else if (step instanceof RollingUpdateStep.End) {
-            note(step.toString());
-            update(stored -> stored.releasedBy(name), result -> kill());
-        } else {
-            StepRequest call =
-                    StepRequest.of(step, terms.limit(), this::context).orElseThrow();
-            ask(call.request(), call.result(), then);
+        switch (step) {
+            case RollingUpdateStep.Wait _, RollingUpdateStep.Follow _ ->
+                after(SECOND, () -> then.accept(StepResult.NONE));
+            case RollingUpdateStep.Execute execute -> poll(execute, then);
+            case RollingUpdateStep.End _ -> {
+                note(step.toString());
+                update(stored -> stored.releasedBy(name), result -> kill());
+            }
+            default -> {
+                StepRequest call =
+                        StepRequest.of(step, terms.limit(), this::context).orElseThrow();
+                ask(call.request(), call.result(), then);
+            }
         }
     }
 

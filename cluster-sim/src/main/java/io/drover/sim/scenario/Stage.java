@@ -74,53 +74,123 @@ public final class Stage {
         if (!isPartOfGoodUpdate(act)) {
             cluster.updates().noteFault();
         }
-        if (act instanceof Act.Command command) {
-            command(command instanceof Act.Add add ? importing(add) : command);
-        } else if (act instanceof Act.RollingUpdate run) {
-            cluster.updates().permit(run.immovable());
-            night = night.filter(last -> !last.isOver()).or(() -> Optional.of(new RollingUpdateNight(cluster, run)));
-        } else if (act instanceof Act.StartMaintenance start) {
-            cluster.updates().permit(start.immovable());
-            new RollingUpdateDesk(cluster).start(start);
-        } else if (act instanceof Act.UpdateTimes times) {
-            cluster.updates().setTimes(times.update(), times.reboot());
-        } else if (act instanceof Act.BadPatch patch) {
-            world.patches().publish(patch.effect());
-        } else if (act instanceof Act.UpdateCheck check) {
-            cluster.updates().checks().setFinding(check.node(), check.finds());
-        } else if (act instanceof Act.BreakTestVm broken) {
-            cluster.updates().checks().breakTestVm(broken.node());
-        } else if (act instanceof Act.InWindows inWindows) {
-            inWindows.happenIn(world.windows());
-        } else if (act instanceof Act.CancelMaintenance) {
-            new RollingUpdateDesk(cluster).cancel();
-        } else if (act instanceof Act.Outside outside) {
-            performOutside(outside);
-        } else if (act instanceof Act.Power power) {
-            power(power);
-        } else if (act instanceof Act.BlueScreen crash) {
-            machine(crash.node()).blueScreen();
-        } else if (act instanceof Act.ThawGuard thaw) {
-            machine(thaw.node()).thawGuard();
-        } else if (act instanceof Act.Shutdown shutdown) {
-            cluster.shutDown(shutdown.node(), false);
-        } else if (act instanceof Act.Reboot reboot) {
-            cluster.shutDown(reboot.node(), true);
-        } else if (act instanceof Act.ProcessFault process) {
-            process(process);
-        } else if (act instanceof Act.FileServer server) {
-            world.storage().fileServer().keepHandles(server.keeps().toNanos());
-            world.storage().fileServer().allowClosing(server.closes());
-            world.storage().fileServer().letGuestsReopen(server.reopens());
-        } else if (act instanceof Act.FileFault fault) {
-            files.plan(fault);
-        } else if (act instanceof Act.Administer task) {
-            administer(task);
-        } else if (act instanceof Act.RepairAll) {
-            heal(Set.of());
-            world.outsider().tidyUp();
-        } else if (!performOnNetwork(act)) {
-            performOnPart(act);
+        switch (act) {
+            case Act.Command command -> command(command instanceof Act.Add add ? importing(add) : command);
+            case Act.RollingUpdate run -> {
+                cluster.updates().permit(run.immovable());
+                night = night.filter(last -> !last.isOver())
+                        .or(() -> Optional.of(new RollingUpdateNight(cluster, run)));
+            }
+            case Act.StartMaintenance start -> {
+                cluster.updates().permit(start.immovable());
+                new RollingUpdateDesk(cluster).start(start);
+            }
+            case Act.UpdateTimes times -> cluster.updates().setTimes(times.update(), times.reboot());
+            case Act.BadPatch patch -> world.patches().publish(patch.effect());
+            case Act.UpdateCheck check -> cluster.updates().checks().setFinding(check.node(), check.finds());
+            case Act.BreakTestVm broken -> cluster.updates().checks().breakTestVm(broken.node());
+            case Act.InWindows inWindows -> inWindows.happenIn(world.windows());
+            case Act.CancelMaintenance _ -> new RollingUpdateDesk(cluster).cancel();
+            case Act.Outside outside -> performOutside(outside);
+            case Act.Power power -> power(power);
+            case Act.BlueScreen crash -> machine(crash.node()).blueScreen();
+            case Act.ThawGuard thaw -> machine(thaw.node()).thawGuard();
+            case Act.Shutdown shutdown -> cluster.shutDown(shutdown.node(), false);
+            case Act.Reboot reboot -> cluster.shutDown(reboot.node(), true);
+            case Act.ProcessFault process -> process(process);
+            case Act.FileServer server -> {
+                world.storage().fileServer().keepHandles(server.keeps().toNanos());
+                world.storage().fileServer().allowClosing(server.closes());
+                world.storage().fileServer().letGuestsReopen(server.reopens());
+            }
+            case Act.FileFault fault -> files.plan(fault);
+            case Act.Administer task -> administer(task);
+            case Act.RepairAll _ -> {
+                heal(Set.of());
+                world.outsider().tidyUp();
+            }
+            case Act.Network network -> world.network().attach(number(network.node()), network.isUp());
+            case Act.SecondNetwork second -> world.secondNetwork().attach(number(second.node()), second.isUp());
+            case Act.Certificate certificate ->
+                world.network().refuseCertificate(number(certificate.node()), !certificate.isValid());
+            case Act.Renewals renewals -> cluster.network().loseRenewals(renewals.node(), !renewals.isUp());
+            case Act.Partition partition -> world.network().partition(groups(partition.groups()));
+            case Act.Link link -> world.network().cut(number(link.from()), number(link.to()), !link.isUp());
+            case Act.OneWay cut -> oneWay(cut);
+            case Act.StoreLink link -> world.network().cutFromStore(number(link.node()), !link.isUp());
+            case Act.Impostor impostor -> machine(impostor.node()).impostor(impostor.answers());
+            case Act.Firewall firewall -> machine(firewall.node()).firewall(firewall.blocks());
+            case Act.Heal _ -> world.network().heal();
+            case Act.Coordination coordination -> world.ensemble().run(coordination.isUp());
+            case Act.Server server -> {
+                if (server.number() < world.ensemble().size()) {
+                    world.ensemble().run(server.number(), server.isUp());
+                }
+            }
+            case Act.LeaderChange _ -> world.ensemble().changeLeader();
+            case Act.ExpireSession expire ->
+                cluster.agent(expire.node())
+                        .ifPresent(agent ->
+                                world.ensemble().sessions().expire(agent.store().session()));
+            case Act.Storage storage -> machine(storage.node()).storage(storage.isUp());
+            case Act.Share share ->
+                machine(share.node()).hypervisor().shares().set(share.name(), share.vm(), share.state());
+            case Act.WipeDisk wipe -> cluster.wipeDisk(wipe.node());
+            case Act.Reinstall reinstall -> cluster.reinstall(reinstall.node());
+            case Act.Namesake namesake -> cluster.namesakes().start(namesake.node(), namesake.on());
+            case Act.Rewritten rewritten -> rewrite(rewritten);
+            case Act.SlowDisk slow ->
+                machine(slow.node()).disk().slow(slow.length().toNanos());
+            case Act.DataFolder folder -> machine(folder.node()).disk().become(folder.state());
+            case Act.Device device -> machine(device.node()).baseboard().mood(device.mood());
+            case Act.ClockDrift drift -> machine(drift.node()).clock().drift(drift.ppm());
+            case Act.FreezeBefore freeze ->
+                machine(freeze.node())
+                        .freezeBefore(freeze.step(), freeze.length().toNanos());
+            case Act.Ambush ambush -> ambushes.lay(ambush);
+            case Act.HangNextCall hang ->
+                machine(hang.node())
+                        .hypervisor()
+                        .calls()
+                        .hangNextCall(hang.length().toNanos());
+            case Act.QueueCalls queue ->
+                cluster.machine(queue.node())
+                        .hypervisor()
+                        .calls()
+                        .serves(queue.callsAtOnce(), queue.each().toNanos());
+            case Act.HangWatchdogBeforeTurnOff hang ->
+                cluster.machine(hang.node())
+                        .hangWatchdogBeforeTurnOff(hang.length().toNanos());
+            case Act.SlowToStop slow -> hosts.slowToStop(slow.node(), slow.pausing(), slow.turningOff());
+            case Act.ListGuests list ->
+                machine(list.node()).hypervisor().listings().lists(list.extent());
+            case Act.LoseGuard loss -> hosts.loseGuard(loss.node(), loss.hangs());
+            case Act.Sleep sleep -> {
+                if (sleep.isAsleep()) {
+                    hosts.suspend(sleep.node());
+                } else {
+                    hosts.wake(sleep.node());
+                }
+            }
+            case Act.Bystander bystander -> world.outsider().bystanders().add(bystander.node());
+            case Act.OtherMoves moves ->
+                machine(moves.node())
+                        .hypervisor()
+                        .transfers()
+                        .takeSlots(moves.length().toNanos());
+            case Act.SlowShutdown slow ->
+                world.faults().slowShutdown(slow.vm(), slow.length().toNanos());
+            case Act.SlowMigration slow ->
+                world.faults().slowMigration(slow.vm(), slow.length().toNanos());
+            case Act.GuestCrash crash ->
+                world.machines().forEach(machine -> machine.hypervisor().crash(crash.vm()));
+            case Act.GuestHang hang ->
+                world.machines().forEach(machine -> machine.hypervisor().hang(hang.vm()));
+            case Act.NoHeartbeat guest ->
+                world.machines().forEach(machine -> machine.hypervisor().removeHeartbeat(guest.vm()));
+            case Act.Probe probe -> machine(probe.node()).health(probe.level());
+            case Act.GuestShutdown shutdown ->
+                world.machines().forEach(machine -> machine.hypervisor().shutDownInside(shutdown.vm()));
         }
     }
 
@@ -167,66 +237,23 @@ public final class Stage {
                                         ? backup.length().toNanos()
                                         : 0),
                         () -> {});
-        if (act instanceof Act.Press press) {
-            outsider.press(act.vm(), press.button());
-        } else if (act instanceof Act.MoveByHand move) {
-            outsider.move(act.vm(), move.to());
-        } else if (act instanceof Act.Resize resize) {
-            outsider.resize(act.vm(), resize.memory());
-        } else if (act instanceof Act.Backup backup) {
-            outsider.backUp(act.vm(), backup.length().toNanos(), backup.saves());
-        } else if (act instanceof Act.Copy copy) {
-            outsider.copy(act.vm(), copy.node(), copy.isReplica());
-        } else if (act instanceof Act.RunCopy run) {
-            outsider.runCopy(act.vm(), run.node(), run.isOn());
-        } else if (act instanceof Act.RemoveCopy copy) {
-            outsider.removeCopy(act.vm(), copy.node());
-        } else if (act instanceof Act.PassThrough disk) {
-            outsider.passThrough(act.vm(), disk.isAttached());
-        } else if (act instanceof Act.AssignDevice) {
-            outsider.attach(act.vm(), MobilityLimit.ASSIGNED_DEVICE);
-        } else if (act instanceof Act.ReverseReplication) {
-            world.replication().reverse(act.vm());
-        } else if (act instanceof Act.RunOldCopy) {
-            world.replication().runOldCopy(act.vm());
-        } else if (act instanceof Act.DisturbReplication disturbance) {
-            world.replication().fault(act.vm(), disturbance.fault(), disturbance.isPresent());
-        } else if (act instanceof Act.Rename) {
-            outsider.rename(act.vm());
-        } else if (act instanceof Act.NameAlike) {
-            outsider.bystanders().addNamesake(act.vm());
-        } else {
-            throw new AssertionError("unhandled act: " + act);
+        switch (act) {
+            case Act.Press press -> outsider.press(act.vm(), press.button());
+            case Act.MoveByHand move -> outsider.move(act.vm(), move.to());
+            case Act.Resize resize -> outsider.resize(act.vm(), resize.memory());
+            case Act.Backup backup -> outsider.backUp(act.vm(), backup.length().toNanos(), backup.saves());
+            case Act.Copy copy -> outsider.copy(act.vm(), copy.node(), copy.isReplica());
+            case Act.RunCopy run -> outsider.runCopy(act.vm(), run.node(), run.isOn());
+            case Act.RemoveCopy copy -> outsider.removeCopy(act.vm(), copy.node());
+            case Act.PassThrough disk -> outsider.passThrough(act.vm(), disk.isAttached());
+            case Act.AssignDevice _ -> outsider.attach(act.vm(), MobilityLimit.ASSIGNED_DEVICE);
+            case Act.ReverseReplication _ -> world.replication().reverse(act.vm());
+            case Act.RunOldCopy _ -> world.replication().runOldCopy(act.vm());
+            case Act.DisturbReplication disturbance ->
+                world.replication().fault(act.vm(), disturbance.fault(), disturbance.isPresent());
+            case Act.Rename _ -> outsider.rename(act.vm());
+            case Act.NameAlike _ -> outsider.bystanders().addNamesake(act.vm());
         }
-    }
-
-    private boolean performOnNetwork(Act act) {
-        if (act instanceof Act.Network network) {
-            world.network().attach(number(network.node()), network.isUp());
-        } else if (act instanceof Act.SecondNetwork second) {
-            world.secondNetwork().attach(number(second.node()), second.isUp());
-        } else if (act instanceof Act.Certificate certificate) {
-            world.network().refuseCertificate(number(certificate.node()), !certificate.isValid());
-        } else if (act instanceof Act.Renewals renewals) {
-            cluster.network().loseRenewals(renewals.node(), !renewals.isUp());
-        } else if (act instanceof Act.Partition partition) {
-            world.network().partition(groups(partition.groups()));
-        } else if (act instanceof Act.Link link) {
-            world.network().cut(number(link.from()), number(link.to()), !link.isUp());
-        } else if (act instanceof Act.OneWay cut) {
-            oneWay(cut);
-        } else if (act instanceof Act.StoreLink link) {
-            world.network().cutFromStore(number(link.node()), !link.isUp());
-        } else if (act instanceof Act.Impostor impostor) {
-            machine(impostor.node()).impostor(impostor.answers());
-        } else if (act instanceof Act.Firewall firewall) {
-            machine(firewall.node()).firewall(firewall.blocks());
-        } else if (act instanceof Act.Heal) {
-            world.network().heal();
-        } else {
-            return false;
-        }
-        return true;
     }
 
     private void oneWay(Act.OneWay cut) {
@@ -235,90 +262,6 @@ public final class Stage {
             if (other != host) {
                 world.network().cut(cut.isOutgoing() ? host : other, cut.isOutgoing() ? other : host, !cut.isUp());
             }
-        }
-    }
-
-    private void performOnPart(Act act) {
-        if (act instanceof Act.Coordination coordination) {
-            world.ensemble().run(coordination.isUp());
-        } else if (act instanceof Act.Server server) {
-            if (server.number() < world.ensemble().size()) {
-                world.ensemble().run(server.number(), server.isUp());
-            }
-        } else if (act instanceof Act.LeaderChange) {
-            world.ensemble().changeLeader();
-        } else if (act instanceof Act.ExpireSession expire) {
-            cluster.agent(expire.node())
-                    .ifPresent(agent ->
-                            world.ensemble().sessions().expire(agent.store().session()));
-        } else if (act instanceof Act.Storage storage) {
-            machine(storage.node()).storage(storage.isUp());
-        } else if (act instanceof Act.Share share) {
-            machine(share.node()).hypervisor().shares().set(share.name(), share.vm(), share.state());
-        } else if (act instanceof Act.WipeDisk wipe) {
-            cluster.wipeDisk(wipe.node());
-        } else if (act instanceof Act.Reinstall reinstall) {
-            cluster.reinstall(reinstall.node());
-        } else if (act instanceof Act.Namesake namesake) {
-            cluster.namesakes().start(namesake.node(), namesake.on());
-        } else if (act instanceof Act.Rewritten rewritten) {
-            rewrite(rewritten);
-        } else if (act instanceof Act.SlowDisk slow) {
-            machine(slow.node()).disk().slow(slow.length().toNanos());
-        } else if (act instanceof Act.DataFolder folder) {
-            machine(folder.node()).disk().become(folder.state());
-        } else if (act instanceof Act.Device device) {
-            machine(device.node()).baseboard().mood(device.mood());
-        } else if (act instanceof Act.ClockDrift drift) {
-            machine(drift.node()).clock().drift(drift.ppm());
-        } else if (act instanceof Act.FreezeBefore freeze) {
-            machine(freeze.node()).freezeBefore(freeze.step(), freeze.length().toNanos());
-        } else if (act instanceof Act.Ambush ambush) {
-            ambushes.lay(ambush);
-        } else if (act instanceof Act.HangNextCall hang) {
-            machine(hang.node()).hypervisor().calls().hangNextCall(hang.length().toNanos());
-        } else if (act instanceof Act.QueueCalls queue) {
-            cluster.machine(queue.node())
-                    .hypervisor()
-                    .calls()
-                    .serves(queue.callsAtOnce(), queue.each().toNanos());
-        } else if (act instanceof Act.HangWatchdogBeforeTurnOff hang) {
-            cluster.machine(hang.node()).hangWatchdogBeforeTurnOff(hang.length().toNanos());
-        } else if (act instanceof Act.SlowToStop slow) {
-            hosts.slowToStop(slow.node(), slow.pausing(), slow.turningOff());
-        } else if (act instanceof Act.ListGuests list) {
-            machine(list.node()).hypervisor().listings().lists(list.extent());
-        } else if (act instanceof Act.LoseGuard loss) {
-            hosts.loseGuard(loss.node(), loss.hangs());
-        } else if (act instanceof Act.Sleep sleep) {
-            if (sleep.isAsleep()) {
-                hosts.suspend(sleep.node());
-            } else {
-                hosts.wake(sleep.node());
-            }
-        } else if (act instanceof Act.Bystander bystander) {
-            world.outsider().bystanders().add(bystander.node());
-        } else if (act instanceof Act.OtherMoves moves) {
-            machine(moves.node())
-                    .hypervisor()
-                    .transfers()
-                    .takeSlots(moves.length().toNanos());
-        } else if (act instanceof Act.SlowShutdown slow) {
-            world.faults().slowShutdown(slow.vm(), slow.length().toNanos());
-        } else if (act instanceof Act.SlowMigration slow) {
-            world.faults().slowMigration(slow.vm(), slow.length().toNanos());
-        } else if (act instanceof Act.GuestCrash crash) {
-            world.machines().forEach(machine -> machine.hypervisor().crash(crash.vm()));
-        } else if (act instanceof Act.GuestHang hang) {
-            world.machines().forEach(machine -> machine.hypervisor().hang(hang.vm()));
-        } else if (act instanceof Act.NoHeartbeat guest) {
-            world.machines().forEach(machine -> machine.hypervisor().removeHeartbeat(guest.vm()));
-        } else if (act instanceof Act.Probe probe) {
-            machine(probe.node()).health(probe.level());
-        } else if (act instanceof Act.GuestShutdown shutdown) {
-            world.machines().forEach(machine -> machine.hypervisor().shutDownInside(shutdown.vm()));
-        } else {
-            throw new AssertionError("unhandled act: " + act);
         }
     }
 

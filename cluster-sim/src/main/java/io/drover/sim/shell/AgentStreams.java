@@ -19,7 +19,7 @@ final class AgentStreams implements MoveStreams {
 
     private static final Stream NO_STREAM = new Stream() {
         @Override
-        public void send(MigrationAction message) {}
+        public void send(MigrationAction.Message message) {}
 
         @Override
         public void end() {}
@@ -103,7 +103,7 @@ final class AgentStreams implements MoveStreams {
         }
 
         @Override
-        public void send(MigrationAction message) {
+        public void send(MigrationAction.Message message) {
             hasHandedOver |= message instanceof MigrationAction.SendHandOver;
             MigrationEvent event = heard(message);
             wire.send(() -> other.accept(event));
@@ -121,28 +121,21 @@ final class AgentStreams implements MoveStreams {
     }
 
     /** Converts a sent message to the event that the peer receives. */
-    private static MigrationEvent heard(MigrationAction said) {
-        if (said instanceof MigrationAction.SendProgress progress) {
-            return new MigrationEvent.ProgressReported(progress.progress());
-        } else if (said instanceof MigrationAction.SendCancel cancel) {
-            return new MigrationEvent.CancelReported(cancel.why());
-        } else if (said instanceof MigrationAction.SendHandOver over) {
-            return new MigrationEvent.HandedOver(over.pausedFor(), over.hypervisorTime(), over.bytes());
-        } else if (said instanceof MigrationAction.SendSourceFailed failed) {
-            return new MigrationEvent.SourceFailed(failed.text());
-        } else if (said instanceof MigrationAction.SendAccept accept) {
-            return new MigrationEvent.Accepted(accept.endpoint(), accept.expiry());
-        } else if (said instanceof MigrationAction.SendReject reject) {
-            return new MigrationEvent.Rejected(reject.refusal());
-        } else if (said instanceof MigrationAction.SendAlive) {
-            return new MigrationEvent.TargetAlive();
-        } else if (said instanceof MigrationAction.SendResumed) {
-            return new MigrationEvent.ResumedAtTarget();
-        } else if (said instanceof MigrationAction.SendCommitted committed) {
-            return new MigrationEvent.CommittedAtTarget(committed.generation());
-        } else if (said instanceof MigrationAction.SendTargetFailed failed) {
-            return new MigrationEvent.TargetFailed(failed.text(), failed.remedy());
-        }
-        throw new AssertionError("not said to the other side: " + said);
+    private static MigrationEvent heard(MigrationAction.Message said) {
+        return switch (said) {
+            case MigrationAction.SendProgress progress -> new MigrationEvent.ProgressReported(progress.progress());
+            case MigrationAction.SendCancel cancel -> new MigrationEvent.CancelReported(cancel.why());
+            case MigrationAction.SendHandOver over ->
+                new MigrationEvent.HandedOver(over.pausedFor(), over.hypervisorTime(), over.bytes());
+            case MigrationAction.SendSourceFailed failed -> new MigrationEvent.SourceFailed(failed.text());
+            case MigrationAction.SendAccept accept -> new MigrationEvent.Accepted(accept.endpoint(), accept.expiry());
+            case MigrationAction.SendReject reject -> new MigrationEvent.Rejected(reject.refusal());
+            case MigrationAction.SendAlive _ -> new MigrationEvent.TargetAlive();
+            case MigrationAction.SendResumed _ -> new MigrationEvent.ResumedAtTarget();
+            case MigrationAction.SendCommitted committed ->
+                new MigrationEvent.CommittedAtTarget(committed.generation());
+            case MigrationAction.SendTargetFailed failed ->
+                new MigrationEvent.TargetFailed(failed.text(), failed.remedy());
+        };
     }
 }

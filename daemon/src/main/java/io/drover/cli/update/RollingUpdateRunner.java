@@ -25,6 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Leads a rolling update from this process: carries out what {@link NextStep} decides. */
@@ -124,34 +125,34 @@ final class RollingUpdateRunner {
     }
 
     private StepResult carryOut(RollingUpdateStep step) {
-        if (step instanceof RollingUpdateStep.Wait || step instanceof RollingUpdateStep.Follow) {
-            progress.ifPresent(Runnable::run);
-            ClusterPoller.pause();
-            return StepResult.NONE;
-        } else if (step instanceof RollingUpdateStep.Execute execute) {
-            return shell.execute(execute);
-        }
+        return switch (step) {
+            case RollingUpdateStep.Wait _, RollingUpdateStep.Follow _ -> {
+                progress.ifPresent(Runnable::run);
+                ClusterPoller.pause();
+                yield StepResult.NONE;
+            }
+            case RollingUpdateStep.Execute execute -> shell.execute(execute);
+            case RollingUpdateStep.TryDrain drain ->
+                call(() -> calls.tryDrain(drain.node(), drain.policy(), terms.limit()));
+            case RollingUpdateStep.Drain drain -> call(() -> calls.drain(drain.node(), drain.policy(), terms.limit()));
+            case RollingUpdateStep.Resume resume -> call(() -> calls.resume(resume));
+            case RollingUpdateStep.Cancel cancel -> call(() -> calls.cancel(cancel.operation()));
+            case RollingUpdateStep.Store store ->
+                call(() -> {
+                    calls.store(RollingUpdateCodec.toProto(store.next()), false);
+                    return StepResult.NONE;
+                });
+            case RollingUpdateStep.End _ -> throw new AssertionError("the run has ended");
+        };
+    }
+
+    private StepResult call(Supplier<StepResult> request) {
         try {
-            return call(step);
+            return request.get();
         } catch (CommandException e) {
             boolean isRefused = e.code() == ExitCode.REFUSED || e.code() == ExitCode.USAGE;
             return isRefused ? new StepResult.Refused(remember(e)) : new StepResult.Unanswered(remember(e));
         }
-    }
-
-    private StepResult call(RollingUpdateStep step) {
-        if (step instanceof RollingUpdateStep.TryDrain drain) {
-            return calls.tryDrain(drain.node(), drain.policy(), terms.limit());
-        } else if (step instanceof RollingUpdateStep.Drain drain) {
-            return calls.drain(drain.node(), drain.policy(), terms.limit());
-
-        } else if (step instanceof RollingUpdateStep.Resume resume) {
-            return calls.resume(resume);
-        } else if (step instanceof RollingUpdateStep.Cancel cancel) {
-            return calls.cancel(cancel.operation());
-        }
-        calls.store(RollingUpdateCodec.toProto(((RollingUpdateStep.Store) step).next()), false);
-        return StepResult.NONE;
     }
 
     private String remember(CommandException failure) {

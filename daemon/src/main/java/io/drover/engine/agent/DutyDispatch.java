@@ -49,27 +49,21 @@ final class DutyDispatch {
     }
 
     private void begin(TrackedVm vm, Duty duty) {
-        if (duty instanceof GuestCall call) {
-            actions.call(vm, call);
-        } else if (duty instanceof Duty.SelfFence fence) {
-            selfFencing.begin(vm, fence);
-        } else if (duty instanceof Duty.Store store) {
-            actions.store(vm, vm.seenRecord(), store, store.why());
-        } else if (duty instanceof Duty.Send send) {
-            recoveries.send(vm, vm.seenRecord(), send.migration());
-        } else if (duty instanceof Duty.MoveStorage) {
-            core.decide(new NodeDecision.MoveStorage(vm.seenRecord()));
-        } else if (duty instanceof Duty.Recover) {
-            recoveries.recover(vm, vm.seenRecord());
-        } else if (duty instanceof Duty.Unlist) {
-            if (vm.is(GuestState.RUNNING) && vm.suspension.mayBeLatePause()) {
-                // Without the list entry, the next agent would attribute a late pause to a person.
-                core.decide(new NodeDecision.NoteHeldForLease(vm.id));
+        switch (duty) {
+            case GuestCall call -> actions.call(vm, call);
+            case Duty.SelfFence fence -> selfFencing.begin(vm, fence);
+            case Duty.Store store -> actions.store(vm, vm.seenRecord(), store, store.why());
+            case Duty.Send send -> recoveries.send(vm, vm.seenRecord(), send.migration());
+            case Duty.MoveStorage _ -> core.decide(new NodeDecision.MoveStorage(vm.seenRecord()));
+            case Duty.Recover _ -> recoveries.recover(vm, vm.seenRecord());
+            case Duty.Unlist _ -> {
+                if (vm.is(GuestState.RUNNING) && vm.suspension.mayBeLatePause()) {
+                    // Without the list entry, the next agent would attribute a late pause to a person.
+                    core.decide(new NodeDecision.NoteHeldForLease(vm.id));
+                }
+                clustered.unlist(vm.id);
+                core.changed(vm);
             }
-            clustered.unlist(vm.id);
-            core.changed(vm);
-        } else {
-            throw new AssertionError("unhandled duty: " + duty);
         }
     }
 }

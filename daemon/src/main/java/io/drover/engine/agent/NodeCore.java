@@ -131,134 +131,119 @@ public final class NodeCore {
     }
 
     private void take(NodeEvent event) {
-        if (event instanceof NodeEvent.Tick) {
-            tick();
-        } else if (event instanceof NodeEvent.Looked looked) {
-            polls.answered(looked);
-        } else if (event instanceof NodeEvent.LookFailed failed) {
-            polls.failed(failed.id());
-            core.lookFailure = failed.text();
-        } else if (event instanceof NodeEvent.RecordRead read) {
-            core.find(read.vm()).ifPresent(vm -> recordRead(vm, read));
-        } else if (event instanceof NodeEvent.RecordNotRead notRead) {
-            core.find(notRead.vm()).ifPresent(vm -> reads.failed(vm, notRead.id()));
-        } else if (event instanceof NodeEvent.RecordHinted hint) {
-            reads.read(core.tracked(hint.vm()));
-        } else if (event instanceof NodeEvent.ToBeClustered expected) {
-            if (core.lease.isHeld()) {
-                expected.vms().forEach(vm -> core.find(vm).ifPresent(clustered::expect));
+        switch (event) {
+            case NodeEvent.Tick _ -> tick();
+            case NodeEvent.Looked looked -> polls.answered(looked);
+            case NodeEvent.LookFailed failed -> {
+                polls.failed(failed.id());
+                core.lookFailure = failed.text();
             }
-        } else if (event instanceof NodeEvent.Committed committed) {
-            core.find(committed.vm()).ifPresent(vm -> results.committed(vm, committed.id(), committed.written()));
-        } else if (event instanceof NodeEvent.NotCommitted lost) {
-            core.find(lost.vm()).ifPresent(vm -> results.notCommitted(vm, lost.id()));
-        } else if (event instanceof NodeEvent.Done done) {
-            core.find(done.vm()).ifPresent(vm -> results.done(vm, done.id()));
-        } else if (event instanceof NodeEvent.StillShuttingDown slow) {
-            core.find(slow.vm()).ifPresent(vm -> results.stillShuttingDown(vm, slow.id(), slow.progress()));
-        } else if (event instanceof NodeEvent.DefinitionCopied over) {
-            core.find(over.vm()).ifPresent(vm -> results.takenOver(vm, over.id(), over.result()));
-        } else if (event instanceof NodeEvent.Failed failed) {
-            core.find(failed.vm())
-                    .ifPresent(vm -> results.failed(vm, failed.id(), failed.kind(), failed.text(), failed.remedy()));
-        } else if (event instanceof NodeEvent.MigrationBegan began) {
-            TrackedVm vm = core.tracked(began.vm().id());
-            vm.hasSession = true;
-            // An incoming guest may run before its record has been read here.
-            if (!began.vm().isUnleased()) {
-                clustered.list(vm, ProtectedGuests.Entry.of(began.vm()));
+            case NodeEvent.RecordRead read -> core.find(read.vm()).ifPresent(vm -> recordRead(vm, read));
+            case NodeEvent.RecordNotRead notRead ->
+                core.find(notRead.vm()).ifPresent(vm -> reads.failed(vm, notRead.id()));
+            case NodeEvent.RecordHinted hint -> reads.read(core.tracked(hint.vm()));
+            case NodeEvent.ToBeClustered expected -> {
+                if (core.lease.isHeld()) {
+                    expected.vms().forEach(vm -> core.find(vm).ifPresent(clustered::expect));
+                }
             }
-        } else if (event instanceof NodeEvent.SourceGone gone) {
-            core.find(gone.vm()).ifPresent(vm -> {
-                vm.attempt.sourceGone(new LocalGuest.Attempt(gone.operation(), gone.attempt()));
-                core.changed(vm);
-            });
-        } else if (event instanceof NodeEvent.ToBeResumed paused) {
-            paused.vms().forEach(vm -> core.find(vm).ifPresent(reconciler::orderResume));
-        } else if (event instanceof NodeEvent.MigrationHolds holds) {
-            core.heldByMigration(core.tracked(holds.vm()));
-        } else if (event instanceof NodeEvent.MigrationEnded ended) {
-            migrationEnded(core.tracked(ended.vm()));
-        } else {
-            takeOfTheNode(event);
-        }
-    }
-
-    private void takeOfTheNode(NodeEvent event) {
-        if (event instanceof NodeEvent.Started started) {
-            start(started);
-        } else if (event instanceof NodeEvent.LeaseChanged changed) {
-            leaseChanged(changed.state());
-        } else if (event instanceof NodeEvent.ReturnedLate late) {
-            core.hasReturnedLate = late.isSo();
-            if (late.isSo()) {
-                core.returnedLateAt = core.lastId();
+            case NodeEvent.Committed committed ->
+                core.find(committed.vm()).ifPresent(vm -> results.committed(vm, committed.id(), committed.written()));
+            case NodeEvent.NotCommitted lost ->
+                core.find(lost.vm()).ifPresent(vm -> results.notCommitted(vm, lost.id()));
+            case NodeEvent.Done done -> core.find(done.vm()).ifPresent(vm -> results.done(vm, done.id()));
+            case NodeEvent.StillShuttingDown slow ->
+                core.find(slow.vm()).ifPresent(vm -> results.stillShuttingDown(vm, slow.id(), slow.progress()));
+            case NodeEvent.DefinitionCopied over ->
+                core.find(over.vm()).ifPresent(vm -> results.takenOver(vm, over.id(), over.result()));
+            case NodeEvent.Failed failed ->
+                core.find(failed.vm())
+                        .ifPresent(
+                                vm -> results.failed(vm, failed.id(), failed.kind(), failed.text(), failed.remedy()));
+            case NodeEvent.MigrationBegan began -> {
+                TrackedVm vm = core.tracked(began.vm().id());
+                vm.hasSession = true;
+                // An incoming guest may run before its record has been read here.
+                if (!began.vm().isUnleased()) {
+                    clustered.list(vm, ProtectedGuests.Entry.of(began.vm()));
+                }
             }
-            core.allChanged();
-        } else if (event instanceof NodeEvent.PausedByWatchdog paused) {
-            core.tracked(paused.vm()).suspension.pausedByWatchdog();
-        } else if (event instanceof NodeEvent.SaveWasAsked save) {
-            core.tracked(save.vm()).suspension.saveRequestedAt(core.now.minus(save.ago()));
-        } else if (event instanceof NodeEvent.HeldForLease paused) {
-            held.wasHeld(core.tracked(paused.vm()));
-        } else if (event instanceof NodeEvent.Surveyed surveyed) {
-            surveys.answered(surveyed.id(), surveyed.survey());
-        } else if (event instanceof NodeEvent.WindowsClusterChanged) {
-            surveys.hostChanged();
-        } else if (event instanceof NodeEvent.HostLeaves leaves) {
-            core.isHostLeaving = leaves.isSo();
-            core.allChanged();
-        } else if (event instanceof NodeEvent.PollWanted) {
-            polls.poll();
-        } else if (event instanceof NodeEvent.HostBooted booted) {
-            core.bootedAt = booted.at();
-        } else if (event instanceof NodeEvent.AgentStops) {
-            clustered.agentStops();
-        } else if (event instanceof NodeEvent.Named named) {
-            polls.named(named.identifiers());
-        } else if (event instanceof NodeEvent.ClosingAllowed allowed) {
-            allowed.orders().forEach(order -> core.find(order.vm()).ifPresent(vm -> closing.confirmed(vm, order)));
-        } else if (event instanceof NodeEvent.HandlesClosed closed) {
-            core.find(closed.vm()).ifPresent(vm -> closing.answered(vm, closed.id(), closed.result()));
-        } else if (event instanceof NodeEvent.ToBeSeparated shared) {
-            shared.vms().forEach(vm -> core.find(vm).ifPresent(reconciler::orderSeparation));
-        } else if (event instanceof NodeEvent.Cleared cleared) {
-            cleared.vms().forEach(vm -> core.find(vm).ifPresent(starts::clear));
-        } else if (event instanceof NodeEvent.ToBeReset silent) {
-            silent.vms().forEach(vm -> core.find(vm).ifPresent(ailing::order));
-        } else if (event instanceof NodeEvent.Ready ready) {
-            core.find(ready.vm()).ifPresent(vm -> vm.warmUp.signSeen());
-        } else if (event instanceof NodeEvent.Revoked) {
-            isRevoked = true;
-            watched.read(WatchedRecord.NODE);
-        } else if (event instanceof NodeEvent.HoldMarkChanged changed) {
-            if (changed.isSet()) {
-                core.noteThosePausedByPersons();
-            }
-            core.lease.mark(changed.isSet(), core.lastId());
-            core.allChanged();
-            polls.poll();
-        } else if (event instanceof NodeEvent.Hinted hint) {
-            watched.read(hint.subject());
-        } else if (event instanceof NodeEvent.AssignmentsRead read) {
-            if (watched.isAnswered(WatchedRecord.ASSIGNMENTS, read.id())) {
-                reads.follow(read.assignments());
-            }
-        } else if (event instanceof NodeEvent.SettingsRead read) {
-            if (watched.isAnswered(WatchedRecord.SETTINGS, read.id())) {
-                core.settings = read.settings();
-                core.hasSettings = true;
+            case NodeEvent.SourceGone gone ->
+                core.find(gone.vm()).ifPresent(vm -> {
+                    vm.attempt.sourceGone(new LocalGuest.Attempt(gone.operation(), gone.attempt()));
+                    core.changed(vm);
+                });
+            case NodeEvent.ToBeResumed paused ->
+                paused.vms().forEach(vm -> core.find(vm).ifPresent(reconciler::orderResume));
+            case NodeEvent.MigrationHolds holds -> core.heldByMigration(core.tracked(holds.vm()));
+            case NodeEvent.MigrationEnded ended -> migrationEnded(core.tracked(ended.vm()));
+            case NodeEvent.Started started -> start(started);
+            case NodeEvent.LeaseChanged changed -> leaseChanged(changed.state());
+            case NodeEvent.ReturnedLate late -> {
+                core.hasReturnedLate = late.isSo();
+                if (late.isSo()) {
+                    core.returnedLateAt = core.lastId();
+                }
                 core.allChanged();
             }
-        } else if (event instanceof NodeEvent.NodeRead read) {
-            if (watched.isAnswered(WatchedRecord.NODE, read.id())) {
-                node = read.node();
-                rejoinIfLost();
+            case NodeEvent.PausedByWatchdog paused ->
+                core.tracked(paused.vm()).suspension.pausedByWatchdog();
+            case NodeEvent.SaveWasAsked save ->
+                core.tracked(save.vm()).suspension.saveRequestedAt(core.now.minus(save.ago()));
+            case NodeEvent.HeldForLease paused -> held.wasHeld(core.tracked(paused.vm()));
+            case NodeEvent.Surveyed surveyed -> surveys.answered(surveyed.id(), surveyed.survey());
+            case NodeEvent.WindowsClusterChanged _ -> surveys.hostChanged();
+            case NodeEvent.HostLeaves leaves -> {
+                core.isHostLeaving = leaves.isSo();
+                core.allChanged();
             }
-        } else if (event instanceof NodeEvent.NotRead notRead) {
-            watched.failed(notRead.subject(), notRead.id());
-        } else {
-            throw new AssertionError("unhandled event: " + event);
+            case NodeEvent.PollWanted _ -> polls.poll();
+            case NodeEvent.HostBooted booted -> core.bootedAt = booted.at();
+            case NodeEvent.AgentStops _ -> clustered.agentStops();
+            case NodeEvent.Named named -> polls.named(named.identifiers());
+            case NodeEvent.ClosingAllowed allowed ->
+                allowed.orders().forEach(order -> core.find(order.vm()).ifPresent(vm -> closing.confirmed(vm, order)));
+            case NodeEvent.HandlesClosed closed ->
+                core.find(closed.vm()).ifPresent(vm -> closing.answered(vm, closed.id(), closed.result()));
+            case NodeEvent.ToBeSeparated shared ->
+                shared.vms().forEach(vm -> core.find(vm).ifPresent(reconciler::orderSeparation));
+            case NodeEvent.Cleared cleared ->
+                cleared.vms().forEach(vm -> core.find(vm).ifPresent(starts::clear));
+            case NodeEvent.ToBeReset silent ->
+                silent.vms().forEach(vm -> core.find(vm).ifPresent(ailing::order));
+            case NodeEvent.Ready ready -> core.find(ready.vm()).ifPresent(vm -> vm.warmUp.signSeen());
+            case NodeEvent.Revoked _ -> {
+                isRevoked = true;
+                watched.read(WatchedRecord.NODE);
+            }
+            case NodeEvent.HoldMarkChanged changed -> {
+                if (changed.isSet()) {
+                    core.noteThosePausedByPersons();
+                }
+                core.lease.mark(changed.isSet(), core.lastId());
+                core.allChanged();
+                polls.poll();
+            }
+            case NodeEvent.Hinted hint -> watched.read(hint.subject());
+            case NodeEvent.AssignmentsRead read -> {
+                if (watched.isAnswered(WatchedRecord.ASSIGNMENTS, read.id())) {
+                    reads.follow(read.assignments());
+                }
+            }
+            case NodeEvent.SettingsRead read -> {
+                if (watched.isAnswered(WatchedRecord.SETTINGS, read.id())) {
+                    core.settings = read.settings();
+                    core.hasSettings = true;
+                    core.allChanged();
+                }
+            }
+            case NodeEvent.NodeRead read -> {
+                if (watched.isAnswered(WatchedRecord.NODE, read.id())) {
+                    node = read.node();
+                    rejoinIfLost();
+                }
+            }
+            case NodeEvent.NotRead notRead -> watched.failed(notRead.subject(), notRead.id());
         }
     }
 

@@ -13,24 +13,27 @@ import java.util.Optional;
  * answered by an event with the same id. Ids increase and are never reused.
  */
 public sealed interface NodeDecision {
+    /** Needs only the store, the hypervisor or the log. */
+    sealed interface OnPort extends NodeDecision {}
+
     /** Read a record: {@link NodeEvent.AssignmentsRead} and so on, or {@link NodeEvent.NotRead}. */
-    record Read(WatchedRecord subject, long id) implements NodeDecision {}
+    record Read(WatchedRecord subject, long id) implements OnPort {}
 
     /** Read a VM's record: {@link NodeEvent.RecordRead} or {@link NodeEvent.RecordNotRead}. */
-    record ReadRecord(VmId vm, long id) implements NodeDecision {}
+    record ReadRecord(VmId vm, long id) implements OnPort {}
 
     /** Poll the hypervisor: {@link NodeEvent.Looked} or {@link NodeEvent.LookFailed}. Poll ids increase. */
-    record Poll(long id) implements NodeDecision {}
+    record Poll(long id) implements OnPort {}
 
     /** Read the definitions of the host's VMs: {@link NodeEvent.Surveyed}. */
-    record TakeSurvey(long id) implements NodeDecision {}
+    record TakeSurvey(long id) implements OnPort {}
 
     /**
      * Write a VM's record, in one transaction with the assignments, if its version is unchanged.
      *
      * @param seen the core's newest copy of the record, {@link NodeCore#record}
      */
-    record Commit(VmId vm, long id, SeenVm seen, VmRecord next) implements NodeDecision {}
+    record Commit(VmId vm, long id, SeenVm seen, VmRecord next) implements OnPort {}
 
     /**
      * Call the hypervisor: {@link NodeEvent.Done}, {@link NodeEvent.TakenOver} or {@link NodeEvent.Failed}, unless it is
@@ -39,7 +42,7 @@ public sealed interface NodeDecision {
      *
      * @param record the VM's record; may be empty for a call that needs only the VM's name
      */
-    record Call(VmId vm, long id, GuestCall call, Optional<VmRecord> record) implements NodeDecision {
+    record Call(VmId vm, long id, GuestCall call, Optional<VmRecord> record) implements OnPort {
         public VmSpec spec() {
             return record.orElseThrow().spec();
         }
@@ -54,7 +57,7 @@ public sealed interface NodeDecision {
      *
      * @param id the id of the stop
      */
-    record CallOff(long id) implements NodeDecision {}
+    record CallOff(long id) implements OnPort {}
 
     /**
      * Start a session that sends a guest. {@link NodeEvent.MigrationEnded} always follows eventually, even if the
@@ -104,5 +107,5 @@ public sealed interface NodeDecision {
     record Rejoin(String why) implements NodeDecision {}
 
     /** Report something to operators. */
-    record Tell(Reason reason) implements NodeDecision {}
+    record Tell(Reason reason) implements OnPort {}
 }

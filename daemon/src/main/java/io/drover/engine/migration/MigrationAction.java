@@ -7,6 +7,13 @@ import java.time.Duration;
 
 /** An action that a session requests. Its outcome comes back as a {@link MigrationEvent}. */
 public sealed interface MigrationAction {
+    /** Goes to the other side, over the stream that the offer has opened. */
+    sealed interface Message extends MigrationAction {}
+
+    sealed interface ToTarget extends Message {}
+
+    sealed interface ToSource extends Message {}
+
     /** Read the record. */
     record ReadRecord() implements MigrationAction {}
 
@@ -40,34 +47,34 @@ public sealed interface MigrationAction {
     record CancelSending(String why) implements MigrationAction {}
 
     /** Source: report progress to the target. */
-    record SendProgress(MoveProgress progress) implements MigrationAction {}
+    record SendProgress(MoveProgress progress) implements ToTarget {}
 
     /** Source: tell the target that the transfer is being cancelled. */
-    record SendCancel(String why) implements MigrationAction {}
+    record SendCancel(String why) implements ToTarget {}
 
     /** Source: give up the right to run the guest. Irreversible once this action has been returned. */
-    record SendHandOver(Duration pausedFor, Duration hypervisorTime, long bytes) implements MigrationAction {}
+    record SendHandOver(Duration pausedFor, Duration hypervisorTime, long bytes) implements ToTarget {}
 
     /** Source: tell the target that the guest runs here. */
-    record SendSourceFailed(String text) implements MigrationAction {}
+    record SendSourceFailed(String text) implements ToTarget {}
 
     /** Target: accept the offer. */
-    record SendAccept(String endpoint, Duration expiry) implements MigrationAction {}
+    record SendAccept(String endpoint, Duration expiry) implements ToSource {}
 
     /** Target: answer a progress report. */
-    record SendAlive() implements MigrationAction {}
+    record SendAlive() implements ToSource {}
 
     /** Target: refuse the offer after all. */
-    record SendReject(Refusal refusal) implements MigrationAction {}
+    record SendReject(Refusal refusal) implements ToSource {}
 
     /** Target: tell the source that the guest is running here. */
-    record SendResumed() implements MigrationAction {}
+    record SendResumed() implements ToSource {}
 
     /** Target: tell the source that the record names this node. */
-    record SendCommitted(long generation) implements MigrationAction {}
+    record SendCommitted(long generation) implements ToSource {}
 
     /** Target: tell the source that the copy is destroyed and this attempt will never be committed. */
-    record SendTargetFailed(String text, String remedy) implements MigrationAction {}
+    record SendTargetFailed(String text, String remedy) implements ToSource {}
 
     /** Target: extend the reservation of memory and a slot to one expiry period from now. */
     record RenewPromise() implements MigrationAction {}

@@ -123,77 +123,49 @@ public final class SourceMigration extends MigrationSide {
     }
 
     private void handle(MigrationEvent.ForSource event) {
-        if (event instanceof MigrationEvent.Progressed progressed) {
-            progressed(progressed.progress());
-        } else if (event instanceof MigrationEvent.Timer) {
-            timer();
-        } else if (event instanceof MigrationEvent.Accepted accepted) {
-
-            accepted(accepted.endpoint());
-        } else if (event instanceof MigrationEvent.TargetAlive) {
-            unansweredSince = Optional.empty();
-        } else if (event instanceof MigrationEvent.Rejected rejected) {
-            rejected(rejected.refusal());
-        } else if (event instanceof MigrationEvent.GuestPaused) {
-            pausedAt = pausedAt.or(() -> Optional.of(now));
-        } else if (event instanceof MigrationEvent.GuestDeparted departed) {
-            departed(departed.hypervisorTime(), departed.bytes());
-        } else if (event instanceof MigrationEvent.GuestStayed stayed) {
-            stayed("the transfer to node " + attempt.migrating().target() + " failed: " + stayed.reason());
-        } else if (event instanceof MigrationEvent.Unclear unclear) {
-            poll(unclear.reason());
-        } else if (event instanceof MigrationEvent.ResumedAtTarget) {
-            resumedAt = resumedAt.or(() -> Optional.of(now));
-        } else if (event instanceof MigrationEvent.CommittedAtTarget) {
-            if (state == State.HANDED_OVER) {
-                leave();
+        switch (event) {
+            case MigrationEvent.Progressed progressed -> progressed(progressed.progress());
+            case MigrationEvent.Timer _ -> timer();
+            case MigrationEvent.Accepted accepted -> accepted(accepted.endpoint());
+            case MigrationEvent.TargetAlive _ -> unansweredSince = Optional.empty();
+            case MigrationEvent.Rejected rejected -> rejected(rejected.refusal());
+            case MigrationEvent.GuestPaused _ -> pausedAt = pausedAt.or(() -> Optional.of(now));
+            case MigrationEvent.GuestDeparted departed -> departed(departed.hypervisorTime(), departed.bytes());
+            case MigrationEvent.GuestStayed stayed ->
+                stayed("the transfer to node " + attempt.migrating().target() + " failed: " + stayed.reason());
+            case MigrationEvent.Unclear unclear -> poll(unclear.reason());
+            case MigrationEvent.ResumedAtTarget _ -> resumedAt = resumedAt.or(() -> Optional.of(now));
+            case MigrationEvent.CommittedAtTarget _ -> {
+                if (state == State.HANDED_OVER) {
+                    leave();
+                }
             }
-        } else if (event instanceof MigrationEvent.TargetFailed failed) {
-            targetFailed(failed.text(), failed.remedy());
-        } else if (event instanceof MigrationEvent.CancelAsked cancel) {
-            cancelAsked(cancel.why());
-        } else if (event instanceof MigrationEvent.AgentStops) {
-            end(AttemptFailure.failed("the agent of " + attempt.self() + " stops", ""));
-        } else if (event instanceof MigrationEvent.StreamBroken broken) {
-            streamBroken(broken.text());
-        } else if (event instanceof MigrationEvent.LeaseLost) {
-            isLeaseHeld = false;
-            end(leaseLost());
-        } else if (event instanceof MigrationEvent.LeaseHeld) {
-            leaseHeld();
-        } else {
-            handleOutcome(event);
-        }
-    }
-
-    /** Handles the outcome of an action. */
-    private void handleOutcome(MigrationEvent.ForSource event) {
-        if (event instanceof MigrationEvent.RecordSeen seen) {
-            recordSeen(seen.record());
-        } else if (event instanceof MigrationEvent.RecordGone) {
-            recordGone();
-        } else if (event instanceof MigrationEvent.RecordUnreadable) {
-            if (state == State.SENDING && isCommitFirst() && mayEndSoon()) {
-                // The guest would stand still after the switch-over until the record can be written.
-                end(AttemptFailure.failed("its record cannot be read", "try again once ZooKeeper answers"));
+            case MigrationEvent.TargetFailed failed -> targetFailed(failed.text(), failed.remedy());
+            case MigrationEvent.CancelAsked cancel -> cancelAsked(cancel.why());
+            case MigrationEvent.AgentStops _ ->
+                end(AttemptFailure.failed("the agent of " + attempt.self() + " stops", ""));
+            case MigrationEvent.StreamBroken broken -> streamBroken(broken.text());
+            case MigrationEvent.LeaseLost _ -> {
+                isLeaseHeld = false;
+                end(leaseLost());
             }
-            recordUnreadable();
-        } else if (event instanceof MigrationEvent.RecordHint) {
-            read();
-        } else if (event instanceof MigrationEvent.CommitWon won) {
-            commitWon(won.record());
-        } else if (event instanceof MigrationEvent.CommitLost) {
-            commitLost();
-        } else if (event instanceof MigrationEvent.ActDone done) {
-            actDone(done.act());
-        } else if (event instanceof MigrationEvent.ActFailed failed) {
-            actFailed(failed);
-        } else if (event instanceof MigrationEvent.NoSlot full) {
-            noSlot(full);
-        } else if (event instanceof MigrationEvent.GuestSeen guest) {
-            guestSeen(guest);
-        } else {
-            throw new AssertionError("unhandled event: " + event);
+            case MigrationEvent.LeaseHeld _ -> leaseHeld();
+            case MigrationEvent.RecordSeen seen -> recordSeen(seen.record());
+            case MigrationEvent.RecordGone _ -> recordGone();
+            case MigrationEvent.RecordUnreadable _ -> {
+                if (state == State.SENDING && isCommitFirst() && mayEndSoon()) {
+                    // The guest would stand still after the switch-over until the record can be written.
+                    end(AttemptFailure.failed("its record cannot be read", "try again once ZooKeeper answers"));
+                }
+                recordUnreadable();
+            }
+            case MigrationEvent.RecordHint _ -> read();
+            case MigrationEvent.CommitWon won -> commitWon(won.record());
+            case MigrationEvent.CommitLost _ -> commitLost();
+            case MigrationEvent.ActDone done -> actDone(done.act());
+            case MigrationEvent.ActFailed failed -> actFailed(failed);
+            case MigrationEvent.NoSlot full -> noSlot(full);
+            case MigrationEvent.GuestSeen guest -> guestSeen(guest);
         }
     }
 

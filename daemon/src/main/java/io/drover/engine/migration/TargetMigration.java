@@ -111,46 +111,27 @@ public final class TargetMigration extends MigrationSide {
     }
 
     private void handle(MigrationEvent.ForTarget event) {
-        if (event instanceof MigrationEvent.ProgressReported reported) {
-            progressReported(reported.progress());
-        } else if (event instanceof MigrationEvent.Timer) {
-            timer();
-        } else if (event instanceof MigrationEvent.HandedOver handedOver) {
-            handedOver(handedOver);
-        } else if (event instanceof MigrationEvent.Prepared prepared) {
-            prepared(prepared.endpoint());
-        } else if (event instanceof MigrationEvent.SourceFailed failed) {
-            sourceFailed(failed.text());
-        } else if (event instanceof MigrationEvent.CancelReported cancel) {
-            ending = ending.or(() -> Optional.of(AttemptFailure.cancelled(cancel.why())));
-        } else if (event instanceof MigrationEvent.StreamBroken broken) {
-            streamBroken(broken.text());
-        } else if (event instanceof MigrationEvent.LeaseLost) {
-            leaseIsLost();
-        } else if (event instanceof MigrationEvent.LeaseHeld) {
-            leaseHeld();
-        } else if (event instanceof MigrationEvent.RecordSeen seen) {
-            recordSeen(seen.record());
-        } else if (event instanceof MigrationEvent.RecordGone) {
-            recordGone();
-        } else if (event instanceof MigrationEvent.RecordUnreadable) {
-            retryLater();
-        } else if (event instanceof MigrationEvent.RecordHint) {
-            read();
-        } else if (event instanceof MigrationEvent.CommitWon won) {
-            commitWon(won.record());
-        } else if (event instanceof MigrationEvent.CommitLost) {
-            commitLost();
-        } else if (event instanceof MigrationEvent.ActDone done) {
-            actDone(done.act());
-        } else if (event instanceof MigrationEvent.ActFailed failed) {
-            actFailed(failed);
-        } else if (event instanceof MigrationEvent.NoSlot full) {
-            refuse(RefusalCause.NO_SLOT, full.text(), full.remedy());
-        } else if (event instanceof MigrationEvent.GuestSeen guest) {
-            guestSeen(guest.state());
-        } else {
-            throw new AssertionError("unhandled event: " + event);
+        switch (event) {
+            case MigrationEvent.ProgressReported reported -> progressReported(reported.progress());
+            case MigrationEvent.Timer _ -> timer();
+            case MigrationEvent.HandedOver handedOver -> handedOver(handedOver);
+            case MigrationEvent.Prepared prepared -> prepared(prepared.endpoint());
+            case MigrationEvent.SourceFailed failed -> sourceFailed(failed.text());
+            case MigrationEvent.CancelReported cancel ->
+                ending = ending.or(() -> Optional.of(AttemptFailure.cancelled(cancel.why())));
+            case MigrationEvent.StreamBroken broken -> streamBroken(broken.text());
+            case MigrationEvent.LeaseLost _ -> leaseIsLost();
+            case MigrationEvent.LeaseHeld _ -> leaseHeld();
+            case MigrationEvent.RecordSeen seen -> recordSeen(seen.record());
+            case MigrationEvent.RecordGone _ -> recordGone();
+            case MigrationEvent.RecordUnreadable _ -> retryLater();
+            case MigrationEvent.RecordHint _ -> read();
+            case MigrationEvent.CommitWon won -> commitWon(won.record());
+            case MigrationEvent.CommitLost _ -> commitLost();
+            case MigrationEvent.ActDone done -> actDone(done.act());
+            case MigrationEvent.ActFailed failed -> actFailed(failed);
+            case MigrationEvent.NoSlot full -> refuse(RefusalCause.NO_SLOT, full.text(), full.remedy());
+            case MigrationEvent.GuestSeen guest -> guestSeen(guest.state());
         }
     }
 

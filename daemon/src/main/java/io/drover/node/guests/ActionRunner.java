@@ -114,26 +114,17 @@ final class ActionRunner {
     }
 
     /** Starts carrying out a decision. */
-    void carryOut(NodeDecision decision) {
-        if (decision instanceof NodeDecision.Read read) {
-            read(read.subject(), read.id());
-        } else if (decision instanceof NodeDecision.ReadRecord read) {
-            readRecord(read);
-        } else if (decision instanceof NodeDecision.Poll poll) {
-            poll(poll.id());
-        } else if (decision instanceof NodeDecision.TakeSurvey survey) {
-            guests.management().ifPresent(host -> survey(host, survey.id()));
-
-        } else if (decision instanceof NodeDecision.Commit commit) {
-            commit(commit);
-        } else if (decision instanceof NodeDecision.Tell tell) {
-            log.tell(tell.reason());
-        } else if (decision instanceof NodeDecision.Call call) {
-            call(call);
-        } else if (decision instanceof NodeDecision.CallOff off) {
-            Optional.ofNullable(cancellable.get(off.id())).ifPresent(Cancellable::callOff);
-        } else {
-            throw new AssertionError("unhandled decision: " + decision);
+    void carryOut(NodeDecision.OnPort decision) {
+        switch (decision) {
+            case NodeDecision.Read read -> read(read.subject(), read.id());
+            case NodeDecision.ReadRecord read -> readRecord(read);
+            case NodeDecision.Poll poll -> poll(poll.id());
+            case NodeDecision.TakeSurvey survey -> guests.management().ifPresent(host -> survey(host, survey.id()));
+            case NodeDecision.Commit commit -> commit(commit);
+            case NodeDecision.Tell tell -> log.tell(tell.reason());
+            case NodeDecision.Call call -> call(call);
+            case NodeDecision.CallOff off ->
+                Optional.ofNullable(cancellable.get(off.id())).ifPresent(Cancellable::callOff);
         }
     }
 

@@ -341,39 +341,40 @@ public final class GuestKeeper {
     }
 
     private void carryOut(NodeDecision decision) {
-        if (decision instanceof NodeDecision.SetHoldMark mark) {
-            lease.setHoldMark(mark.isSet());
-            toldMark = mark.isSet();
-        } else if (decision instanceof NodeDecision.NoteHeldForLease held) {
-            lease.noteHeldForLease(held.vm());
-        } else if (decision instanceof NodeDecision.TurnOffForLease off) {
-            turnOffs.request(off.vm(), () -> core.facts().isRunning(off.vm()));
-        } else if (decision instanceof NodeDecision.KeepProtected keep) {
-            // A guest that is about to be added may have to be paused before its record is read.
-            guests.learn(keep.guests());
-            lease.keep(keep.guests());
-        } else if (decision instanceof NodeDecision.BeginSend send) {
-            others.beginMove(StoredVm.of(send.seen()));
-        } else if (decision instanceof NodeDecision.MoveStorage move) {
-            others.moveStorage(StoredVm.of(move.seen()));
-        } else if (decision instanceof NodeDecision.VoidAttempt attempt) {
-            others.voidAttempt(attempt.vm(), attempt.operation(), attempt.attempt());
-        } else if (decision instanceof NodeDecision.HintMigration hint) {
-            others.recordRead(hint.vm());
-        } else if (decision instanceof NodeDecision.TellMigrations tell) {
-            others.leaseIs(tell.isLeaseHeld());
-        } else if (decision instanceof NodeDecision.Rejoin rejoin) {
-            others.rejoin(rejoin.why());
-        } else {
-            if (decision instanceof NodeDecision.Call call && call.call().isSave()) {
-                lease.keeper().page().noteSave(call.vm(), loop.nanos());
-            } else if (decision instanceof NodeDecision.Call call && call.call().kind() == GuestCall.Kind.START) {
-                turnOffs.starts(call.vm());
-            } else if (decision instanceof NodeDecision.Poll request) {
+        switch (decision) {
+            case NodeDecision.SetHoldMark mark -> {
+                lease.setHoldMark(mark.isSet());
+                toldMark = mark.isSet();
+            }
+            case NodeDecision.NoteHeldForLease held -> lease.noteHeldForLease(held.vm());
+            case NodeDecision.TurnOffForLease off ->
+                turnOffs.request(off.vm(), () -> core.facts().isRunning(off.vm()));
+            case NodeDecision.KeepProtected keep -> {
+                // A guest that is about to be added may have to be paused before its record is read.
+                guests.learn(keep.guests());
+                lease.keep(keep.guests());
+            }
+            case NodeDecision.BeginSend send -> others.beginMove(StoredVm.of(send.seen()));
+            case NodeDecision.MoveStorage move -> others.moveStorage(StoredVm.of(move.seen()));
+            case NodeDecision.VoidAttempt attempt ->
+                others.voidAttempt(attempt.vm(), attempt.operation(), attempt.attempt());
+            case NodeDecision.HintMigration hint -> others.recordRead(hint.vm());
+            case NodeDecision.TellMigrations tell -> others.leaseIs(tell.isLeaseHeld());
+            case NodeDecision.Rejoin rejoin -> others.rejoin(rejoin.why());
+            case NodeDecision.Call call -> {
+                if (call.call().isSave()) {
+                    lease.keeper().page().noteSave(call.vm(), loop.nanos());
+                } else if (call.call().kind() == GuestCall.Kind.START) {
+                    turnOffs.starts(call.vm());
+                }
+                runner.carryOut(call);
+            }
+            case NodeDecision.Poll request -> {
                 turnOffs.pollBegins(request.id());
                 poll.requested(request.id(), loop.instant());
+                runner.carryOut(request);
             }
-            runner.carryOut(decision);
+            case NodeDecision.OnPort action -> runner.carryOut(action);
         }
     }
 

@@ -123,20 +123,14 @@ abstract class MoveSession {
 
     final void run(List<MigrationAction> actions) {
         for (MigrationAction action : actions) {
-            if (action instanceof MigrationAction.ReadRecord) {
-                read();
-            } else if (action instanceof MigrationAction.Commit commit) {
-                commit(commit);
-            } else if (action instanceof MigrationAction.MarkHold) {
-                host.holds(vm);
-            } else if (action instanceof MigrationAction.Act act) {
-                enqueue(act.act(), performing(act.act()));
-            } else if (action instanceof MigrationAction.Finish finish) {
-                finish(finish.result());
-            } else if (action instanceof MigrationAction.CutStream cut) {
-                endStream(Optional.of(cut.why()));
-            } else {
-                carryOut(action);
+            switch (action) {
+                case MigrationAction.ReadRecord _ -> read();
+                case MigrationAction.Commit commit -> commit(commit);
+                case MigrationAction.MarkHold _ -> host.holds(vm);
+                case MigrationAction.Act act -> enqueue(act.act(), performing(act.act()));
+                case MigrationAction.Finish finish -> finish(finish.result());
+                case MigrationAction.CutStream cut -> endStream(Optional.of(cut.why()));
+                default -> carryOut(action);
             }
         }
     }

@@ -65,15 +65,15 @@ final class SourceSession extends MoveSession {
 
     @Override
     void carryOut(MigrationAction action) {
-        if (action instanceof MigrationAction.SendOffer) {
-            offer();
-        } else if (action instanceof MigrationAction.StartSending start) {
-            enqueue(GuestAct.SEND, () -> send(start.endpoint()));
-        } else if (action instanceof MigrationAction.CancelSending) {
-            isCancelled = true;
-            outgoing.ifPresent(this::cancel);
-        } else {
-            stream.ifPresent(open -> open.send(action));
+        switch (action) {
+            case MigrationAction.SendOffer _ -> offer();
+            case MigrationAction.StartSending start -> enqueue(GuestAct.SEND, () -> send(start.endpoint()));
+            case MigrationAction.CancelSending _ -> {
+                isCancelled = true;
+                outgoing.ifPresent(this::cancel);
+            }
+            case MigrationAction.ToTarget message -> stream.ifPresent(open -> open.send(message));
+            default -> throw new AssertionError("not for a source: " + action);
         }
     }
 

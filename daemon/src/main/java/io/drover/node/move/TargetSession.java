@@ -54,15 +54,15 @@ final class TargetSession extends MoveSession {
 
     @Override
     void carryOut(MigrationAction action) {
-        if (action instanceof MigrationAction.RenewPromise) {
-            promises.renew(vm);
-        } else if (action instanceof MigrationAction.ReleasePromise) {
-            promises.release(vm);
-        } else {
-            stream.send(action);
-            if (action instanceof MigrationAction.SendReject reject) {
+        switch (action) {
+            case MigrationAction.RenewPromise _ -> promises.renew(vm);
+            case MigrationAction.ReleasePromise _ -> promises.release(vm);
+            case MigrationAction.SendReject reject -> {
+                stream.send(reject);
                 ports.observer().guestRefused(reject.refusal().cause());
             }
+            case MigrationAction.ToSource message -> stream.send(message);
+            default -> throw new AssertionError("not for a target: " + action);
         }
     }
 

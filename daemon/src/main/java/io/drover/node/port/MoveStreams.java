@@ -26,7 +26,7 @@ public interface MoveStreams {
     /** One end of a stream. Messages sent after it has ended are lost, as if in transit. */
     interface Stream {
         /** Sends a message to the other side. */
-        void send(MigrationAction message);
+        void send(MigrationAction.Message message);
 
         /** Ends the stream cleanly. */
         void end();

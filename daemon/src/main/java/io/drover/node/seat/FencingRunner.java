@@ -176,18 +176,14 @@ public final class FencingRunner {
     void perform(ClusterView view) {
         observations = ObservationPlan.of(view);
         for (FencingDuty duty : FencingDuties.of(view)) {
-            if (duty instanceof FencingDuty.Revoke revoke) {
-                revoke.voters().forEach(voter -> revoke(voter, revoke, view.epoch()));
-            } else if (duty instanceof FencingDuty.Announce announce) {
-                announce.nodes().forEach(voter -> announce(voter, announce, view.epoch()));
-            } else if (duty instanceof FencingDuty.AskPower ask) {
-                askPower(ask.node(), view.fencingEvidence().containsKey(ask.node()));
-            } else if (duty instanceof FencingDuty.SwitchOff off) {
-                switchOff(off.node(), off.grounds());
-            } else if (duty instanceof FencingDuty.SwitchOn on) {
-                switchOn(on.node());
-            } else {
-                throw new AssertionError("unhandled duty: " + duty);
+            switch (duty) {
+                case FencingDuty.Revoke revoke -> revoke.voters().forEach(voter -> revoke(voter, revoke, view.epoch()));
+                case FencingDuty.Announce announce ->
+                    announce.nodes().forEach(voter -> announce(voter, announce, view.epoch()));
+                case FencingDuty.AskPower ask ->
+                    askPower(ask.node(), view.fencingEvidence().containsKey(ask.node()));
+                case FencingDuty.SwitchOff off -> switchOff(off.node(), off.grounds());
+                case FencingDuty.SwitchOn on -> switchOn(on.node());
             }
         }
     }

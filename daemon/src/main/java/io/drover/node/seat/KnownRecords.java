@@ -208,14 +208,31 @@ final class KnownRecords {
     }
 
     private List<Change> changes(Proposal.Put put) {
-        if (put instanceof Proposal.Put.Op operation) {
-            return writeOperation(operation.next());
-        } else if (put instanceof Proposal.Put.ForgetOp forget) {
-            List<Change> changes = deletePages(forget.operation(), 0);
-            find(RecordKey.of(forget.operation())).ifPresent(seen -> changes.add(0, new Change.Delete<>(seen)));
-            return changes;
-        }
-        return change(put).stream().toList();
+        return switch (put) {
+            case Proposal.Put.Op operation -> writeOperation(operation.next());
+            case Proposal.Put.ForgetOp forget -> {
+                List<Change> changes = deletePages(forget.operation(), 0);
+                find(RecordKey.of(forget.operation())).ifPresent(seen -> changes.add(0, new Change.Delete<>(seen)));
+                yield changes;
+            }
+            case Proposal.Put.Vm vm -> List.of(write(RecordKey.of(vm.next().id()), vm.next()));
+            case Proposal.Put.Node node ->
+                List.of(write(RecordKey.of(node.next().id()), node.next()));
+            case Proposal.Put.ForgetVm forget ->
+                find(RecordKey.of(forget.vm())).stream()
+                        .<Change>map(Change.Delete::new)
+                        .toList();
+            case Proposal.Put.ForgetNode forget ->
+                find(RecordKey.of(forget.node())).stream()
+                        .<Change>map(Change.Delete::new)
+                        .toList();
+            case Proposal.Put.Unchanged same ->
+                find(RecordKey.of(same.node())).stream()
+                        .<Change>map(Change.Check::new)
+                        .toList();
+            case Proposal.Put.Voters voters -> List.of(write(RecordKey.VOTERS, voters.next()));
+            case Proposal.Put.Settings settings -> List.of(write(RecordKey.CONFIG, settings.next()));
+        };
     }
 
     private List<Change> writeOperation(Operation next) {
@@ -245,27 +262,6 @@ final class KnownRecords {
             find(StepPages.key(operation, number)).ifPresent(seen -> changes.add(new Change.Delete<>(seen)));
         }
         return changes;
-    }
-
-    private Optional<Change> change(Proposal.Put put) {
-        if (put instanceof Proposal.Put.Vm vm) {
-            return Optional.of(write(RecordKey.of(vm.next().id()), vm.next()));
-        } else if (put instanceof Proposal.Put.Node node) {
-            return Optional.of(write(RecordKey.of(node.next().id()), node.next()));
-
-        } else if (put instanceof Proposal.Put.ForgetVm forget) {
-            return find(RecordKey.of(forget.vm())).map(seen -> new Change.Delete<>(seen));
-
-        } else if (put instanceof Proposal.Put.ForgetNode forget) {
-            return find(RecordKey.of(forget.node())).map(seen -> new Change.Delete<>(seen));
-        } else if (put instanceof Proposal.Put.Unchanged same) {
-            return find(RecordKey.of(same.node())).map(seen -> new Change.Check<>(seen));
-        } else if (put instanceof Proposal.Put.Voters voters) {
-            return Optional.of(write(RecordKey.VOTERS, voters.next()));
-        } else if (put instanceof Proposal.Put.Settings settings) {
-            return Optional.of(write(RecordKey.CONFIG, settings.next()));
-        }
-        throw new AssertionError("unhandled put: " + put);
     }
 
     private <T> Change write(RecordKey<T> key, T next) {

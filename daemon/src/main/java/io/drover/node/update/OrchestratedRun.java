@@ -78,19 +78,18 @@ final class OrchestratedRun {
 
     private void carryOut(NextStep.Decided next, Consumer<StepResult> then) {
         RollingUpdateStep step = next.step();
-        if (step instanceof RollingUpdateStep.Wait || step instanceof RollingUpdateStep.Follow) {
-            Runnable pause = () -> loop.pollAfter(PAUSE, () -> then.accept(StepResult.NONE));
-            next.notes().stream().reduce((earlier, later) -> later).ifPresentOrElse(why -> note(why, pause), pause);
-
-        } else if (step instanceof RollingUpdateStep.Execute execute) {
-            execute(execute, then);
-
-        } else if (step instanceof RollingUpdateStep.End end) {
-            end(end);
-        } else {
-            StepRequest call =
-                    StepRequest.of(step, order.limit(), this::context).orElseThrow();
-            ask(call.request(), call.result(), then);
+        switch (step) {
+            case RollingUpdateStep.Wait _, RollingUpdateStep.Follow _ -> {
+                Runnable pause = () -> loop.pollAfter(PAUSE, () -> then.accept(StepResult.NONE));
+                next.notes().stream().reduce((earlier, later) -> later).ifPresentOrElse(why -> note(why, pause), pause);
+            }
+            case RollingUpdateStep.Execute execute -> execute(execute, then);
+            case RollingUpdateStep.End end -> end(end);
+            default -> {
+                StepRequest call =
+                        StepRequest.of(step, order.limit(), this::context).orElseThrow();
+                ask(call.request(), call.result(), then);
+            }
         }
     }
 

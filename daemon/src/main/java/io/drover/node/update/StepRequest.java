@@ -18,36 +18,38 @@ public record StepRequest(Request request, Function<AcceptedRequest, StepResult>
      */
     public static Optional<StepRequest> of(
             RollingUpdateStep step, Duration limit, Function<Boolean, Request.Context> contexts) {
-        if (step instanceof RollingUpdateStep.TryDrain drain) {
-            return with(
-                    new Request.Drain(
-                            contexts.apply(true),
-                            drain.node(),
-                            Optional.empty(),
-                            Optional.of(limit),
-                            drain.policy(),
-                            Request.Drain.Asker.UPDATE_AHEAD),
-                    StepRequest::tried);
-        } else if (step instanceof RollingUpdateStep.Drain drain) {
-            return with(
-                    new Request.Drain(
-                                    contexts.apply(false),
-                                    drain.node(),
-                                    Optional.empty(),
-                                    Optional.of(limit),
-                                    drain.policy())
-                            .forUpdate(),
-                    StepRequest::begun);
-        } else if (step instanceof RollingUpdateStep.Resume resume) {
-            return with(
-                    new Request.Resume(contexts.apply(false), resume.node(), resume.failback()), StepRequest::begun);
-        } else if (step instanceof RollingUpdateStep.Store store) {
-            return with(new Request.SetRollingUpdate(contexts.apply(false), store.next()), done -> StepResult.NONE);
-        } else if (step instanceof RollingUpdateStep.Cancel cancel) {
-            return with(
-                    new Request.CancelOperation(contexts.apply(false), cancel.operation()), done -> StepResult.NONE);
-        }
-        return Optional.empty();
+        return switch (step) {
+            case RollingUpdateStep.TryDrain drain ->
+                with(
+                        new Request.Drain(
+                                contexts.apply(true),
+                                drain.node(),
+                                Optional.empty(),
+                                Optional.of(limit),
+                                drain.policy(),
+                                Request.Drain.Asker.UPDATE_AHEAD),
+                        StepRequest::tried);
+            case RollingUpdateStep.Drain drain ->
+                with(
+                        new Request.Drain(
+                                        contexts.apply(false),
+                                        drain.node(),
+                                        Optional.empty(),
+                                        Optional.of(limit),
+                                        drain.policy())
+                                .forUpdate(),
+                        StepRequest::begun);
+            case RollingUpdateStep.Resume resume ->
+                with(new Request.Resume(contexts.apply(false), resume.node(), resume.failback()), StepRequest::begun);
+            case RollingUpdateStep.Store store ->
+                with(new Request.SetRollingUpdate(contexts.apply(false), store.next()), done -> StepResult.NONE);
+            case RollingUpdateStep.Cancel cancel ->
+                with(new Request.CancelOperation(contexts.apply(false), cancel.operation()), done -> StepResult.NONE);
+            case RollingUpdateStep.Wait _,
+                    RollingUpdateStep.Follow _,
+                    RollingUpdateStep.Execute _,
+                    RollingUpdateStep.End _ -> Optional.empty();
+        };
     }
 
     private static Optional<StepRequest> with(Request request, Function<AcceptedRequest, StepResult> result) {

@@ -148,7 +148,7 @@ class PromisesTest {
         private boolean hasEnded;
 
         @Override
-        public void send(MigrationAction message) {
+        public void send(MigrationAction.Message message) {
             told.add(message);
         }
 

@@ -29,25 +29,14 @@ final class Matching {
     }
 
     boolean holds(Condition condition, CimObject object) {
-        if (condition instanceof Condition.And and) {
-            return holds(and.left(), object) && holds(and.right(), object);
-        }
-        if (condition instanceof Condition.Or or) {
-            return holds(or.left(), object) || holds(or.right(), object);
-        }
-        if (condition instanceof Condition.Not not) {
-            return !holds(not.inner(), object);
-        }
-        if (condition instanceof Condition.IsNull isNull) {
-            return isNull(isNull.property(), object);
-        }
-        if (condition instanceof Condition.IsA isA) {
-            return object.type().isA(isA.className());
-        }
-        if (condition instanceof Condition.Compare compare) {
-            return compares(compare, object);
-        }
-        throw new AssertionError("unhandled condition: " + condition);
+        return switch (condition) {
+            case Condition.And and -> holds(and.left(), object) && holds(and.right(), object);
+            case Condition.Or or -> holds(or.left(), object) || holds(or.right(), object);
+            case Condition.Not not -> !holds(not.inner(), object);
+            case Condition.IsNull isNull -> isNull(isNull.property(), object);
+            case Condition.IsA isA -> object.type().isA(isA.className());
+            case Condition.Compare compare -> compares(compare, object);
+        };
     }
 
     private boolean compares(Condition.Compare compare, CimObject object) {

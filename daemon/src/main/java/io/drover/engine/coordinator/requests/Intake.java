@@ -26,81 +26,44 @@ public final class Intake {
             return new Verdict.Accepted(
                     new Proposal(Optional.empty(), List.of(), List.of()), same.map(Operation::id), Plan.EMPTY);
         }
-        if (request instanceof Request.Drain drain) {
-            return NodeRequests.drain(view, drain);
-        } else if (request instanceof Request.Resume resume) {
-            return NodeRequests.resume(view, resume);
-        } else if (request instanceof Request.Evacuate evacuate) {
-            return NodeRequests.evacuate(view, evacuate);
-        } else if (request instanceof Request.Balance balance) {
-            return BalanceRequests.balance(view, balance);
-        } else if (request instanceof Request.StopCluster stop) {
-            return ClusterStopRequests.stop(view, stop);
-        } else if (request instanceof Request.AddVm add) {
-            return VmAdditions.add(view, add);
-        } else if (request instanceof Request.RemoveVm remove) {
-            return VmRequests.remove(view, remove);
-        } else if (request instanceof Request.StartVm start) {
-            return VmRequests.start(view, start);
-        } else if (request instanceof Request.RestartVm restart) {
-            return RestartRequests.restart(view, restart);
-        } else if (request instanceof Request.StopVm stop) {
-            return VmRequests.stop(view, stop);
-        } else if (request instanceof Request.KeepVm keep) {
-            return KeepRequests.keep(view, keep);
-        } else if (request instanceof Request.FailOverReplicas replicas) {
-            return ReplicaRequests.answer(view, replicas);
-        } else if (request instanceof Request.MigrateVm migrate) {
-            return RoleRequests.migrate(view, migrate).orElseGet(() -> MigrateRequests.migrate(view, migrate));
-        } else if (request instanceof Request.SetVm set) {
-            return VmSettings.set(view, set);
-        } else if (request instanceof Request.Configure configure) {
-            return SettingRequests.configure(view, configure);
-        } else if (request instanceof Request.SetRollingUpdate set) {
-            return RollingUpdateRequests.set(view, set);
-        } else if (request instanceof Request.RunnerLives lives) {
-            return RollingUpdateRequests.hear(view, lives);
-        } else if (request instanceof Request.NoteRollingUpdate note) {
-            return RollingUpdateRequests.note(view, note);
-        } else if (request instanceof Request.StartRollingUpdate start) {
-            return RollingUpdateOrders.start(view, start);
-        } else if (request instanceof Request.ResumeRollingUpdate resume) {
-            return RollingUpdateOrders.resume(view, resume);
-        } else if (request instanceof Request.ResumeFailover arm) {
-            return FailoverSuspension.arm(view, arm);
-        } else if (request instanceof Request.SuspendFailover disarm) {
-            return FailoverSuspension.disarm(view, disarm);
-        } else if (request instanceof Request.CancelVm cancel) {
-            return RoleRequests.cancel(view, cancel).orElseGet(() -> CancelRequests.vm(view, cancel));
-        } else if (request instanceof Request.CancelOperation cancel) {
-            return CancelRequests.operation(view, cancel);
-        }
-        return membership(view, request);
-    }
-
-    private static Verdict membership(ClusterView view, Request request) {
-        if (request instanceof Request.Fence fence) {
-            return FencingRequests.fence(view, fence);
-        } else if (request instanceof Request.ConfirmDead confirm) {
-            return FencingRequests.confirmDead(view, confirm);
-        } else if (request instanceof Request.ClearQuarantine clear) {
-            return FencingRequests.clearQuarantine(view, clear);
-        } else if (request instanceof Request.ClearFaults clear) {
-            return NodeRequests.clearFaults(view, clear);
-        } else if (request instanceof Request.DismissMissedUpdates dismiss) {
-            return MissedUpdates.dismiss(view, dismiss);
-        } else if (request instanceof Request.RemoveNode remove) {
-            return MembershipRequests.remove(view, remove);
-        } else if (request instanceof Request.AddVoter add) {
-            return MembershipRequests.addVoter(view, add);
-        } else if (request instanceof Request.RemoveVoter remove) {
-            return MembershipRequests.removeVoter(view, remove);
-        } else if (request instanceof Request.ForceQuorum force) {
-            return QuorumForcing.force(view, force);
-        } else if (request instanceof Request.CommitUpgrade) {
-            return Upgrades.commit(view);
-        }
-        throw new AssertionError("unhandled request: " + request);
+        return switch (request) {
+            case Request.Drain drain -> NodeRequests.drain(view, drain);
+            case Request.Resume resume -> NodeRequests.resume(view, resume);
+            case Request.Evacuate evacuate -> NodeRequests.evacuate(view, evacuate);
+            case Request.Balance balance -> BalanceRequests.balance(view, balance);
+            case Request.StopCluster stop -> ClusterStopRequests.stop(view, stop);
+            case Request.AddVm add -> VmAdditions.add(view, add);
+            case Request.RemoveVm remove -> VmRequests.remove(view, remove);
+            case Request.StartVm start -> VmRequests.start(view, start);
+            case Request.RestartVm restart -> RestartRequests.restart(view, restart);
+            case Request.StopVm stop -> VmRequests.stop(view, stop);
+            case Request.KeepVm keep -> KeepRequests.keep(view, keep);
+            case Request.FailOverReplicas replicas -> ReplicaRequests.answer(view, replicas);
+            case Request.MigrateVm migrate ->
+                RoleRequests.migrate(view, migrate).orElseGet(() -> MigrateRequests.migrate(view, migrate));
+            case Request.SetVm set -> VmSettings.set(view, set);
+            case Request.Configure configure -> SettingRequests.configure(view, configure);
+            case Request.SetRollingUpdate set -> RollingUpdateRequests.set(view, set);
+            case Request.RunnerLives lives -> RollingUpdateRequests.hear(view, lives);
+            case Request.NoteRollingUpdate note -> RollingUpdateRequests.note(view, note);
+            case Request.StartRollingUpdate start -> RollingUpdateOrders.start(view, start);
+            case Request.ResumeRollingUpdate resume -> RollingUpdateOrders.resume(view, resume);
+            case Request.ResumeFailover arm -> FailoverSuspension.arm(view, arm);
+            case Request.SuspendFailover disarm -> FailoverSuspension.disarm(view, disarm);
+            case Request.CancelVm cancel ->
+                RoleRequests.cancel(view, cancel).orElseGet(() -> CancelRequests.vm(view, cancel));
+            case Request.CancelOperation cancel -> CancelRequests.operation(view, cancel);
+            case Request.Fence fence -> FencingRequests.fence(view, fence);
+            case Request.ConfirmDead confirm -> FencingRequests.confirmDead(view, confirm);
+            case Request.ClearQuarantine clear -> FencingRequests.clearQuarantine(view, clear);
+            case Request.ClearFaults clear -> NodeRequests.clearFaults(view, clear);
+            case Request.DismissMissedUpdates dismiss -> MissedUpdates.dismiss(view, dismiss);
+            case Request.RemoveNode remove -> MembershipRequests.remove(view, remove);
+            case Request.AddVoter add -> MembershipRequests.addVoter(view, add);
+            case Request.RemoveVoter remove -> MembershipRequests.removeVoter(view, remove);
+            case Request.ForceQuorum force -> QuorumForcing.force(view, force);
+            case Request.CommitUpgrade _ -> Upgrades.commit(view);
+        };
     }
 
     /** Returns the operation created by an earlier copy of this request, whose response may have been lost. */

@@ -36,23 +36,18 @@ public record Proposal(Optional<OperationId> operation, List<Put> puts, List<Rea
         SortedMap<NodeId, NodeView> nodes = new TreeMap<>(view.nodes());
         SortedMap<OperationId, Operation> operations = new TreeMap<>(view.operations());
         for (Put put : puts) {
-            if (put instanceof Put.Vm vm) {
-                next.vms(next.vms().with(vm.next()));
-            } else if (put instanceof Put.ForgetVm vm) {
-                next.vms(next.vms().without(vm.vm()));
-            } else if (put instanceof Put.Voters voters) {
-                next.voters(voters.next());
-            } else if (put instanceof Put.Settings settings) {
-                next.settings(settings.next());
-            } else if (put instanceof Put.Node node) {
-                nodes.computeIfPresent(
-                        node.next().id(), (id, old) -> new NodeView(node.next(), old.live(), old.heard()));
-            } else if (put instanceof Put.ForgetNode node) {
-                nodes.remove(node.node());
-            } else if (put instanceof Put.Op op) {
-                operations.put(op.next().id(), op.next());
-            } else if (put instanceof Put.ForgetOp op) {
-                operations.remove(op.operation());
+            switch (put) {
+                case Put.Vm vm -> next.vms(next.vms().with(vm.next()));
+                case Put.ForgetVm vm -> next.vms(next.vms().without(vm.vm()));
+                case Put.Voters voters -> next.voters(voters.next());
+                case Put.Settings settings -> next.settings(settings.next());
+                case Put.Node node ->
+                    nodes.computeIfPresent(
+                            node.next().id(), (id, old) -> new NodeView(node.next(), old.live(), old.heard()));
+                case Put.ForgetNode node -> nodes.remove(node.node());
+                case Put.Op op -> operations.put(op.next().id(), op.next());
+                case Put.ForgetOp op -> operations.remove(op.operation());
+                case Put.Unchanged _ -> {}
             }
         }
         return next.operations(operations).build().reportedBy(nodes);
