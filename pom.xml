@@ -44,8 +44,6 @@
     <!-- The default tier ends before the optimizing JIT compiler would pay for the processor time that it takes. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseParallelGC -XX:MetaspaceSize=256m
       -XX:InitialRAMPercentage=4 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
-    <!-- Whether code that was generated from unchanged .proto files is kept. -->
-    <proto.reuse>true</proto.reuse>
     <!-- classfile: ZooKeeper's classes carry annotations of a library that it does not bring along. -->
     <javac.warnings>-Xlint:all,-processing,-requires-automatic,-classfile</javac.warnings>
     <!-- The files that Error Prone and NullAway leave out, as a regular expression without spaces. -->
@@ -381,10 +379,6 @@
     <profile>
       <!-- The static checks: Error Prone, NullAway and the formatter. They triple the time to compile. -->
       <id>lint</id>
-      <properties>
-        <!-- Recompiles everything, because unchanged classes may come from a build without checks. -->
-        <proto.reuse>false</proto.reuse>
-      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -436,6 +430,30 @@
           </plugins>
         </pluginManagement>
         <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Unchanged classes may come from a build without checks. -->
+                <id>compile-again</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>*classes/**/*.class</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>

@@ -72,6 +72,7 @@
     <dependency>
       <groupId>org.opennms.core.wsman</groupId>
       <artifactId>org.opennms.core.wsman.cxf</artifactId>
+      <!-- Later versions name a parent that is not published. -->
       <version>1.2.3</version>
       <scope>test</scope>
       <exclusions>

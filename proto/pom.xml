@@ -48,7 +48,6 @@
             </plugin>
           </plugins>
           <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
-          <incrementalCompilation>${proto.reuse}</incrementalCompilation>
         </configuration>
         <executions>
           <execution>

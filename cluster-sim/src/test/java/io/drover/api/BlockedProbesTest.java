@@ -68,7 +68,7 @@ class BlockedProbesTest {
                     .plan(
                             Duration.ofSeconds(second).toNanos(),
                             () -> named(play)
-                                    .filter(hosts -> !hosts.equals(changes.get(changes.size() - 1)))
+                                    .filter(hosts -> !hosts.equals(changes.getLast()))
                                     .ifPresent(changes::add));
         }
         assertThat(play.run()).isEmpty();

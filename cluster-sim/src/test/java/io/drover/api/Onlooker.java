@@ -147,7 +147,7 @@ public final class Onlooker implements Function<String, Map<String, List<String>
     }
 
     private void note(String subject, Object... facts) {
-        seen.computeIfAbsent(subject, unused -> new ArrayList<>())
+        seen.computeIfAbsent(subject, _ -> new ArrayList<>())
                 .add(Stream.of(facts).map(Object::toString).collect(Collectors.joining(" ")));
     }
 

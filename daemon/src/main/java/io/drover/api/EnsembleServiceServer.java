@@ -70,7 +70,7 @@ public final class EnsembleServiceServer extends EnsembleServiceGrpc.EnsembleSer
         asked.add(CompletableFuture.completedFuture(mine));
         others.get().forEach(agent -> asked.add(preview(remote(agent), dryRun)));
         return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
-                .thenApply(unused -> asked.stream()
+                .thenApply(_ -> asked.stream()
                         .flatMap(answer -> answer.join().stream())
                         .max(Comparator.comparing(Candidate::preview, BETTER)));
     }

@@ -92,7 +92,7 @@ final class FencingCodec {
 
     static Optional<ProbeTrial> trial(ReportResponse message) {
         return Optional.of(message.getProbeTrial())
-                .filter(unused -> message.hasProbeTrial())
+                .filter(_ -> message.hasProbeTrial())
                 .map(trial ->
                         new ProbeTrial(new NodeId(trial.getNode()), NodeCodec.fromProto(trial.getEndpointsList())));
     }

@@ -83,7 +83,7 @@ public final class StateWatch {
             returningSince.remove(node);
             return false;
         }
-        return now.isBefore(returningSince.computeIfAbsent(node, unused -> now).plus(NodeStates.SILENCE));
+        return now.isBefore(returningSince.computeIfAbsent(node, _ -> now).plus(NodeStates.SILENCE));
     }
 
     /** Returns when the subject entered its current state; empty if this coordinator found it so. */

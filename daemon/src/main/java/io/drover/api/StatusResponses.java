@@ -177,12 +177,11 @@ public final class StatusResponses {
         io.drover.proto.v1.Outlook.Builder message = io.drover.proto.v1.Outlook.newBuilder();
         outlook.obstacle().map(ObstacleCodec::toProto).ifPresent(message::setObstacle);
         outlook.estimate().map(EstimateCodec::toProto).ifPresent(message::setEstimate);
-        if (outlook.finding() == Validation.Finding.BY_WINDOWS) {
-            message.setByWindows(true);
-        } else if (outlook.finding() == Validation.Finding.RECOVERABLE_VMS_STAY) {
-            message.setOnlyRecoverableVmsStay(true);
-        } else if (outlook.finding() == Validation.Finding.NOT_KNOWN) {
-            message.setNotChecked(true);
+        switch (outlook.finding()) {
+            case BY_WINDOWS -> message.setByWindows(true);
+            case RECOVERABLE_VMS_STAY -> message.setOnlyRecoverableVmsStay(true);
+            case NOT_KNOWN -> message.setNotChecked(true);
+            default -> {}
         }
         return message.setPossible(outlook.isPossible())
                 .setTarget(outlook.target().map(NodeId::value).orElse(""))

@@ -58,7 +58,7 @@ public final class StrictRequests implements ServerInterceptor {
         }
         FieldDescriptor field = message.getDescriptorForType().findFieldByName("context");
         if (field != null && message.getField(field) instanceof RequestContext context) {
-            var unused = RequestCodec.context(context);
+            var _ = RequestCodec.context(context);
             Optional<String> unknown = unknownParts(request).findFirst();
             if (unknown.isPresent()) {
                 throw new RequestException(RequestError.of(
@@ -71,18 +71,19 @@ public final class StrictRequests implements ServerInterceptor {
     }
 
     private static Stream<String> unknownParts(Object value) {
-        if (value instanceof Message message) {
-            return Stream.concat(
-                    message.getUnknownFields().asMap().keySet().stream()
-                            .map(number -> "field " + number + " of "
-                                    + message.getDescriptorForType().getName()),
-                    unknownParts(message.getAllFields().values()));
-        } else if (value instanceof Collection<?> values) {
-            return values.stream().flatMap(StrictRequests::unknownParts);
-        } else if (value instanceof EnumValueDescriptor constant && constant.getIndex() < 0) {
-            return Stream.of("value " + constant.getNumber() + " of "
-                    + constant.getType().getName());
-        }
-        return Stream.empty();
+        return switch (value) {
+            case Message message ->
+                Stream.concat(
+                        message.getUnknownFields().asMap().keySet().stream()
+                                .map(number -> "field " + number + " of "
+                                        + message.getDescriptorForType().getName()),
+                        unknownParts(message.getAllFields().values()));
+            case Collection<?> values -> values.stream().flatMap(StrictRequests::unknownParts);
+            case EnumValueDescriptor constant
+            when constant.getIndex() < 0 ->
+                Stream.of("value " + constant.getNumber() + " of "
+                        + constant.getType().getName());
+            default -> Stream.empty();
+        };
     }
 }

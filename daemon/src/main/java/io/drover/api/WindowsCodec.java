@@ -57,7 +57,7 @@ final class WindowsCodec {
                 Optional.of(message.getRoleAnswers().getAnswersList().stream()
                                 .map(WindowsCodec::fromProto)
                                 .toList())
-                        .filter(unused -> message.hasRoleAnswers()));
+                        .filter(_ -> message.hasRoleAnswers()));
     }
 
     private static io.drover.proto.v1.RoleAnswer toProto(RoleAnswer answer) {

@@ -18,6 +18,6 @@ public final class ClientWarmUp {
 
     /** Unpacks and loads the native TLS library. */
     public static void tls() {
-        var unused = OpenSsl.isAvailable();
+        var _ = OpenSsl.isAvailable();
     }
 }

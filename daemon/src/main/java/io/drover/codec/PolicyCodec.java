@@ -79,7 +79,7 @@ public final class PolicyCodec {
                 .acceptedEpoch(message.getAcceptedEpoch())
                 .skippedEras(message.getSkippedEras())
                 .raisedLease(Optional.of(message.getRaisedLease())
-                        .filter(unused -> message.hasRaisedLease())
+                        .filter(_ -> message.hasRaisedLease())
                         .map(lease ->
                                 new RaisedLease(Times.fromProto(lease.getUsual()), Times.fromProto(lease.getRaised()))))
                 .build();

@@ -171,7 +171,7 @@ public final class VmCodec {
         return new SavedState(
                 message.getByDrover() ? Saver.DROVER : other,
                 message.getRefusedByList().stream().map(NodeId::new).toList(),
-                IdCodec.node(message.getKeeper()).filter(unused -> isCurrent),
+                IdCodec.node(message.getKeeper()).filter(_ -> isCurrent),
                 isCurrent && message.getLost());
     }
 
@@ -194,7 +194,7 @@ public final class VmCodec {
     private static Optional<OutsideAct> shutdownOf(io.drover.proto.v1.VmRecord message) {
         boolean isOff = Enums.DESIRED_STATE.fromProto(message.getDesired()) == DesiredState.OFF;
         return IdCodec.node(message.getStopped().getLastOwner())
-                .filter(unused -> isOff && message.hasShutDownAt())
+                .filter(_ -> isOff && message.hasShutDownAt())
                 .map(node -> new OutsideAct(
                         OutsideAct.Kind.SHUT_DOWN, node, Optional.of(Times.fromProto(message.getShutDownAt()))));
     }
@@ -387,27 +387,28 @@ public final class VmCodec {
     }
 
     private static void putPhase(io.drover.proto.v1.VmRecord.Builder message, Phase phase) {
-        if (phase instanceof Phase.Assigned assigned) {
-            message.setAssigned(
-                    AssignedPhase.newBuilder().setOwner(assigned.owner().value()));
-        } else if (phase instanceof Phase.Placed placed) {
-            message.setPlaced(
-                    PlacedPhase.newBuilder().setOwner(placed.owner().value()).setIncarnation(placed.incarnation()));
-        } else if (phase instanceof Phase.Migrating migrating) {
-            MigratingPhase.Builder move = MigratingPhase.newBuilder()
-                    .setSource(migrating.source().value())
-                    .setSourceIncarnation(migrating.sourceIncarnation())
-                    .setTarget(migrating.target().value())
-                    .setOperation(migrating.operation().value())
-                    .setAttempt(migrating.attempt());
-            if (!migrating.storage().isEmpty()) {
-                move.setStorage(StorageCodec.toProto(migrating.storage()));
+        switch (phase) {
+            case Phase.Assigned assigned ->
+                message.setAssigned(
+                        AssignedPhase.newBuilder().setOwner(assigned.owner().value()));
+            case Phase.Placed placed ->
+                message.setPlaced(PlacedPhase.newBuilder()
+                        .setOwner(placed.owner().value())
+                        .setIncarnation(placed.incarnation()));
+            case Phase.Migrating migrating -> {
+                MigratingPhase.Builder move = MigratingPhase.newBuilder()
+                        .setSource(migrating.source().value())
+                        .setSourceIncarnation(migrating.sourceIncarnation())
+                        .setTarget(migrating.target().value())
+                        .setOperation(migrating.operation().value())
+                        .setAttempt(migrating.attempt());
+                if (!migrating.storage().isEmpty()) {
+                    move.setStorage(StorageCodec.toProto(migrating.storage()));
+                }
+                message.setMigrating(move);
             }
-            message.setMigrating(move);
-        } else if (phase instanceof Phase.Stopped stopped) {
-            message.setStopped(StoppedPhase.newBuilder().setLastOwner(IdCodec.orEmpty(stopped.lastOwner())));
-        } else {
-            throw new AssertionError("unhandled phase: " + phase);
+            case Phase.Stopped stopped ->
+                message.setStopped(StoppedPhase.newBuilder().setLastOwner(IdCodec.orEmpty(stopped.lastOwner())));
         }
     }
 

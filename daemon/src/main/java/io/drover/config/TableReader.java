@@ -58,7 +58,7 @@ final class TableReader {
                             YamlReader.ITEMS_MAX, rows.size() - 1, new Place(skipped + rows.size() + 1, 1), "rows");
                     rows.add(new ArrayList<>());
                 } else if (token == JsonToken.VALUE_STRING) {
-                    List<Scalar> row = rows.get(rows.size() - 1);
+                    List<Scalar> row = rows.getLast();
                     Place place = new Place(skipped + rows.size(), row.size() + 1);
                     problems.stopAt(YamlReader.KEYS_MAX, row.size(), place, "columns");
                     row.add(new Scalar(place, parser.getText().replaceAll("^\\h+|(?<!\\h)\\h++$", "")));
@@ -102,7 +102,7 @@ final class TableReader {
                         "'" + cell.text() + "' is in a column without a name",
                         "quotation marks around a value that has the separator");
             } else {
-                cells.computeIfAbsent(key, unused -> new ArrayList<>()).add(cell);
+                cells.computeIfAbsent(key, _ -> new ArrayList<>()).add(cell);
             }
         }
         Map<String, Entry> entries = new LinkedHashMap<>();

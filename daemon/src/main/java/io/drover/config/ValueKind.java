@@ -84,7 +84,7 @@ public record ValueKind<T>(
     /** A value of a setting. It stays text, as the cluster takes it. */
     public static ValueKind<String> of(SettingDefinition setting) {
         return new ValueKind<>(setting.expected(), "", text -> {
-            Object unused = setting.parse(text);
+            var _ = setting.parse(text);
             return text;
         });
     }

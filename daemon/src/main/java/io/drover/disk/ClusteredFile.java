@@ -95,7 +95,7 @@ public final class ClusteredFile {
         }
         boolean isWhole = lines.size() >= 2
                 && lines.get(0).equals(first)
-                && lines.get(lines.size() - 1).equals(LAST);
+                && lines.getLast().equals(LAST);
         return isWhole ? Optional.of(lines.subList(1, lines.size() - 1)) : Optional.empty();
     }
 

@@ -65,7 +65,7 @@ public final class NodeDisk implements Disk, AutoCloseable {
 
     @Override
     public void keep(LeaseRecord record) {
-        var unused = write(() -> lease.write(record)).exceptionally(failure -> {
+        var _ = write(() -> lease.write(record)).exceptionally(failure -> {
             LOG.warn("the node's lease settings cannot be saved: {}", failure.toString());
             return null;
         });
@@ -121,7 +121,7 @@ public final class NodeDisk implements Disk, AutoCloseable {
         if (!isListBehind) {
             return Optional.empty();
         }
-        var unused = write(this::writeGuests);
+        var _ = write(this::writeGuests);
         return Optional.of("cannot tell its watchdog process which VMs are highly available");
     }
 

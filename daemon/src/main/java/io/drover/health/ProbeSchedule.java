@@ -122,7 +122,7 @@ final class ProbeSchedule {
 
     private void schedule(Runnable task, Duration delay) {
         // The timer discards tasks after shutdown, so nothing waits on the future.
-        var unused = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private void giveUp(Run run) {
@@ -199,7 +199,7 @@ final class ProbeSchedule {
 
         private synchronized void leave() {
             worker = Optional.empty();
-            var unused = Thread.interrupted();
+            var _ = Thread.interrupted();
         }
 
         synchronized void giveUp() {

@@ -252,7 +252,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
             }
         }
         HostLoad load = capacity.load(
-                busy, Optional.of(used).filter(unused -> migration.awaited().isEmpty()));
+                busy, Optional.of(used).filter(_ -> migration.awaited().isEmpty()));
         return new HostLoad(load.memoryFree(), load.cpuLoad(), management.switches(), loads);
     }
 

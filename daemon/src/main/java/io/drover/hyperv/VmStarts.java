@@ -185,7 +185,7 @@ final class VmStarts {
 
         @Override
         public Optional<String> registeredDefinition() {
-            return listed.map(unused -> parts.known().definitionOf(guid));
+            return listed.map(_ -> parts.known().definitionOf(guid));
         }
 
         @Override

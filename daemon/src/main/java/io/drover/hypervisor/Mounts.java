@@ -29,7 +29,7 @@ public record Mounts(Map<String, Path> folders) {
                                     mount.getKey() + "\\",
                                     0,
                                     mount.getKey().length() + 1))
-                    .max(Comparator.comparing(mount -> mount.getKey().length()))
+                    .max(Comparator.comparingInt(mount -> mount.getKey().length()))
                     .map(mount -> Path.of(
                             mount.getValue().toString(),
                             path.substring(mount.getKey().length()).replace('\\', '/')))

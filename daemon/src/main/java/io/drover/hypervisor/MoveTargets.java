@@ -39,7 +39,7 @@ public record MoveTargets(List<HostPath> ownFolders, List<HostPath> localFolder,
                     "is in " + target.temporaryFolder.get() + ", which may not survive a reboot",
                     "choose a path on persistent storage");
         }
-        HostPath real = target.spellings.get(target.spellings.size() - 1);
+        HostPath real = target.spellings.getLast();
         return allowed.map(folders -> Stream.concat(folders.stream(), localFolder.stream())
                         .distinct()
                         .toList())

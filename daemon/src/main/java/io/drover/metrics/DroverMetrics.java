@@ -106,7 +106,7 @@ public final class DroverMetrics {
                 .labelNames("version", "java")
                 .register(registry);
         build.setLabelValues(version, Runtime.version().toString());
-        var unused = new ClusterGauges(registry, () -> scraped, () -> probes.get());
+        var _ = new ClusterGauges(registry, () -> scraped, () -> probes.get());
     }
 
     public LeaseMetrics lease() {

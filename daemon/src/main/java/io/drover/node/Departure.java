@@ -87,7 +87,7 @@ final class Departure {
     CompletionStage<Set<NodeId>> prepare(
             LeaseKeeper lease, long incarnation, CompletionStage<Void> stoodDown, BooleanSupplier isEmpty) {
         // Agents that stop at the same time stay, and keep ZooKeeper up, until this one has its promises.
-        CompletionStage<Void> promised = stoodDown.thenCompose(unused -> {
+        CompletionStage<Void> promised = stoodDown.thenCompose(_ -> {
             if (!isEmpty.getAsBoolean()) {
                 return guestsGoOn(lease);
             }
@@ -103,7 +103,7 @@ final class Departure {
                     }
                     return promised;
                 })
-                .thenCompose(unused -> othersLeaving());
+                .thenCompose(_ -> othersLeaving());
     }
 
     /** Asks for promises that cover the agent's absence. Completes when they arrive or on timeout. */

@@ -184,6 +184,6 @@ final class DiskPolls {
     }
 
     private Disk disk(String path) {
-        return disks.computeIfAbsent(path, unused -> new Disk());
+        return disks.computeIfAbsent(path, _ -> new Disk());
     }
 }

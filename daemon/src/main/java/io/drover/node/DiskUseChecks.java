@@ -67,7 +67,7 @@ final class DiskUseChecks {
         for (ObservationOrder order : orders) {
             for (VmSpec vm : order.vms()) {
                 named.add(vm.id());
-                Check check = checks.computeIfAbsent(vm.id(), unused -> new Check(vm));
+                Check check = checks.computeIfAbsent(vm.id(), _ -> new Check(vm));
                 if (!now.isBefore(check.dueAt)) {
                     check.overdueAt = TimeOrder.earlier(check.overdueAt, now.plus(ANSWER_LIMIT));
                 }

@@ -487,7 +487,7 @@ public final class Node {
         return leaving.thenCompose(others -> (isMember || hasInherited) && !handOver.hasTimedOut()
                         ? departure.awaitOthers(lease.keeper().terms().duration(), others)
                         : CompletableFuture.completedStage(null))
-                .thenCompose(unused -> departure.othersStay())
+                .thenCompose(_ -> departure.othersStay())
                 .thenCompose(othersStay -> end().thenApply(isOnRecord -> new Stopped(isOnRecord, othersStay)));
     }
 

@@ -223,7 +223,7 @@ final class Reporting {
         measuredWith = present;
         subject.ifPresent(now -> now.keeper.askAwaitedPorts());
         CompletionStage<Void> room = localRoom.refresh(inventory());
-        loop.when(room.thenCompose(unused -> ports.guests().load()), (now, failure) -> {
+        loop.when(room.thenCompose(_ -> ports.guests().load()), (now, failure) -> {
             if (failure == null) {
                 load = now;
                 accountedFor = present;

@@ -87,7 +87,7 @@ final class SignalReader {
     private void add(SignalReading reading, Instant begunAt, String occasion) {
         if (cluster.isPresent() && !order.ignored().has(reading.signal())) {
             SignalReport report = histories
-                    .computeIfAbsent(reading.signal(), unused -> new SignalHistory())
+                    .computeIfAbsent(reading.signal(), _ -> new SignalHistory())
                     .add(reading, begunAt, occasion, absences);
             if (!report.equals(reports.put(reading.signal(), report))) {
                 onChange.run();

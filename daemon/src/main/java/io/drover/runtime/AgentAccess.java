@@ -140,8 +140,8 @@ final class AgentAccess implements ClusterAccess {
     public Optional<Channel> agent(NodeId node) {
         return neighbours
                 .address(node)
-                .or(() -> Optional.of(ownAddress).filter(unused -> node.equals(self)))
-                .filter(unused -> node.equals(self) || !survivor.isLost(node))
+                .or(() -> Optional.of(ownAddress).filter(_ -> node.equals(self)))
+                .filter(_ -> node.equals(self) || !survivor.isLost(node))
                 .map(channels);
     }
 
@@ -250,8 +250,7 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<GetStatusResponse> lastKnown() {
-        return survivor.refresh()
-                .thenCompose(unused -> staleStatuses.compute(() -> withoutCoordinator(survivor.why())));
+        return survivor.refresh().thenCompose(_ -> staleStatuses.compute(() -> withoutCoordinator(survivor.why())));
     }
 
     GetStatusResponse withoutCoordinator(Fault why) {
@@ -261,7 +260,7 @@ final class AgentAccess implements ClusterAccess {
     @Override
     public CompletionStage<ClusterView> lastKnownView() {
         return view().exceptionallyCompose(resigned -> survivor.refresh()
-                .thenApplyAsync(unused -> survivor.view().orElseThrow(() -> new RequestException(noCoordinator()))));
+                .thenApplyAsync(_ -> survivor.view().orElseThrow(() -> new RequestException(noCoordinator()))));
     }
 
     @Override

@@ -75,7 +75,7 @@ final class ChildProcesses {
         agent.closing().add("supervisor thread", executor::shutdownNow);
         var unusedRotation = LogFile.namedIn(System.getenv()).map(log -> new LogFile(log).keepLimited(executor));
         if (hypervisor instanceof QemuHypervisor qemu) {
-            var unused = executor.scheduleWithFixedDelay(qemu::limitSerialLogs, 10, 10, TimeUnit.SECONDS);
+            var _ = executor.scheduleWithFixedDelay(qemu::limitSerialLogs, 10, 10, TimeUnit.SECONDS);
         }
         return executor;
     }
@@ -94,7 +94,7 @@ final class ChildProcesses {
         }
         WatchdogCheck check = WatchdogProcess.check(memory);
         node.node().closedFor(check::trouble);
-        var unused = executor.scheduleWithFixedDelay(
+        var _ = executor.scheduleWithFixedDelay(
                 () -> check.reasonToReplace().ifPresent(watchdog::replace), 1, 1, TimeUnit.SECONDS);
     }
 

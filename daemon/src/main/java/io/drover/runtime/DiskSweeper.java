@@ -77,7 +77,7 @@ final class DiskSweeper implements AutoCloseable {
     }
 
     DiskSweeper start() {
-        var unused = thread.scheduleWithFixedDelay(this::sweep, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::sweep, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
         return this;
     }
 

@@ -187,7 +187,7 @@ record Notifications(
     @Override
     public boolean answers(String address) {
         try {
-            var unused = ClusterServiceGrpc.newBlockingStub(channels.to(address))
+            var _ = ClusterServiceGrpc.newBlockingStub(channels.to(address))
                     .withDeadlineAfter(PEER_SECONDS, TimeUnit.SECONDS)
                     .listEvents(ListEventsRequest.newBuilder()
                             .setLocalOnly(true)

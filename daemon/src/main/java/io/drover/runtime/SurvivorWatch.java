@@ -87,7 +87,7 @@ final class SurvivorWatch {
 
     /** Returns empty if this node has never read the records. */
     Optional<ClusterView> view() {
-        return known.at().map(unused -> known.view(node.lastReport(), loop.instant()));
+        return known.at().map(_ -> known.view(node.lastReport(), loop.instant()));
     }
 
     /** Returns why this node has no coordinator, as far as it can tell. */
@@ -111,7 +111,7 @@ final class SurvivorWatch {
     GetStatusResponse.Builder status(Fault why) {
         Instant now = loop.instant();
         Optional<NodeId> recent =
-                node.neighbours().coordinator().filter(unused -> now.isBefore(coordinatedAt.plus(HANDOVER)));
+                node.neighbours().coordinator().filter(_ -> now.isBefore(coordinatedAt.plus(HANDOVER)));
         return new SurvivorStatus(self, known, node.lastReport(), now).of(why, recent);
     }
 

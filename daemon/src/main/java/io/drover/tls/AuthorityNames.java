@@ -91,7 +91,7 @@ public record AuthorityNames(List<String> entries) {
 
     /** Returns whether a certificate lacks one of these names and addresses, although its issuer may vouch for it. */
     static boolean lacksAny(CertifiedKey key, List<String> hosts) {
-        X509Certificate issuer = key.chain().get(key.chain().size() - 1);
+        X509Certificate issuer = key.chain().getLast();
         byte[] extension = key.certificate().getExtensionValue(Extension.subjectAlternativeName.getId());
         List<GeneralName> present = extension == null
                 ? List.of()

@@ -53,7 +53,7 @@ final class AdapterThread implements Executor, AutoCloseable {
 
     /** Runs a task after a delay. The task must check whether it is still needed. */
     void later(Duration delay, Runnable task) {
-        var unused = schedule(delay, task);
+        var _ = schedule(delay, task);
     }
 
     /** Starts an asynchronous task on this thread. The result fails if the thread is closed. */
@@ -108,7 +108,7 @@ final class AdapterThread implements Executor, AutoCloseable {
 
     /** Completes {@code follower} with the result of {@code stage}. */
     static <T> void follow(CompletionStage<T> stage, CompletableFuture<T> follower) {
-        var unused = stage.whenComplete((value, error) -> {
+        var _ = stage.whenComplete((value, error) -> {
             if (error != null) {
                 follower.completeExceptionally(cause(error));
             } else {

@@ -229,7 +229,7 @@ final class AsyncClient {
     void endWithConnection(CompletableFuture<?> future) {
         long number = requests.incrementAndGet();
         pending.put(number, future);
-        var unused = future.whenComplete((value, error) -> pending.remove(number));
+        var _ = future.whenComplete((value, error) -> pending.remove(number));
     }
 
     /** Fails all pending requests. Called once, after the session has ended. */

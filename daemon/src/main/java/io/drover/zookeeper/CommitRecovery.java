@@ -71,11 +71,11 @@ final class CommitRecovery {
                 .map(write -> synced.thenCompose(done -> client.get(layout.path(write.key())))
                         .thenApply(found -> evidence(write, found, writeId)))
                 .toList();
-        var unused = CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
+        var _ = CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
                 .whenComplete((done, error) -> {
                     if (error == null) {
                         boolean sameSession =
-                                client.session().filter(sentIn::isSame).isPresent();
+                                client.session().filter(sentIn::equals).isPresent();
                         verdict.complete(WriteEvidence.judge(
                                 reads.stream().map(CompletableFuture::join).toList(), sameSession));
                     } else if (System.nanoTime() - deadlineNanos >= 0) {

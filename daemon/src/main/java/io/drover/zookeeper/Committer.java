@@ -94,7 +94,7 @@ final class Committer {
     }
 
     private void send(List<PendingCommit> group) {
-        var unused = folders.make().thenCompose(ready -> commit(group)).whenComplete((done, error) -> {
+        var _ = folders.make().thenCompose(ready -> commit(group)).whenComplete((done, error) -> {
             if (error != null) {
                 // A commit that failed after being sent already has an outcome.
                 CommitOutcome notSent = new CommitOutcome.Conflict("not sent: " + cause(error));

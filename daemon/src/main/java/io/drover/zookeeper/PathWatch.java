@@ -59,7 +59,7 @@ final class PathWatch implements RecordStore.Watch {
         closed = true;
         stopListening.run();
         // If this fails, the session is about to end and will take the watch with it.
-        var unused = client.unwatch(path, watcher).exceptionally(error -> null);
+        var _ = client.unwatch(path, watcher).exceptionally(error -> null);
     }
 
     private void connectionChanged(Connection connection) {
@@ -72,7 +72,7 @@ final class PathWatch implements RecordStore.Watch {
         if (closed) {
             return;
         }
-        var unused = client.watch(path, mode, watcher).whenComplete((done, error) -> {
+        var _ = client.watch(path, mode, watcher).whenComplete((done, error) -> {
             if (closed) {
                 return;
             }

@@ -37,7 +37,7 @@ final class SessionWatchdog {
             replaceClient();
         }
         unanswered++;
-        var unused = client.exists("/").thenRun(() -> unanswered = 0);
+        var _ = client.exists("/").thenRun(() -> unanswered = 0);
     }
 
     private void replaceClient() {

@@ -29,15 +29,15 @@ record VmChange(RecordKey<?> key, Set<NodeId> nodes, Optional<VmRecord> seen, Op
     private static VmChange of(Change change) {
         Optional<VmRecord> before = Optional.empty();
         Optional<VmRecord> after = Optional.empty();
-        if (change instanceof Change.Create<?> create) {
-            after = Optional.of((VmRecord) create.value());
-        } else if (change instanceof Change.Update<?> update) {
-            before = Optional.of((VmRecord) update.seen().value());
-            after = Optional.of((VmRecord) update.next());
-        } else if (change instanceof Change.Delete<?> delete) {
-            before = Optional.of((VmRecord) delete.seen().value());
-        } else {
-            throw new AssertionError("unhandled change: " + change);
+        switch (change) {
+            case Change.Create<?> create -> after = Optional.of((VmRecord) create.value());
+            case Change.Update<?> update -> {
+                before = Optional.of((VmRecord) update.seen().value());
+                after = Optional.of((VmRecord) update.next());
+            }
+            case Change.Delete<?> delete ->
+                before = Optional.of((VmRecord) delete.seen().value());
+            default -> throw new AssertionError("unhandled change: " + change);
         }
         Set<NodeId> nodes = new TreeSet<>();
         before.ifPresent(vm -> nodes.addAll(vm.phase().nodes()));

@@ -120,7 +120,7 @@ public final class ZooKeeperCoordination implements Coordination {
 
     @Override
     public void onConnection(Consumer<Connection> listener) {
-        var unused = client.onConnection(listener);
+        var _ = client.onConnection(listener);
     }
 
     @Override

@@ -101,7 +101,7 @@ final class ZooKeeperElection implements Election {
     @Override
     public void overthrow(NodeId leader) {
         client.thread().execute(() -> {
-            var unused = client.children(layout.leader())
+            var _ = client.children(layout.leader())
                     .thenAccept(found -> found.stream()
                             .flatMap(List::stream)
                             // Each name ends with its sequence number.
@@ -111,7 +111,7 @@ final class ZooKeeperElection implements Election {
     }
 
     private void removeIfOf(NodeId leader, String place) {
-        var unused = client.get(place)
+        var _ = client.get(place)
                 .thenAccept(found -> found.filter(
                                 stored -> new String(stored.bytes(), StandardCharsets.UTF_8).equals(leader.value()))
                         .ifPresent(stored -> {
@@ -122,7 +122,7 @@ final class ZooKeeperElection implements Election {
 
     private void enter() {
         long entered = ++turn;
-        var unused = folders.make().whenComplete((done, error) -> {
+        var _ = folders.make().whenComplete((done, error) -> {
             if (entered != turn || listener == null) {
                 return;
             }
@@ -145,14 +145,14 @@ final class ZooKeeperElection implements Election {
                 new LeaderLatchListener() {
                     @Override
                     public void isLeader() {
-                        if (latch == opened) {
+                        if (opened.equals(latch)) {
                             claim(++turn);
                         }
                     }
 
                     @Override
                     public void notLeader() {
-                        if (latch == opened) {
+                        if (opened.equals(latch)) {
                             resign("the connection to ZooKeeper was interrupted");
                         }
                     }
@@ -175,7 +175,7 @@ final class ZooKeeperElection implements Election {
             return;
         }
         String place = current.getLastPathIsLeader();
-        var unused = client.get(layout.path(RecordKey.EPOCH))
+        var _ = client.get(layout.path(RecordKey.EPOCH))
                 .thenCompose(seen ->
                         writeEpoch(place, seen.map(stored -> ZooKeeperRecordStore.versioned(RecordKey.EPOCH, stored))))
                 .whenComplete((won, error) -> {
@@ -241,7 +241,7 @@ final class ZooKeeperElection implements Election {
 
     /** Steps down immediately if a later epoch has begun, rather than at the next write. */
     private void verify(Epoch held) {
-        var unused = client.exists(layout.path(RecordKey.EPOCH)).thenAccept(stat -> {
+        var _ = client.exists(layout.path(RecordKey.EPOCH)).thenAccept(stat -> {
             if (held.equals(epoch) && stat.isPresent() && stat.get().getVersion() > held.number()) {
                 reenter("another node has been elected");
             }
@@ -312,7 +312,7 @@ final class ZooKeeperElection implements Election {
             foundMissing(inspected, "");
             return;
         }
-        var unused = client.exists(place).thenAccept(stat -> {
+        var _ = client.exists(place).thenAccept(stat -> {
             if (stat.isPresent()) {
                 missing = null;
             } else {
@@ -322,7 +322,7 @@ final class ZooKeeperElection implements Election {
     }
 
     private void foundMissing(LeaderLatch inspected, String place) {
-        if (latch != inspected) {
+        if (!inspected.equals(latch)) {
             return;
         }
         // Wait for two misses in a row: the latch may be about to replace its znode.

@@ -206,7 +206,7 @@ final class ZooKeeperMembership implements Membership {
         }
         joined.isVerifying = true;
         joined.isHinted = false;
-        var unused = find().thenCompose(found -> confirm(joined, found)).whenComplete((confirmed, error) -> {
+        var _ = find().thenCompose(found -> confirm(joined, found)).whenComplete((confirmed, error) -> {
             joined.isVerifying = false;
             if (member != joined) {
                 return;

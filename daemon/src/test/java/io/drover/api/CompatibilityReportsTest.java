@@ -97,7 +97,7 @@ class CompatibilityReportsTest {
 
     @Test
     void eachLiveMoveIsAskedAboutAndFilesMoveForTheVmThatWasNamedOnly() {
-        var unused = report(
+        var _ = report(
                 move("web", MoveKind.MOVE_KIND_LIVE),
                 move("db", MoveKind.MOVE_KIND_LIVE),
                 move("old", MoveKind.MOVE_KIND_RESTART));

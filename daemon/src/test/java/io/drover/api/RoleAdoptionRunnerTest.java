@@ -249,7 +249,7 @@ class RoleAdoptionRunnerTest {
 
     @Test
     void aRoleThatMayRunOnEveryNodeMayRunOnLaterOnesToo() {
-        var unused = takeOver(false);
+        var _ = takeOver(false);
 
         assertThat(added.get(0).getPossibleOwnersList()).isEmpty();
     }
@@ -299,7 +299,7 @@ class RoleAdoptionRunnerTest {
         mobilityLimits = List.of(MobilityLimit.ROLE, MobilityLimit.LOCAL_FILES);
         spec.setCare(Care.CARE_MOVED);
 
-        var unused = takeOver(false);
+        var _ = takeOver(false);
 
         assertThat(steps).endsWith("remove");
     }

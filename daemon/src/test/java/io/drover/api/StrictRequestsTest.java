@@ -10,6 +10,7 @@ import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.CreateLoginLinkRequest;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.RequestContext;
+import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -71,7 +72,7 @@ class StrictRequestsTest {
 
     @Test
     void knownChangeReachesTheService() {
-        assertAnswer(VmSpec.newBuilder().setName("vm1").setPriorityValue(1), "UNIMPLEMENTED");
+        assertAnswer(VmSpec.newBuilder().setName("vm1").setPriority(VmPriority.VM_PRIORITY_HIGH), "UNIMPLEMENTED");
     }
 
     @Test

@@ -183,7 +183,7 @@ class VmAdoptionTest {
     }
 
     private Request.AddVm last() {
-        return submitted.get(submitted.size() - 1);
+        return submitted.getLast();
     }
 
     @Test

@@ -40,7 +40,7 @@ class GlossaryNamesTest {
         CommandLine root = new CommandLine(new RootCommand(Surroundings.ofProcess()));
         String[] words = CommandTree.withTodaysNames(root, line.split(" ", -1));
         List<CommandLine> path = CommandTree.of(root, words).parseArgs(words).asCommandLineList();
-        return path.get(path.size() - 1).getCommand();
+        return path.getLast().getCommand();
     }
 
     @ParameterizedTest

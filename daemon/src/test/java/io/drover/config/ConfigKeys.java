@@ -35,7 +35,7 @@ public final class ConfigKeys {
         ConfigProblems problems = new ConfigProblems(Path.of("agent.yaml"));
         for (String hypervisor : HYPERVISORS) {
             Section root = Section.root(YamlReader.read(OUTLINE + "hypervisor: " + hypervisor, problems), problems);
-            var unused = new AgentReader(root, Path.of("."), () -> Optional.of("hv1")).read();
+            var _ = new AgentReader(root, Path.of("."), () -> Optional.of("hv1")).read();
         }
         return problems;
     }

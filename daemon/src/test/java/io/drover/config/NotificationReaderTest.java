@@ -27,7 +27,7 @@ class NotificationReaderTest {
     void mistakeIsNamed(String targets, String complaint) {
         ConfigProblems problems = new ConfigProblems(Path.of("agent.yaml"));
         Section section = Section.root(YamlReader.read("targets: [" + targets + "]", problems), problems);
-        var unused = new NotificationReader(Path.of(".")).read(section);
+        var _ = new NotificationReader(Path.of(".")).read(section);
 
         assertThatThrownBy(problems::throwIfAny).hasMessageContaining(complaint);
     }

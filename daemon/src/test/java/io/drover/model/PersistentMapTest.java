@@ -27,7 +27,7 @@ class PersistentMapTest {
             PersistentMap<String, Object> map =
                     isPut ? versions.get(i).with(key, value) : versions.get(i).without(key);
             Map<String, Object> plain = new TreeMap<>(expected.get(i));
-            plain.compute(key, (unused, before) -> isPut ? value : null);
+            plain.compute(key, (_, before) -> isPut ? value : null);
             versions.add(map);
             expected.add(plain);
 

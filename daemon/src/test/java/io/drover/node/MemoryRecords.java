@@ -140,14 +140,15 @@ public final class MemoryRecords implements RecordStore {
     private boolean isAsSeen(Change change) {
         Optional<Integer> version =
                 Optional.ofNullable(records.get(change.key().path())).map(Versioned::version);
-        if (change instanceof Change.Update<?> update) {
-            return version.equals(Optional.of(update.seen().version()));
-        } else if (change instanceof Change.Check<?> check) {
-            return version.equals(Optional.of(check.seen().version()));
-        } else if (change instanceof Change.Delete<?> delete) {
-            return version.equals(Optional.of(delete.seen().version()));
-        }
-        return version.isEmpty();
+        return switch (change) {
+            case Change.Update<?> update ->
+                version.equals(Optional.of(update.seen().version()));
+            case Change.Check<?> check ->
+                version.equals(Optional.of(check.seen().version()));
+            case Change.Delete<?> delete ->
+                version.equals(Optional.of(delete.seen().version()));
+            default -> version.isEmpty();
+        };
     }
 
     private Optional<Versioned<?>> apply(Change change) {

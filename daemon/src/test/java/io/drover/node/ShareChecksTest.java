@@ -35,7 +35,7 @@ class ShareChecksTest {
         for (int second = 0; second < seconds; second++) {
             checks.check(Map.of("/a", List.of("/a/1", "/a/2"), "/b", List.of("/b/1")), List.of("/b/1"));
             loop.pass(Duration.ofSeconds(1));
-            var unused = checks.addTo(HostAbilities.UNKNOWN);
+            var _ = checks.addTo(HostAbilities.UNKNOWN);
         }
         return checks.addTo(HostAbilities.UNKNOWN);
     }

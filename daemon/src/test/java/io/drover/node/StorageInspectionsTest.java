@@ -20,7 +20,7 @@ class StorageInspectionsTest {
     private final List<CompletableFuture<StorageFacts>> calls = new ArrayList<>();
     private final StorageInspections inspections = new StorageInspections(loop, shares -> {
         calls.add(new CompletableFuture<>());
-        return calls.get(calls.size() - 1);
+        return calls.getLast();
     });
 
     @BeforeEach

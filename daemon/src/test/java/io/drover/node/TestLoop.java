@@ -24,7 +24,7 @@ public final class TestLoop implements Loop {
 
     private final Deque<Runnable> due = new ArrayDeque<>();
     private final Queue<Timer> timers =
-            new PriorityQueue<>(Comparator.comparing(Timer::at).thenComparing(Timer::number));
+            new PriorityQueue<>(Comparator.comparing(Timer::at).thenComparingLong(Timer::number));
     private Duration slept = Duration.ZERO;
     private Duration passed = Duration.ZERO;
     private Duration hung = Duration.ZERO;

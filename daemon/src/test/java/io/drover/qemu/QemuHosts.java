@@ -86,9 +86,7 @@ public final class QemuHosts implements AutoCloseable {
 
     public long counter(String name) throws IOException {
         List<Path> logs = folder(name).serialLogs();
-        return SerialLog.last(logs.get(logs.size() - 1))
-                .map(SerialLog.Tick::counter)
-                .orElse(0L);
+        return SerialLog.last(logs.getLast()).map(SerialLog.Tick::counter).orElse(0L);
     }
 
     public SendRecord send(String source, String endpoint, StoragePlan plan, long bandwidth) {

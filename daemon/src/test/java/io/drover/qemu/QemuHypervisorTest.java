@@ -109,7 +109,7 @@ class QemuHypervisorTest extends HypervisorContract {
         List<Path> logs = new ArrayList<>(guestFolder(node, vm).serialLogs());
         try {
             while (!logs.isEmpty()) {
-                Optional<SerialLog.Tick> last = SerialLog.last(logs.remove(logs.size() - 1));
+                Optional<SerialLog.Tick> last = SerialLog.last(logs.removeLast());
                 if (last.isPresent()) {
                     return last.get().counter();
                 }

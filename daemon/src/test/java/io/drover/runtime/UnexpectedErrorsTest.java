@@ -17,7 +17,7 @@ class UnexpectedErrorsTest {
     void aPeriodicTaskRunsAgain() {
         AtomicInteger runs = new AtomicInteger();
         try (EventLoop loop = new EventLoop("test", InstantSource.system(), Thread.NORM_PRIORITY)) {
-            var unused = loop.every(Duration.ofMillis(10), () -> {
+            var _ = loop.every(Duration.ofMillis(10), () -> {
                 if (runs.incrementAndGet() == 1) {
                     throw new AssertionError("unhandled");
                 }

@@ -57,7 +57,7 @@ class ChannelRenewalTest {
                 .start();
         try (Channels channels = new Channels(AgentCredentials.ofChannels(Optional.of(caller)))) {
             for (int renewals = 0; renewals < 3; renewals++) {
-                var unused = ClusterServiceGrpc.newBlockingStub(channels.to("127.0.0.1:" + server.getPort()))
+                var _ = ClusterServiceGrpc.newBlockingStub(channels.to("127.0.0.1:" + server.getPort()))
                         .getStatus(GetStatusRequest.getDefaultInstance());
                 assertThat(session.get().getPeerCertificates()[0])
                         .as("after %d renewals", renewals)

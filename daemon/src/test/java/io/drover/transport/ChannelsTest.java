@@ -43,7 +43,7 @@ class ChannelsTest {
             await("attempts to connect")
                     .atMost(Duration.ofSeconds(10))
                     .pollInterval(Duration.ofMillis(50))
-                    .until(() -> channels.to(address) == first && attempts.get() >= ATTEMPTS);
+                    .until(() -> channels.to(address).equals(first) && attempts.get() >= ATTEMPTS);
         }
     }
 

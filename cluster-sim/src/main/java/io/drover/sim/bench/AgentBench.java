@@ -112,7 +112,7 @@ final class AgentBench extends Bench {
         started.add(process);
         Waits.until("the agent of " + node + " listens", PAUSE, LIMIT, () -> isListening(address));
         try (Client client = new Client(address.toString())) {
-            GetStatusResponse unused = client.status();
+            var _ = client.status();
         }
         double served = Waits.millisSince(begun);
         await(node + " joins", other, node, found -> found.getIncarnation() > incarnation);

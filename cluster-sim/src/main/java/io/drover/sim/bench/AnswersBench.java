@@ -105,8 +105,8 @@ final class AnswersBench extends Bench {
 
     private AnswersTrial.Figures into(Column column, RawFile figures) {
         return (way, text, value) -> {
-            samples.computeIfAbsent(new Question(way, text), unused -> new HashMap<>())
-                    .computeIfAbsent(column, unused -> new Sample())
+            samples.computeIfAbsent(new Question(way, text), _ -> new HashMap<>())
+                    .computeIfAbsent(column, _ -> new Sample())
                     .add(value);
             figures.write(figures.line(text)
                     .put("way", way.name())
@@ -121,7 +121,7 @@ final class AnswersBench extends Bench {
             throws IOException, InterruptedException {
         int nodes = Math.max(HOSTS, column.vms() / ROLES_OF_NODE);
         try (InspectedCluster hosts = new InspectedCluster(folder, nodes, column.vms(), 0)) {
-            var unused = hosts.inspect(program);
+            var _ = hosts.inspect(program);
             into(column, figures).add(Way.COMMAND, "inspect", 1000 * hosts.inspect(program));
         }
     }
@@ -152,10 +152,11 @@ final class AnswersBench extends Bench {
         List<Column> columns = samples.values().stream()
                 .flatMap(row -> row.keySet().stream())
                 .distinct()
-                .sorted(Comparator.comparing(Column::isBaseline).thenComparing(column -> sizes.indexOf(column.vms())))
+                .sorted(Comparator.comparing(Column::isBaseline)
+                        .thenComparingInt(column -> sizes.indexOf(column.vms())))
                 .toList();
         Column first = new Column(false, sizes.get(0));
-        Column last = new Column(false, sizes.get(sizes.size() - 1));
+        Column last = new Column(false, sizes.getLast());
         out().printf(Locale.ROOT, "A Java program that only prints takes %.0f ms.%n", hello.median());
         out().printf(
                         "%-11s%-28s%7s%7s%s%n",
@@ -169,7 +170,7 @@ final class AnswersBench extends Bench {
                                 .collect(Collectors.joining()));
         samples.keySet().stream()
                 .sorted(Comparator.comparing((Question question) -> !TIMES.contains(question.way()))
-                        .thenComparing(question -> -median(question, last)))
+                        .thenComparingDouble(question -> -median(question, last)))
                 .forEach(question -> out().printf(
                                 Locale.ROOT,
                                 "%-11s%-28s%7s%7.2f%s%n",

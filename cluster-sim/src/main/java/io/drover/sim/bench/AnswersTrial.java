@@ -149,7 +149,7 @@ final class AnswersTrial {
      */
     void bulkChanges(Duration limit) throws IOException, InterruptedException {
         Path backup = folder.resolve("all.backup");
-        var unused = output(cluster.drover(node, List.of("backup", backup.toString())), 0);
+        var _ = output(cluster.drover(node, List.of("backup", backup.toString())), 0);
         bulkChange("vm set '*'", List.of("vm", "set", "*", "maxRelocates=2"), limit);
         bulkChange("vm remove '*'", List.of("vm", "remove", "*", "--yes"), limit);
         bulkChange("restore", List.of("restore", backup.toString(), "--yes"), limit);

@@ -80,7 +80,7 @@ abstract class Bench implements Callable<Integer> {
         isAborted = true;
         measuring.interrupt();
         try {
-            boolean unused = measured.await(ABORT_SECONDS, TimeUnit.SECONDS);
+            var _ = measured.await(ABORT_SECONDS, TimeUnit.SECONDS);
             cleanUp(folder, keep);
         } catch (IOException | InterruptedException e) {
             spec.commandLine().getErr().println(folder + " could not be cleaned up: " + e);

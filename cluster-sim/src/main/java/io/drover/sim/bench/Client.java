@@ -46,7 +46,7 @@ final class Client implements AutoCloseable {
 
     /** Adds a VM to be started on the given node. */
     void add(VmSpec spec, String node) {
-        var unused = calls().addVm(AddVmRequest.newBuilder()
+        var _ = calls().addVm(AddVmRequest.newBuilder()
                 .setContext(context())
                 .setSpec(spec)
                 .setNode(node)

@@ -49,7 +49,7 @@ final class ClusteredGuest implements AutoCloseable {
         ClusteredGuest guest = new ClusteredGuest(
                 Bench.startCluster(program, Files.createDirectories(folder), 3, "qemu", 0, "--tls=" + hasTls));
         try {
-            var unused = guest.client
+            var _ = guest.client
                     .calls()
                     .setConfig(SetConfigRequest.newBuilder()
                             .setContext(Client.context())

@@ -40,7 +40,7 @@ final class EmulatorProcess implements AutoCloseable {
 
     /** Waits until the hosts are up, and returns where they are. */
     JsonNode addresses() throws IOException {
-        long unused = Waits.until("addresses of emulated hosts", Duration.ofMillis(100), LIMIT, () -> {
+        long _ = Waits.until("addresses of emulated hosts", Duration.ofMillis(100), LIMIT, () -> {
             if (!process.isAlive()) {
                 throw new IllegalStateException("the emulated hosts have ended, see hosts.log");
             }

@@ -150,7 +150,7 @@ final class HypervBenchCluster implements AutoCloseable {
     }
 
     private void setStartSlots(int count) {
-        var unused = client.calls()
+        var _ = client.calls()
                 .setConfig(SetConfigRequest.newBuilder()
                         .setContext(Client.context())
                         .putValues("failover.startsPerNode", Integer.toString(count))

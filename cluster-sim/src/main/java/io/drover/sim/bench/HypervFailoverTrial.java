@@ -45,7 +45,7 @@ record HypervFailoverTrial(
         Instant cut = Instant.now();
         calls.put(cut, cluster.ofOthers("calls", 1));
         cluster.cutPower();
-        boolean unused = Waits.within(HypervBenchCluster.LOOK, setup.limit(), () -> {
+        boolean _ = Waits.within(HypervBenchCluster.LOOK, setup.limit(), () -> {
             boolean isOver = running(cluster).size() == setup.vms();
             long count = cluster.ofOthers("calls", 1);
             calls.put(Instant.now(), count);
@@ -98,7 +98,7 @@ record HypervFailoverTrial(
     }
 
     Duration last() {
-        return starts.get(starts.size() - 1).after();
+        return starts.getLast().after();
     }
 
     /** Returns the least time for which a VM holds a slot: its changes and their jobs come one after the other. */

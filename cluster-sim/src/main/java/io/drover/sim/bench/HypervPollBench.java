@@ -79,10 +79,10 @@ final class HypervPollBench extends Bench {
     /** Polls until the guests send heartbeats and the JIT compiler has finished. */
     private void warmUp(HypervHypervisor host) {
         for (int i = 0; i < warmUp; i++) {
-            int unused = host.guests().size();
+            var _ = host.guests().size();
             survey(host);
         }
-        long unused = Waits.until("heartbeats", Duration.ofMillis(100), UP_LIMIT, () -> {
+        long _ = Waits.until("heartbeats", Duration.ofMillis(100), UP_LIMIT, () -> {
             int unusedGuests = host.guests().size();
             return isWhole(host.uses());
         });

@@ -109,7 +109,7 @@ final class QemuFailover {
                 NODES,
                 isNamespaced,
                 devices,
-                Optional.of(setup.redfishCall()).filter(unused -> setup.fencing() == Fencing.REDFISH));
+                Optional.of(setup.redfishCall()).filter(_ -> setup.fencing() == Fencing.REDFISH));
         try (LabCluster lab = LabCluster.withDefaults(root, layout);
                 GuestLedger ledger = new GuestLedger(root)) {
             if (setup.tls()) {
@@ -145,7 +145,7 @@ final class QemuFailover {
 
     private void prepare(LabCluster lab) {
         // This many crashes in quick succession would trigger quarantine.
-        var unused = lab.ask(stub -> stub.setConfig(SetConfigRequest.newBuilder()
+        var _ = lab.ask(stub -> stub.setConfig(SetConfigRequest.newBuilder()
                 .setContext(LabCluster.context())
                 .putValues("failover.quarantineAfter", "0")
                 .putValues("lease.blip", DurationText.format(setup.toleratedInterruption()))
@@ -242,7 +242,7 @@ final class QemuFailover {
     /** A host that is back takes no VMs while its fencing device may still switch it off. */
     private static boolean beginsMove(LabCluster lab, String vm, String target) {
         try {
-            var unused = lab.ask(stub -> stub.migrateVm(MigrateVmRequest.newBuilder()
+            var _ = lab.ask(stub -> stub.migrateVm(MigrateVmRequest.newBuilder()
                     .setContext(LabCluster.context())
                     .setVm(vm)
                     .setTarget(target)
@@ -275,10 +275,10 @@ final class QemuFailover {
         List<Event> events = lab.events();
         double suspected = since(at, events, dies, EventKind.FENCING);
         double fenced = since(at, events, dies, EventKind.NODE_FENCED);
-        GetStatusResponse status = lab.awaitStatus("somebody coordinates", unused -> true);
+        GetStatusResponse status = lab.awaitStatus("somebody coordinates", _ -> true);
         double takeover = millis(at, status.getCoordinatorSince());
         double first = back.get(0);
-        double last = back.get(back.size() - 1);
+        double last = back.getLast();
         Figures into = ofCoordinator ? ofCoordinators : ofOthers;
         into.detection.add(suspected);
         into.proof.add(fenced - suspected);

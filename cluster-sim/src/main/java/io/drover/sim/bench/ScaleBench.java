@@ -227,14 +227,14 @@ final class ScaleBench extends Bench {
     }
 
     private Map<String, Object> row(Run run) throws IOException {
-        Sample unused = run.pass(SETTLED, second -> {});
+        Sample _ = run.pass(SETTLED, second -> {});
         Sample rest = run.pass(seconds, second -> {});
         Sample changes = run.pass(seconds, run::crashSome);
         double writes = (double) run.writes / seconds;
         Sample accepting = new Sample();
         run.pass(
                 Math.min(10, run.hosts.size()), second -> accepting.add(run.accept(drain(DRY, run.hosts.get(second)))));
-        run.accept(drain(ADMIN, run.hosts.get(run.hosts.size() - 1)));
+        run.accept(drain(ADMIN, run.hosts.getLast()));
         Sample draining = run.pass(seconds, second -> {});
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("nodes", run.size.hosts);

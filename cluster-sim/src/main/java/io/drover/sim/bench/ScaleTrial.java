@@ -129,7 +129,7 @@ final class ScaleTrial {
                 .orElseThrow();
         figures.add("VMs on the host to drain", guestFiles(node).length, "");
         try (Client client = cluster.client(asked)) {
-            var unused = client.calls()
+            var _ = client.calls()
                     .drainNode(DrainNodeRequest.newBuilder()
                             .setContext(Client.context())
                             .setNode(node)

@@ -69,7 +69,7 @@ final class SimBench extends Bench {
     private void play(String kind, int histories, LongFunction<Fuzz.Outcome> run, RawFile figures) throws IOException {
         // JIT warm-up, not counted.
         for (long seed = histories + 1L; seed <= histories + Math.max(1, histories / 10); seed++) {
-            Fuzz.Outcome unused = run.apply(seed);
+            var _ = run.apply(seed);
         }
         double allHours = 0;
         long allCpu = 0;

@@ -32,7 +32,7 @@ final class DrainedIsEmpty extends Invariant {
         for (Ensemble.Changed change : changed) {
             if (change.after() instanceof Operation drain && drain.kind() == OperationKind.DRAIN) {
                 NodeId node = drain.node().orElseThrow();
-                long since = begunAs.computeIfAbsent(drain.id(), unused -> incarnation(node));
+                long since = begunAs.computeIfAbsent(drain.id(), _ -> incarnation(node));
                 // Measurements may be written after completion.
                 boolean ends = drain.state() == OperationState.COMPLETED
                         && !(change.before() instanceof Operation before && before.state() == OperationState.COMPLETED);

@@ -51,7 +51,7 @@ final class Executions extends Invariant {
     }
 
     private SortedMap<NodeId, Execution> of(VmId vm) {
-        return all.computeIfAbsent(vm, unused -> new TreeMap<>());
+        return all.computeIfAbsent(vm, _ -> new TreeMap<>());
     }
 
     @Override

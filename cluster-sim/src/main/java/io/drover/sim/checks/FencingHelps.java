@@ -128,7 +128,7 @@ final class FencingHelps extends Invariant {
                         .filter(record -> record.spec().isProtected())
                         .isEmpty())
                 .collect(Collectors.toSet());
-        Map<VmId, Long> since = othersSince.computeIfAbsent(host, unused -> new HashMap<>());
+        Map<VmId, Long> since = othersSince.computeIfAbsent(host, _ -> new HashMap<>());
         since.keySet().retainAll(running);
         running.forEach(vm -> since.putIfAbsent(vm, now));
         return since;

@@ -13,6 +13,6 @@ final class FileInvariant extends Invariant {
 
     void check(Optional<String> violation, boolean isLate) {
         judges();
-        violation.filter(unused -> !excuses(Excuse.LATE_CALL, isLate)).ifPresent(this::broken);
+        violation.filter(_ -> !excuses(Excuse.LATE_CALL, isLate)).ifPresent(this::broken);
     }
 }

@@ -88,7 +88,7 @@ final class NoHarm extends Invariant {
     }
 
     private Contact of(NodeId node) {
-        return contacts.computeIfAbsent(node, unused -> new Contact());
+        return contacts.computeIfAbsent(node, _ -> new Contact());
     }
 
     /** A lost renewal may count for less than the time between two looks, if another way opens just after it. */

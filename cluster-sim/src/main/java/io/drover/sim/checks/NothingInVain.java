@@ -96,7 +96,7 @@ final class NothingInVain extends Invariant {
     }
 
     private void changed(VmRecord before, VmRecord after, long now) {
-        Map<NodeId, Taking> left = taken.computeIfAbsent(after.id(), unused -> new HashMap<>());
+        Map<NodeId, Taking> left = taken.computeIfAbsent(after.id(), _ -> new HashMap<>());
         boolean isFair = cluster.world().isFair();
         if (!isFair) {
             randomFaultsAt = now;
@@ -111,7 +111,7 @@ final class NothingInVain extends Invariant {
             if (isFair && moves.merge(after.id(), 1, Integer::sum) > MOST_MOVES) {
                 broken(after.id() + " has been moved more than " + MOST_MOVES + " times for nobody's sake");
             }
-            departures.computeIfAbsent(move.source(), unused -> new HashMap<>()).put(move.operation(), now);
+            departures.computeIfAbsent(move.source(), _ -> new HashMap<>()).put(move.operation(), now);
             left.put(move.source(), new Taking(now, move.operation()));
         } else if (before.stopRequest().isEmpty() && isOwn(after.stopRequest().map(StopRequest::operation))) {
             left.put(

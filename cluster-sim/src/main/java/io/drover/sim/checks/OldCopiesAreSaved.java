@@ -57,7 +57,7 @@ final class OldCopiesAreSaved extends Invariant {
             running.observe(vm, !executions.hosts(vm).isEmpty());
             if (!areBothSeen(vm, old)) {
                 bothSeenSince.remove(vm);
-            } else if (now - bothSeenSince.computeIfAbsent(vm, unused -> now) > PATIENCE) {
+            } else if (now - bothSeenSince.computeIfAbsent(vm, _ -> now) > PATIENCE) {
                 bothSeenSince.remove(vm);
                 broken("the old copy of " + vm + " still runs on " + old.node() + " beside the recovered one");
             }

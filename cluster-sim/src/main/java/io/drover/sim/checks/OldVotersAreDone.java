@@ -49,7 +49,7 @@ final class OldVotersAreDone extends Invariant {
         if (old == null || grant.askedAt() <= old.since || !old.members.contains(grant.voter())) {
             return;
         }
-        Set<NodeId> granting = old.granting.computeIfAbsent(grant.node(), unused -> new TreeSet<>());
+        Set<NodeId> granting = old.granting.computeIfAbsent(grant.node(), _ -> new TreeSet<>());
         if (granting.add(grant.voter()) && granting.size() > old.members.size() / 2) {
             broken(grant.node() + " has promises of " + granting + " by version " + grant.votersVersion()
                     + ", whose successor was known when it asked");

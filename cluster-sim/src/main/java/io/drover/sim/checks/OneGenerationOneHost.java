@@ -28,7 +28,7 @@ final class OneGenerationOneHost extends Invariant {
             // Somebody may take a guest back before its arrival is on record, and that generation is then still to
             // come.
             last.computeIfPresent(
-                    vm, (unused, before) -> before.generation > record.get().generation() ? null : before);
+                    vm, (_, before) -> before.generation > record.get().generation() ? null : before);
         }
         if (!isExecuting || isUnforeseen || record.isEmpty()) {
             return;

@@ -79,7 +79,7 @@ final class OutagesAreTrue extends Invariant {
     }
 
     private void note(VmId vm, long now) {
-        NavigableMap<Long, Work> changes = works.computeIfAbsent(vm, unused -> new TreeMap<>());
+        NavigableMap<Long, Work> changes = works.computeIfAbsent(vm, _ -> new TreeMap<>());
         Work work = new Work(
                 cluster.isWorking(vm), Set.copyOf(cluster.ledger().account(vm).hosts()));
         if (changes.isEmpty() || !changes.lastEntry().getValue().equals(work)) {

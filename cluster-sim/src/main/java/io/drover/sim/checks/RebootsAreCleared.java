@@ -65,7 +65,7 @@ final class RebootsAreCleared extends Invariant {
         for (NodeId host : windows.nodes()) {
             List<String> present = new ArrayList<>(ofAll);
             readable.forEach(hazard -> obstacle(hazard, host).ifPresent(present::add));
-            Map<String, Long> since = obstacles.computeIfAbsent(host, unused -> new TreeMap<>());
+            Map<String, Long> since = obstacles.computeIfAbsent(host, _ -> new TreeMap<>());
             since.keySet().retainAll(present);
             present.forEach(obstacle -> since.putIfAbsent(obstacle, lookedAt));
             if (windows.storage().isStale(host)) {
@@ -90,7 +90,7 @@ final class RebootsAreCleared extends Invariant {
                         ? Optional.empty()
                         : Optional.of(hazard.text() + ", so that the cluster loses its quorum");
             case FAILED_INTERFACE ->
-                text.filter(unused -> windows.nodes().stream()
+                text.filter(_ -> windows.nodes().stream()
                         .anyMatch(
                                 other -> !other.equals(host) && windows.parts().hasFailedInterface(other)));
             case POOL_WARNING, NO_WITNESS, FULL_VOLUME, FAILED_GROUP -> Optional.empty();

@@ -50,7 +50,7 @@ public final class RivalCopies {
     }
 
     private void follow(Copy copy, GuestStatus guest, long now) {
-        History history = copies.computeIfAbsent(copy, unused -> new History());
+        History history = copies.computeIfAbsent(copy, _ -> new History());
         if (history.isRunning != (guest.state() == GuestState.RUNNING)) {
             history.isRunning = !history.isRunning;
             history.isRival |= history.isRunning;

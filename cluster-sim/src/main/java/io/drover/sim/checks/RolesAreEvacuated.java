@@ -59,7 +59,7 @@ final class RolesAreEvacuated extends Invariant {
             return false;
         }
         judges();
-        return lookedAt - dueSince.computeIfAbsent(node, unused -> lookedAt) > LIMIT;
+        return lookedAt - dueSince.computeIfAbsent(node, _ -> lookedAt) > LIMIT;
     }
 
     private boolean isPauseDue(NodeId node) {

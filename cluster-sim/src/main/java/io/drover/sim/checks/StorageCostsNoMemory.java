@@ -80,7 +80,7 @@ final class StorageCostsNoMemory extends Invariant {
         }
         if (!isLostByAll) {
             lostByAllSince.remove(place.vm());
-        } else if (now - lostByAllSince.computeIfAbsent(place.vm(), unused -> now) > NOTICED) {
+        } else if (now - lostByAllSince.computeIfAbsent(place.vm(), _ -> now) > NOTICED) {
             reconnectUntil.put(place, now + RECONNECT_WAIT);
         }
     }

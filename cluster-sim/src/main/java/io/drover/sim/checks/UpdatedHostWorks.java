@@ -109,7 +109,7 @@ final class UpdatedHostWorks extends Invariant {
         } else if (cluster.ledger().account(vm).hosts().isEmpty()) {
             return Optional.of(vm + " does not run");
         }
-        return Optional.of(vm + " is not ready yet").filter(unused -> now + TOLERANCE < readyAt.getOrDefault(vm, 0L));
+        return Optional.of(vm + " is not ready yet").filter(_ -> now + TOLERANCE < readyAt.getOrDefault(vm, 0L));
     }
 
     private Optional<VmRecord> record(VmId vm) {

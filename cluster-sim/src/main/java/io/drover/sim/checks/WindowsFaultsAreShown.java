@@ -64,7 +64,7 @@ final class WindowsFaultsAreShown extends Invariant {
         }
         hiddenSince.keySet().retainAll(faults.keySet());
         faults.forEach((fault, limit) -> {
-            if (now - hiddenSince.computeIfAbsent(fault, unused -> now) > limit) {
+            if (now - hiddenSince.computeIfAbsent(fault, _ -> now) > limit) {
                 broken("the status has been Healthy for " + limit / SECOND + " s, although " + fault);
                 hiddenSince.remove(fault);
             }

@@ -15,6 +15,7 @@ import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,7 +99,7 @@ final class Commands {
         all.add(at(at, new Act.Power(node, false)));
         all.add(at(at + dice.between(100 * MILLI, 3 * SECOND), new Act.ConfirmDead(node, false)));
         all.add(at(at + 40 * SECOND, new Act.Power(node, true)));
-        return all;
+        return Collections.unmodifiableList(all);
     }
 
     /** Keeps two voters, because the design does not tolerate losing the disk of a sole voter. */

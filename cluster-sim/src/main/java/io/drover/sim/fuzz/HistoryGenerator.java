@@ -376,18 +376,14 @@ final class HistoryGenerator {
             }
         }
         on.add(all.get(dice.below(all.size())));
-        if (profile == Profile.HEALTH) {
-            on.addAll(List.of(Trouble.ILLNESS, Trouble.GUEST_HANG));
-        } else if (profile == Profile.IDENTITIES) {
-            on.add(Trouble.NAMES);
-        } else if (profile == Profile.MEMORY) {
-            on.add(Trouble.HALT);
-        } else if (profile == Profile.SHARES) {
-            on.add(Trouble.SHARE);
-        } else if (profile == Profile.FILES) {
-            on.add(Trouble.FAILOVER);
-        } else if (profile == Profile.SILENCE) {
-            on.add(Trouble.BOTH_PROCESSES);
+        switch (profile) {
+            case HEALTH -> on.addAll(List.of(Trouble.ILLNESS, Trouble.GUEST_HANG));
+            case IDENTITIES -> on.add(Trouble.NAMES);
+            case MEMORY -> on.add(Trouble.HALT);
+            case SHARES -> on.add(Trouble.SHARE);
+            case FILES -> on.add(Trouble.FAILOVER);
+            case SILENCE -> on.add(Trouble.BOTH_PROCESSES);
+            default -> {}
         }
         return on;
     }

@@ -72,7 +72,7 @@ final class LeaseLengths {
         all.add(at(shorter - dice.between(100 * MILLI, SECOND), new Act.StoreLink(holder, false)));
         all.add(at(shorter, lasting(USUAL)));
         long cut = shorter + dice.between(50 * MILLI, 2 * SECOND);
-        NodeId forgetful = others.get(others.size() - 1);
+        NodeId forgetful = others.getLast();
         all.add(at(
                 cut,
                 new Act.Network(holder, false),

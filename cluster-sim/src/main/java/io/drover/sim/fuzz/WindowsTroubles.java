@@ -72,7 +72,7 @@ final class WindowsTroubles {
 
     private List<Act> ofVotesOrQueries(NodeId node) {
         Signal signal = any(List.of(Signal.values()));
-        Optional<NodeId> reader = Optional.of(node).filter(unused -> dice.chance(0.3));
+        Optional<NodeId> reader = Optional.of(node).filter(_ -> dice.chance(0.3));
         Duration delay = Duration.ofSeconds(dice.between(20, 200));
         return switch (dice.below(7)) {
             case 0, 1, 2 -> onAndOff(on -> new WindowsActs.WindowsWitness(!on));

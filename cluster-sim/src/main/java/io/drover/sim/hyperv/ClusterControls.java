@@ -85,7 +85,7 @@ final class ClusterControls {
 
     private void changeVolume(ControlQuery query) {
         ClusterStorage storage = cluster.storage();
-        query.find("state").ifPresent(unused -> storage.setAccess(state(query, ClusterStorage.Access.values())));
+        query.find("state").ifPresent(_ -> storage.setAccess(state(query, ClusterStorage.Access.values())));
         query.number("used").ifPresent(storage::setUsedPercent);
         query.flag("backup").ifPresent(storage::setInBackup);
     }

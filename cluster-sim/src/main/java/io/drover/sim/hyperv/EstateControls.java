@@ -104,7 +104,7 @@ final class EstateControls {
         query.flag("log").ifPresent(setup::showLog);
         query.flag("migration").ifPresent(setup::enableMigration);
         query.flag("kerberos").ifPresent(setup::useKerberos);
-        query.find("networks").ifPresent(unused -> setup.setNetworks(query.list("networks")));
+        query.find("networks").ifPresent(_ -> setup.setNetworks(query.list("networks")));
     }
 
     private void create(ControlQuery query) {
@@ -170,7 +170,7 @@ final class EstateControls {
 
     private void stall(ControlQuery query) {
         OtherHands hands = hands(query);
-        query.find("seconds").ifPresent(unused -> hands.setCriticalErrorTimeout(query.seconds()));
+        query.find("seconds").ifPresent(_ -> hands.setCriticalErrorTimeout(query.seconds()));
         if (query.flag("on").orElse(true)) {
             hands.stallStorage();
         } else {

@@ -224,14 +224,14 @@ public final class HypervHostsCommand implements Callable<Integer> {
     /** Spreads stopped VMs over the hosts in the same way as running ones. */
     private void createOff(EmulatedHosts running) {
         for (int i = 0; isOff && i < vms; i++) {
-            var unused = running.host("HV" + (i % hosts + 1)).create(EmulatedHosts.spec(i + 1));
+            var _ = running.host("HV" + (i % hosts + 1)).create(EmulatedHosts.spec(i + 1));
         }
     }
 
     private static void endInOrder(CountDownLatch end, CountDownLatch closed) {
         end.countDown();
         try {
-            boolean unused = closed.await(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+            var _ = closed.await(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

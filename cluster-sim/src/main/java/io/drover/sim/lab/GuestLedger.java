@@ -96,7 +96,7 @@ public final class GuestLedger implements AutoCloseable {
     private void open(Path file) {
         Path inside = root.relativize(file);
         String vm = inside.getName(inside.getNameCount() - 2).toString();
-        Account account = accounts.computeIfAbsent(vm, unused -> new Account());
+        Account account = accounts.computeIfAbsent(vm, _ -> new Account());
         try {
             Log log = new Log(inside.getName(0).toString(), file, FileChannel.open(file, StandardOpenOption.READ));
             logs.put(file, log);
@@ -150,7 +150,7 @@ public final class GuestLedger implements AutoCloseable {
 
     /** Sets whether the guest should be counting. Only then is silence an outage. */
     public synchronized void wanted(String vm, boolean isWanted) {
-        Account account = accounts.computeIfAbsent(vm, unused -> new Account());
+        Account account = accounts.computeIfAbsent(vm, _ -> new Account());
         account.closeGap();
         account.isWanted = isWanted;
     }

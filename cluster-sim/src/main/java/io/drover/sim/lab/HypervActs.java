@@ -106,25 +106,23 @@ final class HypervActs {
     }
 
     private void handle(OtherHands hands, Act.Outside act) {
-        if (act instanceof Act.Press press) {
-            hands.request(
-                    switch (press.button()) {
-                        case START -> EnabledState.RUNNING;
-                        case TURN_OFF -> EnabledState.OFF;
-                        case PAUSE -> EnabledState.PAUSED;
-                        case SAVE -> EnabledState.SAVED;
-                    });
-        } else if (act instanceof Act.MoveByHand move) {
-            hands.moveTo(host(move.to()));
-        } else if (act instanceof Act.Resize resize) {
-            hands.setMemory(resize.memory() >> 20);
-        } else if (act instanceof Act.Copy copy) {
-            hands.copyTo(
-                    host(copy.node()),
-                    copy.isReplica() ? OtherHands.Copy.REPLICA : OtherHands.Copy.RESTORED,
-                    "D:\\copies\\" + copy.vm());
-        } else {
-            hands.rename("renamed " + act.vm());
+        switch (act) {
+            case Act.Press press ->
+                hands.request(
+                        switch (press.button()) {
+                            case START -> EnabledState.RUNNING;
+                            case TURN_OFF -> EnabledState.OFF;
+                            case PAUSE -> EnabledState.PAUSED;
+                            case SAVE -> EnabledState.SAVED;
+                        });
+            case Act.MoveByHand move -> hands.moveTo(host(move.to()));
+            case Act.Resize resize -> hands.setMemory(resize.memory() >> 20);
+            case Act.Copy copy ->
+                hands.copyTo(
+                        host(copy.node()),
+                        copy.isReplica() ? OtherHands.Copy.REPLICA : OtherHands.Copy.RESTORED,
+                        "D:\\copies\\" + copy.vm());
+            default -> hands.rename("renamed " + act.vm());
         }
     }
 

@@ -117,7 +117,7 @@ final class HypervGuests implements LabGuests {
                 .setNode(vm.node().map(NodeId::value).orElse(""))
                 .setDesired(vm.isRunning() ? DesiredState.DESIRED_STATE_RUNNING : DesiredState.DESIRED_STATE_OFF)
                 .build();
-        var unused = lab.ask(stub -> stub.addVm(request));
+        var _ = lab.ask(stub -> stub.addVm(request));
     }
 
     @Override
@@ -167,7 +167,7 @@ final class HypervGuests implements LabGuests {
     @Override
     public void wanted(String vm, boolean isWanted) {
         if (!isWanted) {
-            unwantedAt.computeIfAbsent(vm, unused -> new ArrayList<>()).add(hosts.now());
+            unwantedAt.computeIfAbsent(vm, _ -> new ArrayList<>()).add(hosts.now());
         }
     }
 

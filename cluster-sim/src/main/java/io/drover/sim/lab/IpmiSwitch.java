@@ -165,13 +165,13 @@ final class IpmiSwitch implements PowerSwitch {
         if (isOn()) {
             return;
         }
-        var unused = ask("on");
+        var _ = ask("on");
         Waits.until("the host is on", LIMIT, this::isOn);
     }
 
     @Override
     public void switchOff() {
-        var unused = ask("off");
+        var _ = ask("off");
         Waits.until("the host is off", LIMIT, () -> !isOn());
     }
 

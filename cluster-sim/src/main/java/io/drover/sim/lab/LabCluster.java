@@ -260,7 +260,7 @@ public final class LabCluster implements AutoCloseable {
                     .setNode(node)
                     .setDesired(desired)
                     .build();
-            var unused = ask(stub -> stub.addVm(request));
+            var _ = ask(stub -> stub.addVm(request));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

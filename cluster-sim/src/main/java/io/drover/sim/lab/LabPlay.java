@@ -197,7 +197,7 @@ final class LabPlay {
         if (command instanceof Act.Add add) {
             guests.add(add);
         } else {
-            Object unused = lab.ask(OperatorCall.of(command, LabCluster.context())::send);
+            Object _ = lab.ask(OperatorCall.of(command, LabCluster.context())::send);
         }
     }
 

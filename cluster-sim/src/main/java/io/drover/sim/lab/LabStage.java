@@ -124,7 +124,7 @@ final class LabStage implements AutoCloseable {
         if (host.agentRuns()) {
             host.freezeAgent();
             frozen.add(node);
-            var unused = host.agentExit()
+            var _ = host.agentExit()
                     .thenRunAsync(
                             () -> {
                                 if (frozen.remove(node) && host.watchdog().isPresent() && !host.agentRuns()) {

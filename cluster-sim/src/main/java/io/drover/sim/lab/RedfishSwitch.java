@@ -155,7 +155,7 @@ final class RedfishSwitch implements PowerSwitch {
     }
 
     private static void killAllIn(String namespace) {
-        var unused = Shell.succeeds(
+        var _ = Shell.succeeds(
                 "sh", "-c", "while left=$(ip netns pids $0) && [ -n \"$left\" ]; do kill -KILL $left; done", namespace);
     }
 

@@ -63,8 +63,8 @@ public record ReportVerification(List<Row> rows) {
         operations.stream()
                 .flatMap(operation -> operation.getStepsList().stream())
                 .filter(step -> step.getState() == StepState.STEP_STATE_DONE && step.hasBlackout())
-                .sorted(Comparator.comparing((OperationStep step) -> seconds(step)))
-                .forEach(step -> moves.computeIfAbsent(step.getVm(), unused -> new ArrayList<>())
+                .sorted(Comparator.comparingDouble((OperationStep step) -> seconds(step)))
+                .forEach(step -> moves.computeIfAbsent(step.getVm(), _ -> new ArrayList<>())
                         .add(step));
         return moves;
     }

@@ -70,9 +70,9 @@ public record PlanningProblem(
         Map<NodeId, List<VmSpec>> residents = new HashMap<>();
         Map<String, List<VmId>> groups = new TreeMap<>();
         for (Vm vm : vms) {
-            residents.computeIfAbsent(vm.node, unused -> new ArrayList<>()).add(vm.spec);
+            residents.computeIfAbsent(vm.node, _ -> new ArrayList<>()).add(vm.spec);
             if (!vm.group.isEmpty()) {
-                groups.computeIfAbsent(vm.group, unused -> new ArrayList<>()).add(vm.spec.id());
+                groups.computeIfAbsent(vm.group, _ -> new ArrayList<>()).add(vm.spec.id());
             }
         }
         List<Host> hosts = new ArrayList<>();
@@ -96,7 +96,7 @@ public record PlanningProblem(
                 host = host.with(vm);
             }
             hosts.add(host);
-            racks.computeIfAbsent(node.rack, unused -> new ArrayList<>()).add(node.id);
+            racks.computeIfAbsent(node.rack, _ -> new ArrayList<>()).add(node.id);
         }
         return new PlanningProblem(
                 hosts,

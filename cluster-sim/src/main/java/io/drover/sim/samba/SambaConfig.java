@@ -13,7 +13,10 @@ import org.bouncycastle.jcajce.provider.digest.MD4;
 final class SambaConfig {
     private static final int FIRST_UID = 61_000;
 
-    private static final String SMB_CONF = """
+    private SambaConfig() {}
+
+    static void write(Path folder, List<String> hosts, SambaSettings settings) throws IOException {
+        Files.writeString(folder.resolve("smb.conf"), """
             [global]
             workgroup = %s
             netbios name = FS
@@ -33,14 +36,8 @@ final class SambaConfig {
             # The emulator also works directly in the folder, where names are case-sensitive and it has locks of its own.
             case sensitive = yes
             posix locking = no
-            """;
-
-    private SambaConfig() {}
-
-    static void write(Path folder, List<String> hosts, SambaSettings settings) throws IOException {
-        Files.writeString(
-                folder.resolve("smb.conf"),
-                SMB_CONF.formatted(SambaServer.DOMAIN, String.join("\n", settings.options()), SambaServer.SHARE));
+            """.formatted(
+                        SambaServer.DOMAIN, String.join("\n", settings.options()), SambaServer.SHARE));
 
         List<String> accounts = new ArrayList<>(List.of(SambaServer.ADMIN, SambaServer.USER));
         hosts.forEach(host -> accounts.add(host + "$"));

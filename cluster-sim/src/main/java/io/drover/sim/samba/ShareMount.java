@@ -64,7 +64,7 @@ final class ShareMount extends FuseStubFS {
     /** Mounts the share, and serves it until it is unmounted. */
     void start(Path folder) {
         Thread thread = new Thread(() -> mount(folder, true, false, new String[] {"-o", OPTIONS}), "samba-mount");
-        thread.setUncaughtExceptionHandler((unused, failure) -> started.completeExceptionally(failure));
+        thread.setUncaughtExceptionHandler((_, failure) -> started.completeExceptionally(failure));
         thread.setDaemon(true);
         thread.start();
         started.orTimeout(1, TimeUnit.MINUTES).join();

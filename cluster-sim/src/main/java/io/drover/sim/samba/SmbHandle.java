@@ -86,7 +86,7 @@ public final class SmbHandle implements AutoCloseable {
     /** Asks the server whether the handle is still valid. False for a host without power. Blocks while the share hangs. */
     public boolean isOpen() {
         try {
-            connection.run(unused -> share.queryInfo(
+            connection.run(_ -> share.queryInfo(
                     id,
                     SMB2QueryInfoRequest.SMB2QueryInfoType.SMB2_0_INFO_FILE,
                     null,
@@ -107,7 +107,7 @@ public final class SmbHandle implements AutoCloseable {
     @Override
     public void close() {
         try {
-            connection.run(unused -> {
+            connection.run(_ -> {
                 if (share.isConnected()) {
                     send(new SMB2Close(DIALECT, session.getSessionId(), tree, id));
                 }

@@ -52,7 +52,7 @@ final class LastLoss {
                         .vm(vm)
                         .flatMap(record -> record.phase().node())
                         .orElseThrow();
-                safe.computeIfAbsent(host, unused -> new TreeSet<>()).add(vm);
+                safe.computeIfAbsent(host, _ -> new TreeSet<>()).add(vm);
             }
         });
         if (safe.isEmpty()) {

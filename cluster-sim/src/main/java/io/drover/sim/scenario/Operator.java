@@ -91,7 +91,7 @@ final class Operator {
         if (problem.kind() == FaultKind.VM_DOWN || problem.kind() == FaultKind.VM_PAUSED) {
             return vmOf(problem, view).flatMap(unaided::excuse);
         }
-        return Optional.of(Excuse.PROBLEM_OF_THE_SETUP).filter(unused -> isOfTheSetup(problem, view));
+        return Optional.of(Excuse.PROBLEM_OF_THE_SETUP).filter(_ -> isOfTheSetup(problem, view));
     }
 
     private boolean isOfTheSetup(Fault problem, ClusterView view) {

@@ -85,7 +85,7 @@ final class SimUptime implements Checks.UptimeFigures {
 
     @Override
     public NavigableSet<Long> polls(NodeId host) {
-        return polls.computeIfAbsent(host, unused -> new TreeSet<>());
+        return polls.computeIfAbsent(host, _ -> new TreeSet<>());
     }
 
     @Override
@@ -182,7 +182,7 @@ final class SimUptime implements Checks.UptimeFigures {
                     && agent.machine()
                             .hypervisor()
                             .guests()
-                            .containsAll(polls.get(polls.size() - 1).guests().values())) {
+                            .containsAll(polls.getLast().guests().values())) {
                 // A poll that is requested at this very moment must still count as new.
                 log.extendTo(now.minusMillis(1));
             }

@@ -133,7 +133,7 @@ final class Unaided {
                 && (vm.isStartedForHyperv() || !hasItsMemory(vm))) {
             return Optional.of(Excuse.DISARMED);
         }
-        return Optional.of(Excuse.VOTERS_LOST).filter(unused -> areVotersLost());
+        return Optional.of(Excuse.VOTERS_LOST).filter(_ -> areVotersLost());
     }
 
     private boolean goesOnWhileSuspended(VmRecord vm) {

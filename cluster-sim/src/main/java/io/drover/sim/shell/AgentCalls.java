@@ -130,7 +130,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
         }
         // Treat the answer to the previous request as the answer to this later one.
         Renewed last = lastAnswers.remove(asked);
-        var unused = answer.thenAccept(found -> lastAnswers.put(asked, found));
+        var _ = answer.thenAccept(found -> lastAnswers.put(asked, found));
         return last == null ? answer : CompletableFuture.completedStage(last);
     }
 
@@ -143,7 +143,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
             List<CompletableFuture<T>> waiting, CompletableFuture<T> answer, Test<T> counts) {
         waiting.removeIf(CompletableFuture::isDone);
         waiting.add(answer);
-        var unused = answer.thenAccept(found -> {
+        var _ = answer.thenAccept(found -> {
             if (counts.isGood(found)) {
                 List.copyOf(waiting).forEach(other -> other.complete(found));
             }
@@ -159,7 +159,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
                         self,
                         address,
                         (other, reply) -> {
-                            var unused = other.lease()
+                            var _ = other.lease()
                                     .localVoter()
                                     .revoke(node, incarnation, epoch)
                                     .thenAccept(reply);
@@ -181,7 +181,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
                         self,
                         address,
                         (other, reply) -> {
-                            var unused = other.lease()
+                            var _ = other.lease()
                                     .localVoter()
                                     .announce(voters, told, epoch)
                                     .thenAccept(answered -> {

@@ -258,11 +258,11 @@ final class AgentFailovers {
     }
 
     private static <T> Consumer<T> succeed(Done done) {
-        return unused -> done.accept(Optional.empty());
+        return _ -> done.accept(Optional.empty());
     }
 
     /** Returns a callback that continues after a success, and ends the call after a failure. */
     private static Done then(Done done, Runnable next) {
-        return failed -> failed.ifPresentOrElse(unused -> done.accept(failed), next);
+        return failed -> failed.ifPresentOrElse(_ -> done.accept(failed), next);
     }
 }

@@ -180,7 +180,7 @@ final class AgentGuests implements Guests, GuestMoves {
                     },
                     done);
         };
-        return call(permit, start).acceptEither(denied, unused -> {});
+        return call(permit, start).acceptEither(denied, _ -> {});
     }
 
     @Override
@@ -276,7 +276,7 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public Optional<PlannedFailoverCalls> plannedFailovers() {
-        return replicas().map(unused -> new AgentPlannedFailovers(hypervisor.plannedFailovers(), program, this::call));
+        return replicas().map(_ -> new AgentPlannedFailovers(hypervisor.plannedFailovers(), program, this::call));
     }
 
     private final class Replicated implements ReplicaCalls {

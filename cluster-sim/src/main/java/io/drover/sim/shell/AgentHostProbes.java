@@ -46,7 +46,7 @@ record AgentHostProbes(SimCluster cluster, Machine machine) implements HostProbe
         Optional<String> identity =
                 host.isAwake() && !host.hasFirewall() && network.connects(machine.number(), host.number())
                         ? Optional.of(identityOf(host))
-                        : Optional.of("another server").filter(unused -> host.hasImpostor());
+                        : Optional.of("another server").filter(_ -> host.hasImpostor());
         CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
         machine.agent().after(identity.isPresent() ? ANSWER_NANOS : TIMEOUT_NANOS, () -> {
             identity.filter(identityOf(host)::equals)

@@ -33,7 +33,7 @@ record AgentPower(SimCluster cluster, Program program, Collection<NodeId> nodes)
         CompletableFuture<Boolean> taken = new CompletableFuture<>();
         int life = program.life();
         cluster.machine(node).baseboard().powerOn(isTaken -> program.run(life, () -> taken.complete(isTaken)));
-        return taken.thenCompose(unused -> read(node));
+        return taken.thenCompose(_ -> read(node));
     }
 
     @Override

@@ -44,7 +44,7 @@ final class AgentServer {
         StoreMembers members = members();
         this.duty = new ServerDuty(members.isListed(self), loop.instant());
         members.setOnDuty(self, duty.runs());
-        var unused = loop.every(ServerDuty.EVERY, this::round);
+        var _ = loop.every(ServerDuty.EVERY, this::round);
     }
 
     private StoreMembers members() {

@@ -130,7 +130,7 @@ final class AgentStore implements Coordination, RecordStore {
         Transaction sent = new Transaction(checked, transaction.operation(), changes);
         CompletableFuture<CommitOutcome> outcome = new CompletableFuture<>();
         machine.write(() -> {
-            var unused = client().commit(sent, transaction.epoch())
+            var _ = client().commit(sent, transaction.epoch())
                     .thenAccept(found -> outcome.complete(believed(sent, found)));
         });
         return outcome;

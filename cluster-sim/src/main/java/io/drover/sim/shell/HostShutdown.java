@@ -56,7 +56,7 @@ final class HostShutdown {
             return;
         }
         Node node = agent.get().node();
-        var unused = node.hostLeaves(true).thenAccept(left -> {
+        var _ = node.hostLeaves(true).thenAccept(left -> {
             if (!isStopping && left.vms().isEmpty() && left.isNoted() && !awaitsRoles()) {
                 stop(node);
             }
@@ -89,7 +89,7 @@ final class HostShutdown {
         if (machine.powerCycles() != cycle) {
             return;
         }
-        var unused = machine.hypervisor().automaticActions().saveGuests();
+        var _ = machine.hypervisor().automaticActions().saveGuests();
         if (bootsAfter.isEmpty()) {
             machine.powerOff("it shuts down: " + why);
         } else {

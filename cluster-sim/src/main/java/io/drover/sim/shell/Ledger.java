@@ -141,7 +141,7 @@ public final class Ledger implements Truth {
     }
 
     public Account account(VmId vm) {
-        return accounts.computeIfAbsent(vm, unused -> new Account());
+        return accounts.computeIfAbsent(vm, _ -> new Account());
     }
 
     public Map<VmId, Account> accounts() {

@@ -42,7 +42,7 @@ public final class Namesakes {
                     .home(home)
                     .build();
             namesakes
-                    .computeIfAbsent(on, unused -> new ArrayList<>())
+                    .computeIfAbsent(on, _ -> new ArrayList<>())
                     .add(new Namesake(cluster.world(), cluster.machine(on), first));
         }
     }

@@ -82,7 +82,7 @@ public final class OperatorConsole {
         CompletableFuture<AcceptedRequest> found = CompletableFuture.completedFuture(coordinator.get())
                 .thenApply(request)
                 .thenCompose(coordinator.get().node().seat()::submit);
-        var unused = found.whenComplete((accepted, failure) -> {
+        var _ = found.whenComplete((accepted, failure) -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause == null) {
                 answer.accepted().accept(accepted);

@@ -46,7 +46,7 @@ final class OrderlyStop {
         int life = machine.agent().life();
         BooleanSupplier isOver =
                 () -> !machine.agent().isRunning() || machine.agent().life() != life;
-        var unused = node.stop().thenAccept(stopped -> {
+        var _ = node.stop().thenAccept(stopped -> {
             if (isOver.getAsBoolean()) {
                 return;
             }

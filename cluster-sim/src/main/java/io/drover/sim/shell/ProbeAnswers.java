@@ -21,7 +21,7 @@ public final class ProbeAnswers {
     private final Map<NodeId, Set<Prober>> probers = new HashMap<>();
 
     void answered(NodeId host, Machine prober) {
-        probers.computeIfAbsent(host, unused -> new HashSet<>())
+        probers.computeIfAbsent(host, _ -> new HashSet<>())
                 .add(new Prober(prober, prober.agent().life()));
     }
 

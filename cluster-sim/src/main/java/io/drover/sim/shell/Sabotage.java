@@ -12,6 +12,7 @@ import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -81,7 +82,7 @@ final class Sabotage {
                 more.add(new Proposal(Optional.empty(), List.of(new Proposal.Put.Vm(vm.stopped(from))), List.of()));
             }
         }
-        return more;
+        return Collections.unmodifiableList(more);
     }
 
     private static boolean is(ClusterView view, NodeId node, FencingState state) {

@@ -131,7 +131,7 @@ public final class SimAgent {
         LocalVoter localVoter =
                 new LocalVoter(machine.id(), kept.terms(), new Misreadings(cluster).voter(disk.voter()), disk, clock);
         isStarted[0] = true;
-        var unused = localVoter.open().thenRun(() -> isOpen = true);
+        var _ = localVoter.open().thenRun(() -> isOpen = true);
         VoterAccess access = new VoterAccess(machine.id(), localVoter, calls, kept.addresses());
         LeaseKeeper keeper = new LeaseKeeper(
                 loop, localVoter, access, machine.page(), disk, kept, log, NOBODY, machine.dice()::share);

@@ -50,8 +50,7 @@ final class SimStart implements StartSequence.Host {
 
     @Override
     public void importCopy(DefinitionPath copy, Predicate<String> fetchCheckpoints) {
-        var unused =
-                task.once(() -> registrations.separateCheckpoints(task.vm())).filter(fetchCheckpoints);
+        var _ = task.once(() -> registrations.separateCheckpoints(task.vm())).filter(fetchCheckpoints);
     }
 
     @Override

@@ -118,7 +118,7 @@ public final class AutomaticActions {
             host.definitions().runCopy(vm, true);
         } else if (!guest.state.isInMemory()) {
             GuestEvent how = guest.state == GuestState.SAVED ? GuestEvent.RESTORED_AT_BOOT : GuestEvent.STARTS_AT_BOOT;
-            var unused = host.execute(guest.spec, guest, how, true);
+            var _ = host.execute(guest.spec, guest, how, true);
         }
     }
 

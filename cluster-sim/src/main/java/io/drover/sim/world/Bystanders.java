@@ -53,7 +53,7 @@ public final class Bystanders {
 
     /** They take no memory, so that the cluster's VMs fit as they did. */
     private void start(VmId id, NodeId host) {
-        var unused = world.machine(host).hypervisor().execute(VmSpec.of(id, 0), null, GuestEvent.STARTED_BY_HAND, true);
+        var _ = world.machine(host).hypervisor().execute(VmSpec.of(id, 0), null, GuestEvent.STARTED_BY_HAND, true);
     }
 
     public boolean contains(VmId vm) {

@@ -67,7 +67,7 @@ public final class GuestFaults {
      * @param onlyOn the affected nodes; empty for all
      */
     public void fail(VmId vm, Act act, int times, Set<NodeId> onlyOn) {
-        rules.computeIfAbsent(new Key(vm, act), unused -> new ArrayList<>()).add(new Rule(Set.copyOf(onlyOn), times));
+        rules.computeIfAbsent(new Key(vm, act), _ -> new ArrayList<>()).add(new Rule(Set.copyOf(onlyOn), times));
     }
 
     /** Counts an attempt and returns whether it fails. */

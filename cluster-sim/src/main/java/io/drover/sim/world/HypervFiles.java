@@ -65,7 +65,7 @@ final class HypervFiles {
 
     /** Returns what a VM's definition says; empty if that file is missing. */
     Optional<VmConfiguration> read(VmSpec vm) {
-        var unused = diskOf(vm);
+        var _ = diskOf(vm);
         return server.file(SimDefinitions.pathOf(vm)).map(content -> VmConfiguration.parse(content.text()));
     }
 

@@ -35,7 +35,7 @@ public final class Namesake {
     }
 
     private void tryToJoin(int attempt) {
-        var unused = NameTakeover.join(
+        var _ = NameTakeover.join(
                         client,
                         new Candidate(first, false, Optional.empty(), false),
                         candidate -> membership.join(candidate, this::announcement, why -> {}))

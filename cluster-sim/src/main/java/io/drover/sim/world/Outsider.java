@@ -91,7 +91,7 @@ public final class Outsider {
                 && host.registrations().hasFiles(guest.spec);
         if (guest.state == GuestState.PAUSED || (isAtRest && host.memoryFree() >= guest.spec.memory())) {
             // Drover has not decided this, so no lease can prevent it: the same excuse as for a late call.
-            var unused = host.execute(guest.spec, guest, GuestEvent.STARTED_BY_HAND, true);
+            var _ = host.execute(guest.spec, guest, GuestEvent.STARTED_BY_HAND, true);
         }
     }
 

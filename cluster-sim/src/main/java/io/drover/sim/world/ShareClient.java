@@ -226,7 +226,7 @@ final class ShareClient implements ShareFiles {
     private void takeLate(FileTask.Step<?> effect) {
         try {
 
-            var unused = effect.take();
+            var _ = effect.take();
         } catch (IOException e) {
             host.world.journal().note("a late operation of " + host.self + " fails: " + e.getMessage());
         }

@@ -102,8 +102,8 @@ public final class SharedLinks {
             Map<String, List<Transfer>> users = new TreeMap<>();
             open.forEach(transfer -> transfer.links
                     .keySet()
-                    .forEach(name -> users.computeIfAbsent(name, unused -> new ArrayList<>())
-                            .add(transfer)));
+                    .forEach(name ->
+                            users.computeIfAbsent(name, _ -> new ArrayList<>()).add(transfer)));
             ToDoubleFunction<Map.Entry<String, List<Transfer>>> share = link ->
                     free.getOrDefault(link.getKey(), 0.0) / link.getValue().size();
             Map.Entry<String, List<Transfer>> tightest =

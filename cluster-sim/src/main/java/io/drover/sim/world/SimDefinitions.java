@@ -55,13 +55,13 @@ public final class SimDefinitions {
         }
         copies.computeIfPresent(
                 vm,
-                (unused, copy) -> copy.withState(isOn ? GuestState.RUNNING : GuestState.OFF)
+                (_, copy) -> copy.withState(isOn ? GuestState.RUNNING : GuestState.OFF)
                         .withReplicationRole(
                                 isOn && copy.isReplica() ? ReplicationRole.PROMOTED : copy.replicationRole()));
     }
 
     void saveCopy(VmId vm) {
-        copies.computeIfPresent(vm, (unused, copy) -> copy.withState(GuestState.SAVED));
+        copies.computeIfPresent(vm, (_, copy) -> copy.withState(GuestState.SAVED));
     }
 
     void powerLost() {

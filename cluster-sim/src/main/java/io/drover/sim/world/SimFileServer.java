@@ -91,8 +91,7 @@ public final class SimFileServer {
     private void link(String entry) {
         String path = entry;
         while (!path.isEmpty()
-                && folders.computeIfAbsent(
-                                ShareFiles.folderOf(path), unused -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER))
+                && folders.computeIfAbsent(ShareFiles.folderOf(path), _ -> new TreeSet<>(String.CASE_INSENSITIVE_ORDER))
                         .add(ShareFiles.nameOf(path))) {
             path = ShareFiles.folderOf(path);
         }

@@ -330,7 +330,7 @@ public final class SimRegistrations {
         keepTimeUntil(host.kernel.now() + LATE_EFFECT);
         Done answered = failed -> {
             if (failed.filter(why -> why.kind() == Kind.UNREACHABLE).isEmpty()) {
-                removals.compute(vm, (unused, own) -> earlier.orElse(null));
+                removals.compute(vm, (_, own) -> earlier.orElse(null));
             }
             done.accept(failed);
         };

@@ -123,8 +123,7 @@ public final class SimReplication {
 
     /** Begins or ends a fault. */
     public void fault(VmId vm, ReplicationFault fault, boolean isPresent) {
-        Map<ReplicationFault, Long> present =
-                faults.computeIfAbsent(vm, unused -> new EnumMap<>(ReplicationFault.class));
+        Map<ReplicationFault, Long> present = faults.computeIfAbsent(vm, _ -> new EnumMap<>(ReplicationFault.class));
         if (isPresent) {
             present.putIfAbsent(fault, world.kernel().now());
         } else {

@@ -55,7 +55,7 @@ public final class SimRestraint implements AsyncRestraint {
         CompletableFuture<Void> served = new CompletableFuture<>();
         host.calls().after(time, () -> served.complete(null));
         host.listings().takes(time);
-        return served.thenCompose(unused -> list());
+        return served.thenCompose(_ -> list());
     }
 
     private CompletionStage<Map<VmId, CompletionStage<Boolean>>> list() {
@@ -87,8 +87,8 @@ public final class SimRestraint implements AsyncRestraint {
             GuestStatus seen = host.status(guest).withVm(host.world.outsider().nameOf(id));
             listed.vmOf(seen)
                     .filter(vm -> guest.hasMemory())
-                    .ifPresent(vm -> found.computeIfAbsent(vm, unused -> new ArrayList<>())
-                            .add(id));
+                    .ifPresent(vm ->
+                            found.computeIfAbsent(vm, _ -> new ArrayList<>()).add(id));
         });
         return found;
     }

@@ -80,7 +80,7 @@ public final class SimWindowsCluster {
     public void form(List<NodeId> nodes, boolean hasWitness, WindowsStorage.Kind kind, long repairTime) {
         storage.form(kind, repairTime);
         quorum.form(nodes, hasWitness);
-        var unused = world.kernel().every(0, SECOND, this::advance);
+        var _ = world.kernel().every(0, SECOND, this::advance);
     }
 
     public List<NodeId> nodes() {
@@ -272,7 +272,7 @@ public final class SimWindowsCluster {
         } else if (nodes().stream().noneMatch(other -> !other.equals(node) && state(other) == WindowsNodeState.UP)) {
             return Optional.of("no other node is up");
         }
-        return Optional.of("a clustered space is degraded").filter(unused -> storage.refusesPause());
+        return Optional.of("a clustered space is degraded").filter(_ -> storage.refusesPause());
     }
 
     private void drain(NodeId node, boolean isByDrover) {
@@ -376,7 +376,7 @@ public final class SimWindowsCluster {
             if (state(node) == WindowsNodeState.DRAINING && !roles.canDrain(node)) {
                 WindowsNodeState end =
                         roles.on(node).isEmpty() ? WindowsNodeState.DRAINED : WindowsNodeState.DRAIN_FAILED;
-                pauses.computeIfPresent(node, (unused, pause) -> pause.in(end));
+                pauses.computeIfPresent(node, (_, pause) -> pause.in(end));
                 note(node + ": " + end.text());
             }
         }

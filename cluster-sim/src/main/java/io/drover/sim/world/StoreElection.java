@@ -56,7 +56,7 @@ final class StoreElection implements Election {
                 resign("the connection to ZooKeeper is not sure any more");
             }
         }));
-        var unused = client.watchAll(
+        var _ = client.watchAll(
                 key -> {
                     if (key.kind().equals(Place.KIND) || key.equals(RecordKey.EPOCH)) {
                         attend();
@@ -89,7 +89,7 @@ final class StoreElection implements Election {
 
     @Override
     public void overthrow(NodeId leader) {
-        var unused = client.list(Place.KIND)
+        var _ = client.list(Place.KIND)
                 .thenAccept(queue -> queue.stream()
                         .findFirst()
                         .filter(first -> first.value().node().equals(leader))
@@ -105,7 +105,7 @@ final class StoreElection implements Election {
         if (listener != null) {
             return;
         }
-        var unused = client.list(Place.KIND).whenComplete((queue, failure) -> {
+        var _ = client.list(Place.KIND).whenComplete((queue, failure) -> {
             if (listener == null && failure == null) {
                 leaveOthers(queue);
             }
@@ -123,8 +123,7 @@ final class StoreElection implements Election {
         String left = place;
         place = null;
         if (left != null) {
-            var unused =
-                    client.isStored(List.of(Write.delete(Place.key(left), -1))).thenAccept(stored -> then.run());
+            var _ = client.isStored(List.of(Write.delete(Place.key(left), -1))).thenAccept(stored -> then.run());
         }
     }
 
@@ -144,7 +143,7 @@ final class StoreElection implements Election {
         }
         isBusy = true;
         int mine = ++turn;
-        var unused = client.list(Place.KIND).whenComplete((queue, failure) -> {
+        var _ = client.list(Place.KIND).whenComplete((queue, failure) -> {
             if (mine != turn) {
                 return;
             }
@@ -188,7 +187,7 @@ final class StoreElection implements Election {
     private void leaveOthers(List<Versioned<Place>> queue) {
         for (Versioned<Place> each : queue) {
             if (each.value().node().equals(self) && each.value().mark() != mark) {
-                var unused = client.isStored(List.of(Write.delete(each.key(), -1)));
+                var _ = client.isStored(List.of(Write.delete(each.key(), -1)));
             }
         }
     }
@@ -196,7 +195,7 @@ final class StoreElection implements Election {
     private void enter(int mine) {
         mark = client.link.ensemble().writes().nextWriteId();
         Write entry = Write.create(Place.NEXT, new Place(self, mark), client.session());
-        var unused = client.isStored(List.of(entry)).thenAccept(stored -> {
+        var _ = client.isStored(List.of(entry)).thenAccept(stored -> {
             if (mine == turn && stored) {
                 isBusy = false;
                 attend();
@@ -207,7 +206,7 @@ final class StoreElection implements Election {
     }
 
     private void readEpoch(int mine) {
-        var unused = client.read(RecordKey.EPOCH).whenComplete((seen, failure) -> {
+        var _ = client.read(RecordKey.EPOCH).whenComplete((seen, failure) -> {
             if (mine != turn) {
                 return;
             }
@@ -242,7 +241,7 @@ final class StoreElection implements Election {
             writes.add(Write.update(RecordKey.EPOCH, 0, next));
         }
         client.claimsEpoch();
-        var unused = client.isStored(writes).thenAccept(stored -> {
+        var _ = client.isStored(writes).thenAccept(stored -> {
             if (mine != turn) {
                 return;
             }

@@ -69,7 +69,7 @@ final class StoreMembership implements Membership {
         leaveQuietly();
         turn++;
         // If the announcement's owner cannot be determined, it expires with its session.
-        var unused = client.owner(liveKey)
+        var _ = client.owner(liveKey)
                 .thenCompose(owner -> owner != 0 && owner == client.session()
                         ? client.isStored(List.of(Write.delete(liveKey, -1)))
                         : CompletableFuture.completedStage(false));
@@ -105,7 +105,7 @@ final class StoreMembership implements Membership {
         if (mine != turn) {
             return;
         }
-        var unused = candidacy(candidate).whenComplete((judged, failure) -> {
+        var _ = candidacy(candidate).whenComplete((judged, failure) -> {
             if (failure != null) {
                 program.after(AGAIN, () -> tryJoin(mine, candidate, announcement, joined));
                 return;
@@ -148,7 +148,7 @@ final class StoreMembership implements Membership {
         }
         isVerifying = true;
         isHinted = false;
-        var unused = both().whenComplete((found, failure) -> {
+        var _ = both().whenComplete((found, failure) -> {
             if (failure == null) {
                 confirm(mine, found);
             } else {
@@ -179,7 +179,7 @@ final class StoreMembership implements Membership {
             listener.superseded(end.get());
             return;
         }
-        var unused = client.owner(liveKey).whenComplete((owner, failure) -> {
+        var _ = client.owner(liveKey).whenComplete((owner, failure) -> {
             if (failure != null) {
                 verified(mine, false);
                 return;

@@ -48,16 +48,14 @@ final class StoreWrites {
     }
 
     private static Write of(Change change) {
-        if (change instanceof Change.Create<?> create) {
-            return Write.create(create.key(), create.value(), 0);
-        } else if (change instanceof Change.Update<?> update) {
-            return Write.update(update.key(), update.seen().version(), update.next());
-        } else if (change instanceof Change.Delete<?> delete) {
-            return Write.delete(delete.key(), delete.seen().version());
-        } else if (change instanceof Change.Check<?> check) {
-            return Write.check(check.key(), check.seen().version());
-        }
-        throw new AssertionError("unhandled change: " + change);
+        return switch (change) {
+            case Change.Create<?> create -> Write.create(create.key(), create.value(), 0);
+            case Change.Update<?> update ->
+                Write.update(update.key(), update.seen().version(), update.next());
+            case Change.Delete<?> delete ->
+                Write.delete(delete.key(), delete.seen().version());
+            case Change.Check<?> check -> Write.check(check.key(), check.seen().version());
+        };
     }
 
     /** The update to an assignments record that follows from a VM change. */

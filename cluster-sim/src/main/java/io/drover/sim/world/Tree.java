@@ -81,7 +81,7 @@ final class Tree {
         }
         return (List<T>) lists.computeIfAbsent(
                 kind.folder(),
-                unused -> list(kind, zxid).values().stream()
+                _ -> list(kind, zxid).values().stream()
                         .map(stamp -> kind.type().cast(stamp.value()))
                         .toList());
     }
@@ -165,8 +165,8 @@ final class Tree {
     }
 
     private Node node(RecordKey<?> key) {
-        return folders.computeIfAbsent(key.kind().folder(), unused -> new TreeMap<>())
-                .computeIfAbsent(key.name(), unused -> new Node(key));
+        return folders.computeIfAbsent(key.kind().folder(), _ -> new TreeMap<>())
+                .computeIfAbsent(key.name(), _ -> new Node(key));
     }
 
     /** Returns a session's ephemeral records. */

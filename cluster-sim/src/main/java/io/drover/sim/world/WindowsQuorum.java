@@ -135,12 +135,12 @@ final class WindowsQuorum {
         joiningSince.keySet().retainAll(group);
         for (NodeId node : nodes) {
             if (isMember(node) && !group.contains(node)) {
-                if (now - missingSince.computeIfAbsent(node, unused -> now) >= TOLERANCE) {
+                if (now - missingSince.computeIfAbsent(node, _ -> now) >= TOLERANCE) {
                     members.remove(node);
                 }
             } else if (!isMember(node)
                     && group.contains(node)
-                    && now - joiningSince.computeIfAbsent(node, unused -> now) >= JOINING) {
+                    && now - joiningSince.computeIfAbsent(node, _ -> now) >= JOINING) {
                 joiningSince.remove(node);
                 members.add(node);
                 joined.add(node);
@@ -160,7 +160,7 @@ final class WindowsQuorum {
                         running.stream().filter(other -> areLinked(node, other)).toList())
                 .filter(this::hasQuorum)
                 .min(Comparator.<List<NodeId>, Boolean>comparing(group -> !isAttached(group.get(0)))
-                        .thenComparing(group -> -group.size()))
+                        .thenComparingInt(group -> -group.size()))
                 .orElse(List.of());
     }
 

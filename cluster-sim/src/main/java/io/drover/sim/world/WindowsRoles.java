@@ -234,7 +234,7 @@ public final class WindowsRoles {
     void resumed(NodeId node, boolean failsBack) {
         for (Role role : roles.values()) {
             if (role.drainedFrom.equals(Optional.of(node))) {
-                role.returnsTo = role.drainedFrom.filter(unused -> failsBack);
+                role.returnsTo = role.drainedFrom.filter(_ -> failsBack);
                 role.drainedFrom = Optional.empty();
             }
         }
@@ -263,7 +263,7 @@ public final class WindowsRoles {
         role.startedAt = guest.hasMemory()
                 ? role.startedAt.or(() -> Optional.of(world.kernel().now()))
                 : Optional.empty();
-        role.sentTo = role.sentTo.filter(unused -> guest.hasMemory() && quorum.isActive(owner));
+        role.sentTo = role.sentTo.filter(_ -> guest.hasMemory() && quorum.isActive(owner));
         if (cluster.state(owner) == WindowsNodeState.ISOLATED) {
             return true;
         } else if (!quorum.isMember(owner)) {

@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -241,7 +242,7 @@ public final class WindowsStorage {
         parts.add(ObservedPart.of(mirror, "Volume1"));
         parts.add(ObservedPart.of(second, "Volume2"));
         unfinished().stream().filter(job -> job.listedAt() <= now()).forEach(job -> parts.add(described(job)));
-        return parts;
+        return Collections.unmodifiableList(parts);
     }
 
     private ObservedPart described(Job job) {
@@ -278,7 +279,7 @@ public final class WindowsStorage {
                 ? PartState.POOL_READ_ONLY
                 : pool == Pool.WARNING || !parts.isEmpty() ? PartState.POOL_WARNING : PartState.POOL_HEALTHY;
         parts.add(0, ObservedPart.of(state, "S2D on WINDOWS").withBytes(4 * TIB, 8 * TIB));
-        return parts;
+        return Collections.unmodifiableList(parts);
     }
 
     private List<Job> unfinished() {

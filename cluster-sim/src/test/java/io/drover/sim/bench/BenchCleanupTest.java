@@ -36,11 +36,11 @@ class BenchCleanupTest {
             Process service = java(Service.class, folder.resolve("node1.yaml").toString());
             out().println(folder);
             out().flush();
-            var unused = service.onExit().join();
+            var _ = service.onExit().join();
         }
 
         public static void main(String[] arguments) {
-            int unused = new CommandLine(new EndlessBench()).execute(arguments);
+            var _ = new CommandLine(new EndlessBench()).execute(arguments);
         }
     }
 

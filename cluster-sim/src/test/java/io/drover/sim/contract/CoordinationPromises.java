@@ -123,7 +123,7 @@ interface CoordinationPromises {
 
         /** The last epoch that it was given. */
         Epoch last() {
-            return elected.get(elected.size() - 1);
+            return elected.getLast();
         }
 
         @Override

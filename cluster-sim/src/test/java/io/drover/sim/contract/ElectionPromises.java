@@ -37,7 +37,7 @@ interface ElectionPromises extends CoordinationPromises {
         List<Told> tolds = new ArrayList<>();
         for (String node : List.of("hv1", "hv2", "hv3")) {
             links.add(stage().connect(node));
-            tolds.add(campaign(links.get(links.size() - 1)));
+            tolds.add(campaign(links.getLast()));
         }
         long before = 0;
         while (!links.isEmpty()) {

@@ -114,7 +114,7 @@ final class VirtualHosts {
 
         @Override
         public void executes(VmId vm, NodeId host, boolean isExecuting, GuestEvent why, boolean isLate) {
-            Guest guest = guests.computeIfAbsent(vm, unused -> new Guest());
+            Guest guest = guests.computeIfAbsent(vm, _ -> new Guest());
             if (isExecuting && guest.isExecuting) {
                 throw new AssertionError(vm + " begins to execute on " + host + " while it does on " + guest.host);
             }

@@ -218,7 +218,7 @@ interface WatchPromises extends CoordinationPromises {
         }
 
         int newest() {
-            return versions.isEmpty() ? -1 : versions.get(versions.size() - 1);
+            return versions.isEmpty() ? -1 : versions.getLast();
         }
     }
 }

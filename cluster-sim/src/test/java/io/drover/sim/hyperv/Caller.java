@@ -66,7 +66,7 @@ public final class Caller {
 
         String fault() {
             List<Element> values = all("Value");
-            return values.isEmpty() ? "" : values.get(values.size() - 1).getTextContent();
+            return values.isEmpty() ? "" : values.getLast().getTextContent();
         }
 
         long returnValue() {

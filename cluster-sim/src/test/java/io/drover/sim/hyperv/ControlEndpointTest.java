@@ -56,7 +56,7 @@ class ControlEndpointTest extends ControlFixture {
                 .isEqualTo(32775);
 
         advance(2);
-        var unused = migrate(VM);
+        var _ = migrate(VM);
         advance(10);
 
         assertThat(get("truth")).contains(VM + " restarts 0 hosts HV1>HV2");
@@ -77,7 +77,7 @@ class ControlEndpointTest extends ControlFixture {
     @Test
     void changesAndTheirJobsAreAddedUpAndStatesAreDated() throws Exception {
         Instant begun = hosts.now();
-        var unused = hv1.requestState(VM, 9);
+        var _ = hv1.requestState(VM, 9);
         assertThat(hv2.enabledState(OTHER)).contains("2");
         advance(2);
 
@@ -108,7 +108,7 @@ class ControlEndpointTest extends ControlFixture {
         post("delay?ms=600000&host=hv1");
         ExecutorService callers = Executors.newCachedThreadPool();
         List<Future<Caller.Answer>> answers = IntStream.range(0, 20)
-                .mapToObj(unused -> callers.submit(() -> hv1.requestState(VM, 3)))
+                .mapToObj(_ -> callers.submit(() -> hv1.requestState(VM, 3)))
                 .toList();
 
         await().until(() -> get("calls").equals("HV1 20\nHV2 0\nHV3 0\n"));

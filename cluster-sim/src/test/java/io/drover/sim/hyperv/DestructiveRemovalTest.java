@@ -50,7 +50,7 @@ class DestructiveRemovalTest extends DefinitionImportFixture {
 
     private void retire(Caller host) {
         for (int attempt = 0; attempt < 2 && host.enabledState(VM).isPresent(); attempt++) {
-            var unused = await(sendRemoval(host));
+            var _ = await(sendRemoval(host));
             advance(20);
         }
         assertThat(host.enabledState(VM)).isEmpty();
@@ -82,7 +82,7 @@ class DestructiveRemovalTest extends DefinitionImportFixture {
 
     @Test
     void theOwnersRemovalDeletesTheFilesAndMergesAfterwards() throws IOException {
-        var unused = branches();
+        var _ = branches();
         change(hv1, 3);
 
         Caller.Answer answer = destroy(hv1);
@@ -127,7 +127,7 @@ class DestructiveRemovalTest extends DefinitionImportFixture {
     @ValueSource(booleans = {false, true})
     void aCriticalVmMergesOnlyInTheHostileForm(boolean merges) throws IOException {
         hosts.misbehave("HV1", Misbehaviour.CRITICAL_REMOVAL_MERGES, merges);
-        var unused = checkpoint(hv1, 2);
+        var _ = checkpoint(hv1, 2);
         failOver(true);
         change(hv2, 3);
 
@@ -149,7 +149,7 @@ class DestructiveRemovalTest extends DefinitionImportFixture {
     @ValueSource(booleans = {false, true})
     void aMergeOfLockedDisksIsAbandonedOrRetried(boolean isRetried) throws IOException {
         hosts.misbehave("HV1", Misbehaviour.LOCKED_MERGE_RETRIED, isRetried);
-        var unused = branches();
+        var _ = branches();
         failOver(false);
         retire(hv1);
         change(hv2, 3);
@@ -205,7 +205,7 @@ class DestructiveRemovalTest extends DefinitionImportFixture {
     @Test
     void anOldDefinitionStartsWithAnOldTpmAndWithoutTheLastWrites() throws IOException {
         failOver(false);
-        var unused = checkpoint(hv2, 2);
+        var _ = checkpoint(hv2, 2);
         change(hv2, 3);
 
         change(hv1, 2);

@@ -60,7 +60,7 @@ class HeldDefinitionsTest extends DefinitionImportFixture {
     @Tag("integration")
     void anotherProcessSeesTheHandlesUntilTheFileServerClosesThem() throws IOException {
         hosts.site().fileServer().keepHandles(Duration.ofSeconds(30));
-        var unused = checkpoint(hv1, 2);
+        var _ = checkpoint(hv1, 2);
         hands("HV1").rename("saved again");
         assertThat(hosts.losses()).isEmpty();
         Path[] files = {file(ROOT, ".vmcx"), file(ROOT, ".vmgs"), disk()};

@@ -196,7 +196,7 @@ class MisbehaviourTest extends HostsFixture {
     @Test
     void serviceThatHasEndedFindsNeitherVmsNorTheHostAndGuestsExecuteOn() {
         hosts.network(50, 0);
-        var unused = migrate(VM);
+        var _ = migrate(VM);
         advance(2);
         misbehave(Misbehaviour.SERVICE_ENDED);
         assertThat(hv1.query("SELECT * FROM Msvm_ComputerSystem")).isEmpty();

@@ -69,7 +69,7 @@ class ScratchVmCallsTest extends HostsFixture {
         String controller =
                 add(vm, RESOURCE, 6, "Synthetic SCSI Controller", "string ElementName a", "string Caption a");
         String drive = add(vm, RESOURCE, 17, "Synthetic Disk Drive", controller, "string AddressOnParent 0");
-        var unused = add(
+        var _ = add(
                 vm,
                 "Msvm_StorageAllocationSettingData",
                 31,

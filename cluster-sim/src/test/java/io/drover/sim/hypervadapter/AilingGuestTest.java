@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("integration")
 class AilingGuestTest extends EstateFixture {
     private Vitals vitalsAfterASurvey() {
-        var unused = surveyed(site.one);
+        var _ = surveyed(site.one);
         return polled(site.one).vitals();
     }
 

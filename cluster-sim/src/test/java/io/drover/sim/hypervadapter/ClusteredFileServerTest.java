@@ -70,7 +70,7 @@ class ClusteredFileServerTest {
 
     private void hold(int node, String host, String file) throws IOException {
         Files.writeString(folder.resolve("share").resolve(file), "data");
-        var unused = nodes.get(node).host(host).hold(file, OpenMode.EXCLUSIVE);
+        var _ = nodes.get(node).host(host).hold(file, OpenMode.EXCLUSIVE);
     }
 
     private ClosedHandles closeFirstHost() {

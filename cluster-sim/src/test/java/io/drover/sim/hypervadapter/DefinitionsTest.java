@@ -64,7 +64,7 @@ class DefinitionsTest {
 
         assertThat(told()).isEqualTo(PLACE + FILE);
 
-        var unused = session.asked();
+        var _ = session.asked();
         assertThat(told()).isEqualTo(PLACE + FILE);
         assertThat(session.asked()).containsExactly("GetSummaryInformation");
     }

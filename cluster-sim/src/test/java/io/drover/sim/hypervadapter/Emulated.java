@@ -82,7 +82,7 @@ public final class Emulated {
     /** The file of an agent whose hypervisor is an emulated host, beside the file with its password. */
     static Path agentFile(EmulatedHosts hosts, String name, Path folder) {
         try {
-            var unused = Files.writeString(folder.resolve("password"), EmulatedHosts.USER + "\n");
+            var _ = Files.writeString(folder.resolve("password"), EmulatedHosts.USER + "\n");
             return Files.writeString(folder.resolve("agent.yaml"), """
                     cluster: test
                     node: node1
@@ -135,7 +135,7 @@ public final class Emulated {
 
     /** Registers a VM that is off, with its files on the share. */
     static void create(EmulatedHosts hosts, String host, VmId name, long memoryMib, String guid) {
-        var unused = hosts.host(host)
+        var _ = hosts.host(host)
                 .create(new io.drover.sim.hyperv.host.VmTemplate(
                         guid,
                         name.value(),

@@ -116,7 +116,7 @@ class FailoverCallsTest {
     @ValueSource(ints = {0, 210})
     void failoverMakesTheSameFewCallsHoweverManyVmsTheHostHas(int others) {
         for (int number = 1; number <= others; number++) {
-            var unused = site.hosts.host("HV2").create(EmulatedHosts.spec(number));
+            var _ = site.hosts.host("HV2").create(EmulatedHosts.spec(number));
         }
 
         host.start(copied());
@@ -173,7 +173,7 @@ class FailoverCallsTest {
 
     private VmSpec runningOnFirstHost(int number) {
         VmTemplate vm = EmulatedHosts.spec(number);
-        var unused = site.hosts.host("HV1").create(vm);
+        var _ = site.hosts.host("HV1").create(vm);
         VmSpec spec = Emulated.spec(new VmId(vm.name()), vm.memoryMib() << 20, vm.id());
         site.one.start(spec);
         return spec.knownAs(vm.id(), vm.folder() + "\\Virtual Machines\\" + vm.id() + ".vmcx");

@@ -65,7 +65,7 @@ class FailoverClusterTest extends EstateFixture {
     }
 
     private WindowsCluster poll() {
-        var unused = site.one.guests();
+        var _ = site.one.guests();
         return management(site.one).windowsCluster().orElseThrow();
     }
 

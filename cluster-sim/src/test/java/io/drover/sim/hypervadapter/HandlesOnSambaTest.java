@@ -120,12 +120,12 @@ class HandlesOnSambaTest {
         for (int i = 0; i < 30; i++) {
             String name = "Büro " + i;
             for (String ending : List.of(".vhdx", "-state.vmcx", "-state.vmrs")) {
-                var unused = hold(first, name + ending);
+                var _ = hold(first, name + ending);
             }
             calls.add(() -> management.closeHandles(
                     lastOnFirstHost(name), ClosingOrder.ofUnreachable(new VmId(name), "HV1"), true, () -> true));
         }
-        var unused = hold(first, "unprotected.vhdx");
+        var _ = hold(first, "unprotected.vhdx");
         SmbHandle ofNewOwner = hold(second, "Büro 0-state.vmgs");
         first.powerOff();
 

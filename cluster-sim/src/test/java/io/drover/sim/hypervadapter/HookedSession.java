@@ -103,8 +103,7 @@ final class HookedSession implements CimSession {
 
     @Override
     public CimResult invoke(CimInvocation invocation, Duration within) {
-        calls.computeIfAbsent(invocation.method(), unused -> new AtomicInteger())
-                .incrementAndGet();
+        calls.computeIfAbsent(invocation.method(), _ -> new AtomicInteger()).incrementAndGet();
         CimResult answer = answers.remove(invocation.method());
         if (answer != null) {
             return answer;

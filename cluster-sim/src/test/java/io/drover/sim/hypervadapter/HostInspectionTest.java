@@ -226,7 +226,7 @@ class HostInspectionTest {
     }
 
     private List<HostFinding> guests(VmId... clustered) {
-        var unused = host.guests();
+        var _ = host.guests();
         return host.inspect(HostAspect.GUESTS, Set.of(clustered));
     }
 }

@@ -103,7 +103,7 @@ class HypervHypervisorContractTest extends HypervisorContract {
             CimReference system = CimReference.of(
                     CimNamespace.VIRTUALIZATION.cimClass("Msvm_ComputerSystem"),
                     Map.of("CreationClassName", "Msvm_ComputerSystem", "Name", GUID));
-            var unused = session.invoke(
+            var _ = session.invoke(
                     CimInvocation.of(system, "RequestStateChange")
                             .number("RequestedState", 3)
                             .build(),

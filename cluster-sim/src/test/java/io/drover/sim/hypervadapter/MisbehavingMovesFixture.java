@@ -95,7 +95,7 @@ abstract class MisbehavingMovesFixture {
 
     private Tick lastTick() {
         List<Tick> all = site.hosts.truth().ticks(GUID);
-        return all.get(all.size() - 1);
+        return all.getLast();
     }
 
     static HypervisorException refused(Kind kind, Runnable call) {

@@ -165,7 +165,7 @@ class MoveCheckTest extends MoveCheckFixture {
     @Test
     void aRegistrationAtTheTargetStandsInTheWay() {
         site.runningVmIn(SHARED);
-        var unused = site.hosts
+        var _ = site.hosts
                 .host("HV2")
                 .create(new io.drover.sim.hyperv.host.VmTemplate(
                         GUID, VM.value(), MEMORY_MIB, 1, LOCAL, EmulatedHosts.SWITCH, true));
@@ -234,7 +234,7 @@ class MoveCheckTest extends MoveCheckFixture {
             site.one.migration().send(VM, incoming.endpoint(), with(StoragePlan.NONE), told);
             assertThat(told.await().kind()).isEqualTo("departed");
 
-            var unused = session.invoke(
+            var _ = session.invoke(
                     CimInvocation.of(job, "RequestStateChange")
                             .number("RequestedState", 4)
                             .build(),

@@ -80,7 +80,7 @@ class NamesakesTest {
     @Test
     void nothingIsSaidOfTheNamesakesIllnessAndOnlyOfTheClusters() {
         host.learn(spec());
-        var unused = host.guests();
+        var _ = host.guests();
         assertThat(host.inspect(HostAspect.GUESTS, Set.of(VM))).isEmpty();
 
         site.hosts.misbehave("HV1", Misbehaviour.CRITICAL_IO, true);

@@ -119,7 +119,7 @@ class RegistrationMoveTest {
     @Test
     void aVmThatIsOnlyAwaitedThereIsNotTakenForThere() {
         site.vmIn(PLACE);
-        var unused = site.two.migration().receive(spec());
+        var _ = site.two.migration().receive(spec());
         Reception awaited = site.two.migration().examine(spec(), StoragePlan.NONE);
         assertThat(awaited.objections()).isNotEmpty();
 
@@ -228,7 +228,7 @@ class RegistrationMoveTest {
     }
 
     private void isOffOnHv1At(String switchName) {
-        var unused = site.hosts
+        var _ = site.hosts
                 .host("HV1")
                 .create(new io.drover.sim.hyperv.host.VmTemplate(
                         GUID, VM.value(), TwoHosts.MEMORY_MIB, 1, PLACE, switchName, true));

@@ -149,7 +149,7 @@ class SilentHostTest {
 
     @Test
     void answerAboutANamesakeIsNoneAboutTheVm() {
-        var unused = site.hosts
+        var _ = site.hosts
                 .host("HV1")
                 .create(new io.drover.sim.hyperv.host.VmTemplate(
                         OTHER, VM.value(), 64, 1, EmulatedHosts.SHARE + "\\other", EmulatedHosts.SWITCH, true));

@@ -118,7 +118,7 @@ class StaleRegistrationTest {
         CimReference system = CimReference.of(
                 CimNamespace.VIRTUALIZATION.cimClass("Msvm_ComputerSystem"),
                 Map.of("CreationClassName", "Msvm_ComputerSystem", "Name", GUID));
-        var unused = session.invoke(
+        var _ = session.invoke(
                 CimInvocation.of(
                                 CimNamespace.VIRTUALIZATION
                                         .cimClass("Msvm_VirtualSystemManagementService")

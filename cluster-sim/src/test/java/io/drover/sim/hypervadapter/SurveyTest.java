@@ -183,7 +183,7 @@ class SurveyTest extends EstateFixture {
             CimReference service = CimNamespace.VIRTUALIZATION
                     .cimClass("Msvm_VirtualSystemMigrationService")
                     .singleton();
-            var unused = session.invoke(
+            var _ = session.invoke(
                     CimInvocation.of(service, "MigrateVirtualSystemToHost")
                             .reference("ComputerSystem", HostCalls.vm(GUID))
                             .instance("MigrationSettingData", onlyStorage)
@@ -219,7 +219,7 @@ class SurveyTest extends EstateFixture {
             WatchedSession session = new WatchedSession(WsmanSession.of(Emulated.settings(hosts, "HV1")));
             try (HypervHypervisor adapter = TwoHosts.over(session, "HV1")) {
                 assertThat(management(adapter).survey(true).vms()).hasSize(vms);
-                var unused = session.asked();
+                var _ = session.asked();
                 assertThat(management(adapter).survey(true).vms())
                         .filteredOn(vm -> vm.role().isPresent())
                         .hasSize(vms / 2);

@@ -106,7 +106,7 @@ final class TestFailoverStage implements AutoCloseable {
 
     void rehearse(TrialPlan plan, BooleanSupplier isCancelled) {
         steps.clear();
-        var unused = new Trials(plan, Trials.newTag(), hosts::now, isCancelled, steps::add).run();
+        var _ = new Trials(plan, Trials.newTag(), hosts::now, isCancelled, steps::add).run();
     }
 
     void testPlannedFailover(BooleanSupplier isCancelled) {

@@ -163,7 +163,7 @@ class TestFailoverTest {
     @Test
     void aHostThatServesCallsTooSlowlyForItsVmsPassesWithAWarningAndNoneOfThemIsTouched() {
         for (int i = 1; i < 200; i++) {
-            var unused = stage.hosts.host("HV1").create(EmulatedHosts.spec(i));
+            var _ = stage.hosts.host("HV1").create(EmulatedHosts.spec(i));
         }
         stage.hosts.host("HV1").startNow(stage.hosts.host("HV1").vms().get(1));
         // At this stage's speed, a call takes 30 ms, and the 400 that would pause all VMs take 12 s.

@@ -74,7 +74,7 @@ class TestVmTest {
             }
         };
         agents.add(new TestVm(HOST, Emulated.config(hosts, HOST, folder), parts, folder, removals));
-        return agents.get(agents.size() - 1);
+        return agents.getLast();
     }
 
     @Test

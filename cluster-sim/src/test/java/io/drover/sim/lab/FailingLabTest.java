@@ -65,7 +65,7 @@ class FailingLabTest {
                             lab.cluster().node(node), clusters.folder().resolve("disks"))));
         }
         lab.move("node2", Optional.empty());
-        var unused = lab.cluster()
+        var _ = lab.cluster()
                 .ask(stub -> stub.setVm(SetVmRequest.newBuilder()
                         .setContext(LabCluster.context())
                         .setVm(DatabaseLab.VM)

@@ -196,7 +196,7 @@ final class HypervCluster implements AutoCloseable {
 
     /** Reboots a node's host as Windows does, which runs the shutdown script and goes on whatever its result. */
     void reboot(String node) throws IOException, InterruptedException {
-        var unused = drover("node", "leave", "--config", configOf(node).toString(), "--limit", "1m");
+        var _ = drover("node", "leave", "--config", configOf(node).toString(), "--limit", "1m");
         crash(node);
         WorkedHosts.forgetBoot(dataFolder(node));
         revive(node);

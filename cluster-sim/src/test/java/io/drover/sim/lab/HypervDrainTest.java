@@ -132,7 +132,7 @@ class HypervDrainTest {
         for (String vm : truth.vms()) {
             List<String> hosts = truth.hosts(vm);
             // HV1 is the host of node1.
-            places.put(names().get(vm), hosts.get(hosts.size() - 1).replace("HV", "node"));
+            places.put(names().get(vm), hosts.getLast().replace("HV", "node"));
         }
         return places;
     }

@@ -78,7 +78,7 @@ class HypervHandOverTest {
         String host = node.replace("node", "HV").toUpperCase(Locale.ROOT);
         await("that it executes on " + host).atMost(LIMIT).until(() -> {
             List<String> hosts = cluster.truth().hosts(vm);
-            return !hosts.isEmpty() && hosts.get(hosts.size() - 1).equals(host);
+            return !hosts.isEmpty() && hosts.getLast().equals(host);
         });
     }
 

@@ -123,7 +123,7 @@ class HypervInDomainTest {
     private void isolateAHostWhoseTicketsHaveExpired() throws Exception {
         String owner = owner();
         String other = otherThan(owner);
-        CompletableFuture<Instant> workerEnd = startWorker().onExit().thenApply(unused -> Instant.now());
+        CompletableFuture<Instant> workerEnd = startWorker().onExit().thenApply(_ -> Instant.now());
         kdc.setSilent(true);
         restartWatchdogWithoutATicket(owner);
         HOSTS.forEach(node -> cluster.awaitStatus(node + ".*" + NO_KDC));

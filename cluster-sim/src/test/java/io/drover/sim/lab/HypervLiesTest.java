@@ -41,7 +41,7 @@ class HypervLiesTest {
         misbehave("hv2", "migration-ends-on-both");
         try (Command lost = cluster.start("vm", "migrate", neither.name, "--to", "node3", "--wait", "--yes");
                 Command doubled = cluster.start("vm", "migrate", both.name, "--to", "node3", "--wait", "--yes")) {
-            var unused = doubled.result();
+            var _ = doubled.result();
             await("that one of both is turned off")
                     .atMost(LIMIT)
                     .until(() -> both.hostsLately().size() == 1 && both.node().equals(both.onlyHost()));

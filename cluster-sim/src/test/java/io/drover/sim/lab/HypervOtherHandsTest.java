@@ -61,7 +61,7 @@ class HypervOtherHandsTest {
     private void removeVms() throws IOException {
         for (JsonNode vm : cluster.vms()) {
             String name = vm.path("name").asText();
-            var unused = cluster.tryRun("vm stop " + name + " --off --wait");
+            var _ = cluster.tryRun("vm stop " + name + " --off --wait");
             cluster.run("vm remove " + name);
         }
     }

@@ -24,21 +24,6 @@ import org.junit.jupiter.api.Timeout;
 @WithClusters
 class HypervSecretsTest {
     /** Continues the list of health checks at the end of the file. */
-    private static final String CONFIG = """
-            - name: raid
-              type: command
-              interval: 1s
-              timeout: 1s
-              command: [sh, -c, 'echo refused $@; exit 1', raid, --password, HIDDEN-a, HIDDEN-42]
-            maintenance: {update: [echo, tried, -ProxyPassword, HIDDEN-b], reboot: [echo, --token=HIDDEN-c]}
-            fencing:
-              nodes:
-                node2: [{type: fenceagent, program: '%1$s', passwordFile: '%2$s', options: {community: HIDDEN-d}}]
-            notifications:
-              after: 1s
-              targets: [{name: chat, type: webhook, url: 'http://127.0.0.1:%3$d/HIDDEN-e', tokenFile: '%2$s'}]
-            """;
-
     private final List<String> notifications = new CopyOnWriteArrayList<>();
 
     @Test
@@ -51,10 +36,23 @@ class HypervSecretsTest {
         try {
             Files.writeString(
                     config,
-                    CONFIG.formatted(
-                            privateFile(folder.resolve("fence"), "#!/bin/sh\ncat; exit 1\n", "rwx------"),
-                            privateFile(folder.resolve("password"), "HIDDEN-f", "rw-------"),
-                            webhook.getAddress().getPort()),
+                    """
+            - name: raid
+              type: command
+              interval: 1s
+              timeout: 1s
+              command: [sh, -c, 'echo refused $@; exit 1', raid, --password, HIDDEN-a, HIDDEN-42]
+            maintenance: {update: [echo, tried, -ProxyPassword, HIDDEN-b], reboot: [echo, --token=HIDDEN-c]}
+            fencing:
+              nodes:
+                node2: [{type: fenceagent, program: '%1$s', passwordFile: '%2$s', options: {community: HIDDEN-d}}]
+            notifications:
+              after: 1s
+              targets: [{name: chat, type: webhook, url: 'http://127.0.0.1:%3$d/HIDDEN-e', tokenFile: '%2$s'}]
+            """.formatted(
+                                    privateFile(folder.resolve("fence"), "#!/bin/sh\ncat; exit 1\n", "rwx------"),
+                                    privateFile(folder.resolve("password"), "HIDDEN-f", "rw-------"),
+                                    webhook.getAddress().getPort()),
                     StandardOpenOption.APPEND);
             ProcessHandle agent = cluster.agent("node1");
             cluster.killAgent("node1");

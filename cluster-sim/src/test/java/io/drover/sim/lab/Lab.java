@@ -304,7 +304,7 @@ final class Lab implements AutoCloseable {
                 .setContext(LabCluster.context())
                 .putValues(name, value)
                 .build();
-        var unused = ask(stub -> stub.setConfig(request));
+        var _ = ask(stub -> stub.setConfig(request));
     }
 
     /** Makes leases longer, and waits until every node has got such a one. */

@@ -101,7 +101,7 @@ class LeaseLabTest {
         String victim = lab.nodeWithGuests();
         List<String> held = Statuses.on(lab.status(), victim);
         List<Integer> boots = lab.boots(VMS);
-        var unused = lab.ask(stub -> stub.disarm(
+        var _ = lab.ask(stub -> stub.disarm(
                 DisarmRequest.newBuilder().setContext(LabCluster.context()).build()));
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             int before = heldTimes(victim);

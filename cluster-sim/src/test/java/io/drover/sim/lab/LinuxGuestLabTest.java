@@ -183,8 +183,7 @@ class LinuxGuestLabTest {
         AtomicLong sent = new AtomicLong();
         ScheduledExecutorService sender = Executors.newSingleThreadScheduledExecutor();
         try (DatagramChannel channel = DatagramChannel.open()) {
-            var unused =
-                    sender.scheduleWithFixedDelay(() -> sent.addAndGet(sendByte(channel)), 0, 5, TimeUnit.MILLISECONDS);
+            var _ = sender.scheduleWithFixedDelay(() -> sent.addAndGet(sendByte(channel)), 0, 5, TimeUnit.MILLISECONDS);
             lab.move(lab.after(lab.awaitRunning().getNode()), Optional.empty());
             sender.shutdown();
             assertThat(sender.awaitTermination(1, TimeUnit.MINUTES)).isTrue();

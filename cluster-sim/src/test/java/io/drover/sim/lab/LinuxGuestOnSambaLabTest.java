@@ -98,7 +98,7 @@ class LinuxGuestOnSambaLabTest {
                 .getOperation()
                 .getId();
         assertThat(lab.awaitEnd(drain).getState()).isEqualTo(OperationState.OPERATION_STATE_COMPLETED);
-        var unused = lab.cluster()
+        var _ = lab.cluster()
                 .ask(stub -> stub.resumeNode(ResumeNodeRequest.newBuilder()
                         .setContext(LabCluster.context())
                         .setNode(node)

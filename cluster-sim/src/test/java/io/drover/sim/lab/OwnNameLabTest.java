@@ -55,7 +55,7 @@ class OwnNameLabTest {
         cluster.addGuest(spec, "node1", DesiredState.DESIRED_STATE_RUNNING);
         cluster.awaitStatus("vm1 runs on node1", status -> runsOn(status, "node1"));
 
-        var unused = cluster.ask(stub -> stub.migrateVm(MigrateVmRequest.newBuilder()
+        var _ = cluster.ask(stub -> stub.migrateVm(MigrateVmRequest.newBuilder()
                 .setContext(LabCluster.context())
                 .setVm("vm1")
                 .setTarget("node2")

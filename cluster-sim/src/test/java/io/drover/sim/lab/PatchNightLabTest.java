@@ -122,7 +122,7 @@ class PatchNightLabTest {
 
     private WorkedHosts start(String node) throws IOException {
         WorkedHosts hosts = freshHosts();
-        var unused = lab.cluster()
+        var _ = lab.cluster()
                 .ask(stub -> stub.startMaintenance(StartMaintenanceRequest.newBuilder()
                         .setContext(LabCluster.context())
                         .addNodes(node)

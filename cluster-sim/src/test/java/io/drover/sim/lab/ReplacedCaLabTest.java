@@ -243,7 +243,7 @@ class ReplacedCaLabTest {
 
     private static Status.Code codeOf(Supplier<?> call) {
         try {
-            var unused = call.get();
+            var _ = call.get();
             return Status.Code.OK;
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode();

@@ -73,7 +73,7 @@ final class ResourceUse {
     }
 
     private void add(String name, long tolerance, long sample) {
-        quantities.computeIfAbsent(name, unused -> new Growth(tolerance)).add(sample);
+        quantities.computeIfAbsent(name, _ -> new Growth(tolerance)).add(sample);
     }
 
     /** The histogram follows a full collection. */

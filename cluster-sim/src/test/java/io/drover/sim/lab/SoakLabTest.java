@@ -110,7 +110,7 @@ class SoakLabTest {
         GuestTicks truth = awaitTicks();
         for (String vm : SoakCluster.VMS) {
             List<Tick> ticks = truth.ticks(EmulatedHosts.spec(vm).id());
-            judged.put(vm, ticks.get(ticks.size() - 1));
+            judged.put(vm, ticks.getLast());
         }
     }
 
@@ -151,7 +151,7 @@ class SoakLabTest {
             }
             longest = TimeOrder.longer(longest, silence);
         }
-        silences.computeIfAbsent(step, unused -> new ArrayList<>()).add(longest);
+        silences.computeIfAbsent(step, _ -> new ArrayList<>()).add(longest);
         print(
                 "%6d  %-24s %s  %-11s  %3d  %13.1f s",
                 elapsed().toSeconds(), step, node, coordinator, onHost.size(), seconds(longest));

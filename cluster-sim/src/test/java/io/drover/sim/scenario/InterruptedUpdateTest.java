@@ -72,8 +72,8 @@ class InterruptedUpdateTest {
     }
 
     static void compare(Case given, UpdateTrial.Step step) {
-        Map<VmId, Duration> without = WITHOUT_UPDATE.computeIfAbsent(
-                given, unused -> given.newHistory().interrupt(given.event(), given.host()));
+        Map<VmId, Duration> without =
+                WITHOUT_UPDATE.computeIfAbsent(given, _ -> given.newHistory().interrupt(given.event(), given.host()));
         UpdateTrial history = given.newHistory();
         history.updateUntil(step);
 

@@ -16,7 +16,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disturbs the failover of a VM whose host is up. The simulator's invariants judge every step. */
 class LiveHostFailoverTest {
-    private static final String SCENARIO = """
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "process: {node: node1, action: restart}",
+                "process: {node: node2, action: restart}",
+                "reboot: {node: node1}",
+                "power: {node: node1, on: false}",
+                "network: {node: node1, up: false}"
+            })
+    void exactlyOneCopyRunsInTheEnd(String trouble, @TempDir Path folder) throws IOException {
+        int seed = 0;
+        // With few failures, the volume returns at about the time of the request.
+        for (int failures : new int[] {2, 1000}) {
+            for (int millis : new int[] {0, 2500}) {
+                String text = """
         name: a failover from a live host is disturbed
         seed: %d
         nodes: [{name: node1}, {name: node2}, {name: witness, witness: true}]
@@ -38,23 +53,7 @@ class LiveHostFailoverTest {
         until: 1000s
         expect:
           vms: {db: {state: running}}
-        """;
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "process: {node: node1, action: restart}",
-                "process: {node: node2, action: restart}",
-                "reboot: {node: node1}",
-                "power: {node: node1, on: false}",
-                "network: {node: node1, up: false}"
-            })
-    void exactlyOneCopyRunsInTheEnd(String trouble, @TempDir Path folder) throws IOException {
-        int seed = 0;
-        // With few failures, the volume returns at about the time of the request.
-        for (int failures : new int[] {2, 1000}) {
-            for (int millis : new int[] {0, 2500}) {
-                String text = SCENARIO.formatted(++seed, failures, millis, trouble);
+        """.formatted(++seed, failures, millis, trouble);
                 Path file = Files.writeString(folder.resolve("scenario.yaml"), text);
                 Play play = new Play(ScenarioFiles.read(file, warning -> {}), Defects.NONE, 0);
 

@@ -98,7 +98,7 @@ class ReplicaScenariosTest {
     private static StartAction oldCopyBeforeTheFailover(String name) {
         Scenario scenario = read(name);
         Play play = new Play(scenario.withUntil(Duration.ofSeconds(290)), Defects.NONE, 0);
-        var unused = play.run();
+        var _ = play.run();
         ClusterView view = view(play.cluster());
         return OldCopies.atBoot(view, view.vm(DB).orElseThrow());
     }

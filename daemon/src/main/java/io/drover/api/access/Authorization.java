@@ -163,14 +163,13 @@ public final class Authorization implements ServerInterceptor {
     }
 
     private static Optional<String> sendingNode(Object request) {
-        if (request instanceof ReportRequest report) {
-            return Optional.of(report.getNode());
-        } else if (request instanceof RenewRequest renewal) {
-            return Optional.of(renewal.getNode());
-        } else if (request instanceof MigrateRequest move && move.hasOffer()) {
-            return Optional.of(move.getOffer().getSource());
-        }
-        return Optional.empty();
+        return switch (request) {
+            case ReportRequest report -> Optional.of(report.getNode());
+            case RenewRequest renewal -> Optional.of(renewal.getNode());
+            case MigrateRequest move
+            when move.hasOffer() -> Optional.of(move.getOffer().getSource());
+            default -> Optional.empty();
+        };
     }
 
     /** A call that may be closed here while its service still uses it. The service then sees a cancellation. */

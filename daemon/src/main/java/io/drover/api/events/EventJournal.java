@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -133,7 +134,7 @@ public final class EventJournal implements AutoCloseable {
             List<Event> events = new ArrayList<>(
                     files.read(event -> event.sequence() < before && isWanted.test(event), limit - found.size()));
             events.addAll(found);
-            return events;
+            return Collections.unmodifiableList(events);
         } catch (IOException e) {
             LOG.warn("events: the files cannot be read: {}", e.toString());
             return found;

@@ -82,7 +82,7 @@ public final class EventArchive {
                     name,
                     originOf(events.get(0)),
                     NewestEvents.time(events.get(0)),
-                    NewestEvents.time(events.get(events.size() - 1)),
+                    NewestEvents.time(events.getLast()),
                     segment.getSerializedSize(),
                     EventSegment.newBuilder()
                             .addAllEvents(events.stream()
@@ -157,7 +157,7 @@ public final class EventArchive {
     /** Like {@link #add}, for the next events of this node's journal, of which there must be at least one. */
     void addOwn(List<Event> events) {
         add(events);
-        lastOwn = Optional.of(events.get(events.size() - 1));
+        lastOwn = Optional.of(events.getLast());
     }
 
     /** Returns from when on, at {@code since} or later, this node's journal may have events that a search does not find. */
@@ -200,7 +200,7 @@ public final class EventArchive {
         segments.remove(name);
         unsaved.remove(name);
         try {
-            boolean unused = SharedFiles.retrying(() -> Files.deleteIfExists(folder.resolve(name)));
+            boolean _ = SharedFiles.retrying(() -> Files.deleteIfExists(folder.resolve(name)));
         } catch (IOException e) {
             LOG.warn("events: {} cannot be deleted: {}", folder.resolve(name), e.toString());
         }
@@ -303,7 +303,7 @@ public final class EventArchive {
     /** The origin becomes part of a file name. */
     private static boolean isValid(Event event) {
         try {
-            NodeId unused = new NodeId(event.getOrigin());
+            var _ = new NodeId(event.getOrigin());
             return Times.isValid(event.getAt());
         } catch (IllegalArgumentException e) {
             return false;

@@ -115,7 +115,7 @@ public final class GuestLog {
         } else if (running.containsKey(vm)) {
             running.computeIfPresent(
                     vm,
-                    (unused, run) -> isIdentified && !run.getGuestId().isEmpty()
+                    (_, run) -> isIdentified && !run.getGuestId().isEmpty()
                             ? run.toBuilder().clearGuestId().clearDefinition().build()
                             : run);
         } else if (isIdentified || (!guest.hypervisorId().isEmpty() && !guest.isReplica())) {

@@ -161,7 +161,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         HistoryServiceGrpc.newStub(agent)
                 .withDeadlineAfter(CALL)
                 .getGuestLog(GetGuestLogRequest.getDefaultInstance(), Observers.completing(answer));
-        var unused = answer.whenComplete((log, failure) -> {
+        var _ = answer.whenComplete((log, failure) -> {
             Instant receivedAt = clock.instant().plus(offset);
             answers.add(failure == null ? () -> watcher.addLog(host, log, receivedAt) : () -> watcher.logFailed(host));
         });

@@ -95,7 +95,7 @@ final class LapseTracker {
                 confirmation.isEmpty() && (isFirstPoll() || isDownForHostWork()) && VmWork.isStoppedByUpdate(vm, view);
         intent.observe(
                 VmWork.intent(vm, view)
-                        .or(() -> Optional.of(OutageCause.HOST_WORK).filter(unused -> awaitsUpdate))
+                        .or(() -> Optional.of(OutageCause.HOST_WORK).filter(_ -> awaitsUpdate))
                         .or(() -> isFirstPoll() && confirmation.isEmpty()
                                 ? VmWork.moveWithStop(vm, view)
                                 : Optional.empty()),
@@ -154,7 +154,7 @@ final class LapseTracker {
         Optional<VmFailure> before = lastFailure;
         lastFailure = vm.failures().isEmpty()
                 ? Optional.empty()
-                : Optional.of(vm.failures().get(vm.failures().size() - 1));
+                : Optional.of(vm.failures().getLast());
         if (isFirstPoll()) {
             return lastFailure.filter(failure -> lack.equals(Optional.of(OutageCause.NOT_STARTED))
                     && failure.at().isAfter(view.now().minus(UnseenTime.SHORT)));

@@ -98,7 +98,7 @@ final class UnseenTime {
         if (runs.isEmpty() || down.at(gap.to()).isEmpty()) {
             return;
         }
-        Instant start = runs.get(runs.size() - 1).from();
+        Instant start = runs.getLast().from();
         PeriodMap.Part<DownReason> outage =
                 down.parts(gap.to(), gap.to().plus(TOLERANCE)).get(0);
         // The coordinator may lose sight of the VM again right after that report.
@@ -153,11 +153,11 @@ final class UnseenTime {
                 && running.before(gap.from()).isPresent();
         // A log that merely has a gap does not show that the guest ran: its host may have been asleep.
         Optional<DownReason> evidence = reported.filter(found -> !found.isUnknown())
-                .or(() -> presumption(gap).filter(unused -> !isDisproved));
+                .or(() -> presumption(gap).filter(_ -> !isDisproved));
         Optional<DownReason> lostOwner = next.filter(UnseenTime::isHostLost);
         // A host that dies just after a migration still has the VM in its log. A longer gap can hide a failover.
         return lostOwner
-                .filter(unused -> gap.length().compareTo(TOLERANCE) < 0)
+                .filter(_ -> gap.length().compareTo(TOLERANCE) < 0)
                 .or(() -> evidence.filter(UnseenTime::isHostLost))
                 .or(() -> lostOwner)
                 // Only the coordinator knows whether a stop was requested.

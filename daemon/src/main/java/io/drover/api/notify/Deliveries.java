@@ -53,7 +53,7 @@ final class Deliveries {
         Instant now = agent.now();
         Optional<Failure> lasting = failure.filter(last -> !now.isBefore(last.since.plus(TOLERATED)));
         trouble = lasting.map(Failure::why);
-        lasting.filter(unused -> !now.isBefore(notBefore))
+        lasting.filter(_ -> !now.isBefore(notBefore))
                 .ifPresent(last -> attempt(
                         last.missed,
                         List.of(),

@@ -82,13 +82,13 @@ final class RestoredVms {
     /** Asking for the VM's answer sends its batch, and throws its refusal. */
     private static Step step(String text, VmSpec vm, Supplier<Map<VmSpec, Supplier<AddVmResponse>>> answers) {
         return new Step(text, false, () -> {
-            var unused = Objects.requireNonNull(answers.get().get(vm)).get();
+            var _ = Objects.requireNonNull(answers.get().get(vm)).get();
         });
     }
 
     private static boolean isRefusedAsRunning(Supplier<AddVmResponse> answer) {
         try {
-            var unused = answer.get();
+            var _ = answer.get();
             return false;
         } catch (CommandException e) {
             if (!RestoreCommand.isRefusal(e)) {

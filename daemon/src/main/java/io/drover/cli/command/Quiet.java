@@ -32,7 +32,7 @@ public final class Quiet {
                     try {
                         configure(surroundings);
                         ClientWarmUp.grpc();
-                        AgentList.credentialsFile(surroundings).ifPresent(unused -> ClientWarmUp.tls());
+                        AgentList.credentialsFile(surroundings).ifPresent(_ -> ClientWarmUp.tls());
                     } catch (CommandException e) {
                         // The command meets the same error in the client file, and reports it.
                     } finally {

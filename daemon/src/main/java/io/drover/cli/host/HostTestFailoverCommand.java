@@ -21,6 +21,7 @@ import io.drover.shell.Durations;
 import io.drover.shell.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -166,7 +167,7 @@ final class HostTestFailoverCommand extends WriteCommand {
                     + " is restarted three times, and the test disks are monitored for "
                     + DurationText.format(watchTime()));
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private static Iterator<RehearsalReport> call(

@@ -7,6 +7,7 @@ import io.drover.proto.v1.FailoverEstimate;
 import io.drover.proto.v1.VmStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Shows estimated failover times, and the advice for shortening them. */
@@ -49,7 +50,7 @@ public final class EstimateView {
                 lines.add("  " + Printable.line(each.getRemedy()));
             }
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     /** Returns {@code about 17 s}, or {@code unknown: 16 s plus the wait for file handles}. */

@@ -143,7 +143,7 @@ public record RecoveryView(Instant now, ZoneId zone, boolean colours) {
         Map<String, List<String>> vmsByText = new LinkedHashMap<>();
         for (ReplicaRecovery each : replicas) {
             for (String text : texts.apply(each)) {
-                vmsByText.computeIfAbsent(text, unused -> new ArrayList<>()).add(each.getVm());
+                vmsByText.computeIfAbsent(text, _ -> new ArrayList<>()).add(each.getVm());
             }
         }
         return vmsByText.entrySet().stream()

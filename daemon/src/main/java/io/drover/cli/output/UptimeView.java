@@ -10,6 +10,7 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Shows the VMs' months and outages, as tables or as CSV. */
@@ -56,7 +57,7 @@ public record UptimeView(GetAvailabilityResponse answer, ZoneId zone) {
         lines.addAll(months.lines(colours));
         lines.add("");
         lines.addAll(outages.isEmpty() ? List.of("no outages are recorded") : outages.lines(colours));
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private static void addRow(Table months, String name, String period, Uptime sum) {

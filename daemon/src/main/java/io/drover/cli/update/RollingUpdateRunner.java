@@ -90,8 +90,7 @@ final class RollingUpdateRunner {
         NextStep.Decided next;
         try {
             calls.giveSignOfLife(name);
-            var unused =
-                    signs.scheduleWithFixedDelay(() -> calls.giveSignOfLife(name), every, every, TimeUnit.MILLISECONDS);
+            var _ = signs.scheduleWithFixedDelay(() -> calls.giveSignOfLife(name), every, every, TimeUnit.MILLISECONDS);
             next = decide(RollingUpdateRun.of(terms, record.revised()), StepResult.NONE);
             while (!(next.step() instanceof RollingUpdateStep.End)) {
                 next = decide(next.run(), carryOut(next.step()));

@@ -91,7 +91,7 @@ final class GuestNaming {
             if (vm.known.isUnknown() && identifierOf(vm.id).isEmpty() && clustered.isNamesake(guest)) {
                 others.add(guest);
             } else {
-                found.computeIfAbsent(vm.id, unused -> new ArrayList<>()).add(guest);
+                found.computeIfAbsent(vm.id, _ -> new ArrayList<>()).add(guest);
             }
         }
         guests.stream()

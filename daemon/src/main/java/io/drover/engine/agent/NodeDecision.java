@@ -31,7 +31,7 @@ public sealed interface NodeDecision {
     /**
      * Write a VM's record, in one transaction with the assignments, if its version is unchanged.
      *
-     * @param seen the core's newest copy of the record, {@link NodeCore#record}
+     * @param seen the core's newest copy of the record, {@link NodeFacts#record}
      */
     record Commit(VmId vm, long id, SeenVm seen, VmRecord next) implements OnPort {}
 

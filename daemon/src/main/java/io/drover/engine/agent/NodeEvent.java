@@ -38,7 +38,7 @@ public sealed interface NodeEvent {
      * @param isFirstOfBoot whether no earlier incarnation can have started a guest since the host booted. It may still
      *     inherit a lease, because an agent renews the last one until it has joined
      * @param guests those of the last {@link NodeDecision.KeepProtected}, or what the records say if that list is lost
-     * @param lateStarts {@link NodeCore#lateStarts} of this process's previous core; empty for the first core
+     * @param lateStarts {@link NodeFacts#lateStarts} of this process's previous core; empty for the first core
      */
     record Started(
             boolean isHoldMarkSet,

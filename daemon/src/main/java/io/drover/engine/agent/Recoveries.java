@@ -36,21 +36,23 @@ final class Recoveries {
     void recover(TrackedVm vm, SeenVm seen) {
         Recovery.Situation situation = situation(vm, seen);
         Recovery.Verdict verdict = Recovery.decide(core.self, core.incarnation, seen.record(), situation);
-        if (verdict instanceof Recovery.Abandon) {
-            actions.call(vm, GuestCall.of(GuestCall.Kind.RECOVERY_ABANDON));
-        } else if (verdict instanceof Recovery.Destroy destroy) {
-            tell(vm, Severity.INFO, "a copy is destroyed: " + destroy.why());
-            actions.call(vm, GuestCall.of(GuestCall.Kind.RECOVERY_DESTROY, Grounds.LEFT_BY_MOVE));
-        } else if (verdict instanceof Recovery.Write write && isAllowed(seen, write)) {
-            if (write.isNote() && seen.record().phase() instanceof Phase.Migrating migrating) {
-                core.decide(new NodeDecision.VoidAttempt(vm.id, migrating.operation(), migrating.attempt()));
+        switch (verdict) {
+            case Recovery.Abandon _ -> actions.call(vm, GuestCall.of(GuestCall.Kind.RECOVERY_ABANDON));
+            case Recovery.Destroy destroy -> {
+                tell(vm, Severity.INFO, "a copy is destroyed: " + destroy.why());
+                actions.call(vm, GuestCall.of(GuestCall.Kind.RECOVERY_DESTROY, Grounds.LEFT_BY_MOVE));
             }
-            if (vm.is(GuestState.PAUSED) && !situation.isNew()) {
-                core.pausedByMigration(vm);
+            case Recovery.Write write
+            when isAllowed(seen, write) -> {
+                if (write.isNote() && seen.record().phase() instanceof Phase.Migrating migrating) {
+                    core.decide(new NodeDecision.VoidAttempt(vm.id, migrating.operation(), migrating.attempt()));
+                }
+                if (vm.is(GuestState.PAUSED) && !situation.isNew()) {
+                    core.pausedByMigration(vm);
+                }
+                actions.recover(vm, seen, write);
             }
-            actions.recover(vm, seen, write);
-        } else {
-            vm.isEvaluatedAtEachPoll = true;
+            default -> vm.isEvaluatedAtEachPoll = true;
         }
     }
 

@@ -43,7 +43,7 @@ public final class StorageOrders {
         disks.forEach(disk -> Shares.of(disk).ifPresent(shares::add));
         Map<String, List<String>> samples = new TreeMap<>();
         disks.forEach(disk -> Shares.among(shares, disk)
-                .map(share -> samples.computeIfAbsent(share, unused -> new ArrayList<>()))
+                .map(share -> samples.computeIfAbsent(share, _ -> new ArrayList<>()))
                 .filter(few -> few.size() < SAMPLES)
                 .ifPresent(few -> few.add(disk)));
         return samples;

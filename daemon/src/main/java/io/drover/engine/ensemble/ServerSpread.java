@@ -25,7 +25,7 @@ record ServerSpread(Map<Integer, ServerHost> hosts, Racks racks) {
         List<Integer> left = new ArrayList<>(candidates);
         while (servers.size() < ServerChoice.MOST && !left.isEmpty()) {
             Integer best = Collections.min(left, Comparator.comparingLong(id -> crowding(with(servers, id))));
-            left.remove(best);
+            left.remove(/* element */ best);
             servers.add(best);
         }
         if (crowding(servers) == 0 || !servers.stream().allMatch(id -> host(id).standing() == Standing.READY)) {

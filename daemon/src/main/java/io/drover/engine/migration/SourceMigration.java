@@ -229,14 +229,16 @@ public final class SourceMigration extends MigrationSide {
     private void targetFailed(String text, String remedy) {
         AttemptFailure failed =
                 AttemptFailure.failed("node " + attempt.migrating().target() + " failed: " + text, remedy);
-        if (state == State.OFFERED) {
-            takeBack(true, failed);
-        } else if (state == State.SENDING || state == State.LOOKING) {
-            isTargetGone = true;
-            endSending(failed);
-        } else if (state == State.HANDED_OVER) {
-            // The target destroyed its copy before reporting this, so the record may now name the source again.
-            handedBack(failed);
+        switch (state) {
+            case OFFERED -> takeBack(true, failed);
+            case SENDING, LOOKING -> {
+                isTargetGone = true;
+                endSending(failed);
+            }
+            case HANDED_OVER ->
+                // The target destroyed its copy before reporting this, so the record may now name the source again.
+                handedBack(failed);
+            default -> {}
         }
     }
 

@@ -46,8 +46,8 @@ public final class Affinity {
 
         void add(AffinityRule rule) {
             rule.vms()
-                    .forEach(vm -> rules.computeIfAbsent(vm, unused -> new ArrayList<>())
-                            .add(rule));
+                    .forEach(vm ->
+                            rules.computeIfAbsent(vm, _ -> new ArrayList<>()).add(rule));
         }
 
         List<AffinityRule> naming(VmId vm) {
@@ -60,7 +60,7 @@ public final class Affinity {
             if (naming == null) {
                 return Collections.emptyNavigableMap();
             }
-            return found.computeIfAbsent(vm, unused -> {
+            return found.computeIfAbsent(vm, _ -> {
                 SortedMap<VmId, String> others = new TreeMap<>();
                 naming.forEach(rule -> rule.vms().forEach(other -> others.put(other, rule.name())));
                 others.remove(vm);

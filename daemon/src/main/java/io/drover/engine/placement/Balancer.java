@@ -158,12 +158,12 @@ public final class Balancer {
 
     /** Returns the difference between the greatest and the least share in use, after the moves planned so far. */
     public double gap() {
-        return hosts.isEmpty() ? 0 : use(hosts.get(hosts.size() - 1)) - use(hosts.get(0));
+        return hosts.isEmpty() ? 0 : use(hosts.getLast()) - use(hosts.get(0));
     }
 
     /** Returns the least and the greatest share in use, after the moves planned so far. */
     public String range() {
-        return hosts.isEmpty() ? "unknown" : percent(hosts.get(0)) + " to " + percent(hosts.get(hosts.size() - 1));
+        return hosts.isEmpty() ? "unknown" : percent(hosts.get(0)) + " to " + percent(hosts.getLast());
     }
 
     /** Plans one move away from a host, and returns false if none is worth it. */

@@ -31,7 +31,7 @@ public record Demand(PlacementGroup group, Set<NodeId> barred, Set<NodeId> only)
         Map<VmId, List<VmSpec>> groups = new TreeMap<>();
         for (VmSpec vm : vms) {
             if (affinity.isGrouped(vm.id())) {
-                groups.computeIfAbsent(affinity.group(vm.id()).first(), unused -> new ArrayList<>())
+                groups.computeIfAbsent(affinity.group(vm.id()).first(), _ -> new ArrayList<>())
                         .add(vm);
             } else {
                 demands.add(new Demand(PlacementGroup.of(vm), Set.of(), Set.of()));

@@ -181,7 +181,7 @@ final class Layout {
 
     void undo(int mark) {
         while (changes.size() > mark) {
-            Change last = changes.remove(changes.size() - 1);
+            Change last = changes.removeLast();
             replace(last.after, last.before);
         }
     }

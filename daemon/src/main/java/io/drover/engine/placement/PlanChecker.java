@@ -57,7 +57,7 @@ public final class PlanChecker {
     }
 
     private void mark(VmId vm, NodeId node) {
-        seen.computeIfAbsent(vm, unused -> new HashSet<>()).add(node);
+        seen.computeIfAbsent(vm, _ -> new HashSet<>()).add(node);
     }
 
     /** One move of a plan. */
@@ -230,7 +230,7 @@ public final class PlanChecker {
         free.merge(move.target(), -memory, Long::sum);
         free.computeIfPresent(move.source(), (source, bytes) -> bytes + memory);
         at.put(move.vm().id(), move.target());
-        Set<NodeId> nodes = seen.computeIfAbsent(move.vm().id(), unused -> new HashSet<>());
+        Set<NodeId> nodes = seen.computeIfAbsent(move.vm().id(), _ -> new HashSet<>());
         nodes.remove(move.source());
         nodes.add(move.target());
     }

@@ -159,7 +159,7 @@ public final class Planner {
             if (search(layout, demands, placed)) {
                 return true;
             }
-            placed.remove(placed.size() - 1);
+            placed.removeLast();
             layout.undo(mark);
         }
         return false;

@@ -22,9 +22,7 @@ public record Preemption(Host host, List<VmSpec> victims) {
 
     /** Spares the higher priorities first, then stops the fewest VMs, then the least memory. */
     private static final Comparator<Preemption> MILDEST_FIRST = Comparator.comparing(
-                    (Preemption each) ->
-                            each.victims.get(each.victims.size() - 1).priority(),
-                    Comparator.reverseOrder())
+                    (Preemption each) -> each.victims.getLast().priority(), Comparator.reverseOrder())
             .thenComparingInt(each -> each.victims.size())
             .thenComparingLong(
                     each -> each.victims.stream().mapToLong(VmSpec::memory).sum())

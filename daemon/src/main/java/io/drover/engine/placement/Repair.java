@@ -87,7 +87,7 @@ public final class Repair {
         Map<VmId, List<Piece>> byFirst = new TreeMap<>();
         for (Piece piece : pieces) {
             VmId first = affinity.group(piece.vm().id()).first();
-            byFirst.computeIfAbsent(first, unused -> new ArrayList<>()).add(piece);
+            byFirst.computeIfAbsent(first, _ -> new ArrayList<>()).add(piece);
         }
         return byFirst.values().stream()
                 .map(members -> RepairUnit.of(members, hosts, affinity))

@@ -168,7 +168,7 @@ final class RoomMaker {
         if (!layout.fit(demand).suits(host)) {
             here.removeIf(
                     vm -> layout.affinity().apartFrom(vm.id()).keySet().stream().noneMatch(demand.group()::has));
-            return here;
+            return Collections.unmodifiableList(here);
         }
         long lack = demand.memory() - host.memoryFree();
         List<VmSpec> enough = here.stream().filter(vm -> vm.memory() >= lack).toList();

@@ -3,6 +3,7 @@ package io.drover.engine.placement;
 import io.drover.model.VmId;
 import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,7 +52,7 @@ public record StartRounds(
         if (open.size() < demands.size()) {
             plans.addAll(plans(after, open));
         }
-        return plans;
+        return Collections.unmodifiableList(plans);
     }
 
     /** Returns the demands that start after a VM without a host, directly or through others. */

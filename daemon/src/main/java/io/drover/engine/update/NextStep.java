@@ -372,7 +372,7 @@ public final class NextStep {
     private Optional<RollingUpdateStep> awaitLastRepair() {
         return host().windows()
                 .repair()
-                .filter(unused ->
+                .filter(_ ->
                         run.record().pending().size() == 1 && host().pause().isEmpty())
                 .map(why -> await(new Holdup(Kind.REPAIR, why)));
     }

@@ -191,7 +191,7 @@ public final class WatchdogRules {
             unknownSince.remove(vm);
             return executes;
         }
-        return isAssumed || now - unknownSince.computeIfAbsent(vm, unused -> now) > UNKNOWN_LIMIT_NANOS;
+        return isAssumed || now - unknownSince.computeIfAbsent(vm, _ -> now) > UNKNOWN_LIMIT_NANOS;
     }
 
     private boolean isNew(Act act, long now) {
@@ -214,7 +214,7 @@ public final class WatchdogRules {
         Optional.ofNullable(paused.get(vm)).ifPresent(guest -> guest.runsAgain(now));
         long limit = beingHeld.contains(vm) ? secondPauseNanos : PAUSE_LIMIT_NANOS;
         boolean hasStood = paused.containsKey(vm) || newcomers.contains(vm);
-        boolean mayPause = hasStood && now - runningSince.computeIfAbsent(vm, unused -> now) < limit;
+        boolean mayPause = hasStood && now - runningSince.computeIfAbsent(vm, _ -> now) < limit;
         return Optional.of(mayPause ? new Act.Hold(vm) : new Act.End(vm, false));
     }
 
@@ -240,7 +240,7 @@ public final class WatchdogRules {
     private void noteStanding(VmId vm, long at) {
         executing.put(vm, false);
         if (isAfterTheEnd(at)) {
-            paused.computeIfAbsent(vm, unused -> new PausedGuest(vm, at));
+            paused.computeIfAbsent(vm, _ -> new PausedGuest(vm, at));
         }
     }
 
@@ -296,7 +296,7 @@ public final class WatchdogRules {
 
     /** Records that a kill was withdrawn, or could not be sent. */
     public void notEnded(VmId vm, long now) {
-        if (now - failingSince.computeIfAbsent(vm, unused -> now) < FAST_RETRIES_NANOS) {
+        if (now - failingSince.computeIfAbsent(vm, _ -> now) < FAST_RETRIES_NANOS) {
             ending.remove(vm);
         } else {
             ending.put(vm, Optional.of(now));

@@ -30,7 +30,7 @@ record AdapterReads(HypervHypervisor adapter) {
     /** Opens no disk, because it may belong to a stale registration, whose owner would lose its SMB lease. */
     private String storage() {
         HostManagement host = adapter.management().orElseThrow();
-        var unused = host.survey(false);
+        var _ = host.survey(false);
         return host.inspectStorage(Set.of()).shares().size() + " shares";
     }
 

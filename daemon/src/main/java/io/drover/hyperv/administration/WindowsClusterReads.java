@@ -54,9 +54,9 @@ final class WindowsClusterReads {
         reads.put("a Windows failover cluster", () -> onNode(this::overview));
         reads.put("the states in that cluster", () -> onNode(this::states));
         reads.put("the roles of all its nodes", () -> onNode(this::owners));
-        reads.put("the numbers of its nodes and volumes", () -> onNode(unused -> numbers()));
+        reads.put("the numbers of its nodes and volumes", () -> onNode(_ -> numbers()));
         for (Signal signal : Signal.values()) {
-            reads.put("its signal " + signal.name().toLowerCase(Locale.ROOT), () -> onNode(unused -> signal(signal)));
+            reads.put("its signal " + signal.name().toLowerCase(Locale.ROOT), () -> onNode(_ -> signal(signal)));
         }
         reads.put("the marks of clustered VMs", () -> cluster.marked().size() + " VMs");
         reads.put("the disks in storage pools", this::disks);

@@ -164,8 +164,7 @@ public final class ErrorCodes {
                     || (codes.contains(INVALID_ARGUMENT) && mentions("HostGuardianService"))) {
                 return Optional.of(HypervProblem.KEY_MISSING);
             }
-            return Optional.of(HypervProblem.ATTACHMENT)
-                    .filter(unused -> codes.contains(FILE_CORRUPT) && mentions(".iso"));
+            return Optional.of(HypervProblem.ATTACHMENT).filter(_ -> codes.contains(FILE_CORRUPT) && mentions(".iso"));
         }
 
         /** Returns whether the text contains a name or path, in any case. */

@@ -249,7 +249,7 @@ public final class HostCalls {
     public CimResult call(String what, CimInvocation invocation) {
         try {
             CimResult result = session.invoke(invocation, CALL);
-            long unused = result.returnValue(); // A response must have a return value.
+            var _ = result.returnValue(); // A response must have a return value.
             return result;
         } catch (CimException e) {
             throw ErrorCodes.exception(what, e);
@@ -273,7 +273,7 @@ public final class HostCalls {
 
     /** Like {@link #run}, for a kind of job that comes many times in a row. */
     public void run(String what, CimInvocation invocation, Duration within, JobPace pace) {
-        var unused = end(what, call(what, invocation), within, pace);
+        var _ = end(what, call(what, invocation), within, pace);
     }
 
     /** Changes the settings of a VM's devices, and fails as {@link #run} does. */

@@ -64,7 +64,7 @@ final class HostQueries {
             return true;
         }
         try {
-            var unused = enumerate(plain, HostCalls.CALL);
+            var _ = enumerate(plain, HostCalls.CALL);
             return false;
         } catch (CimException e) {
             return UNKNOWN_NAME.contains(e.kind());

@@ -72,15 +72,13 @@ public final class HypervConnection {
 
     private static WsmanAuthentication authentication(HypervisorConfig.Hyperv config, Login login)
             throws IOException, GeneralSecurityException {
-        if (login instanceof Login.KerberosOrCertificate both) {
-            return new WsmanAuthentication.Kerberos(
-                    ticket(both.kerberos()), true, Optional.of(tls(config, both.local())));
-        } else if (login instanceof Login.Basic basic) {
-            return new WsmanAuthentication.Basic(basic.user(), () -> password(basic.passwordFile()));
-        } else if (login instanceof Login.Certificate) {
-            return new WsmanAuthentication.ClientCertificate();
-        }
-        return WsmanAuthentication.Kerberos.with(ticket(login));
+        return switch (login) {
+            case Login.KerberosOrCertificate both ->
+                new WsmanAuthentication.Kerberos(ticket(both.kerberos()), true, Optional.of(tls(config, both.local())));
+            case Login.Basic basic -> new WsmanAuthentication.Basic(basic.user(), () -> password(basic.passwordFile()));
+            case Login.Certificate _ -> new WsmanAuthentication.ClientCertificate();
+            default -> WsmanAuthentication.Kerberos.with(ticket(login));
+        };
     }
 
     private static WsmanAuthentication.Ticket ticket(Login login) throws IOException {

@@ -154,7 +154,7 @@ public final class FailoverFiles {
 
     /** Returns the definition that has replaced the one at a path, or else that path. */
     public String latest(VmId vm, String path) {
-        Optional<DefinitionPath> found = DefinitionPath.of(path).filter(unused -> Shares.isShared(path));
+        Optional<DefinitionPath> found = DefinitionPath.of(path).filter(_ -> Shares.isShared(path));
         try {
             return found.isEmpty() ? path : chain.latest(found.get()).file();
         } catch (IOException e) {

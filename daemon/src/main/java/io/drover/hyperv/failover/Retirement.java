@@ -94,7 +94,7 @@ public final class Retirement {
         @Override
         public void completeSuccessor(StaleRegistration stale) {
             // After a long copy, these findings are too old to use.
-            var unused = copies.run(vm, 0, monitor -> files.examine(vm, stale, monitor));
+            var _ = copies.run(vm, 0, monitor -> files.examine(vm, stale, monitor));
         }
 
         @Override

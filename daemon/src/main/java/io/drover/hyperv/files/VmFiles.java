@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -87,7 +88,7 @@ final class VmFiles {
                 found.add(new Transfer(folder + "\\" + name, target.checkpoints() + "\\" + name, isOwn));
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** A planned VM may hold its definition exclusively. Its checkpoints are then recognised by their own contents. */

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -156,7 +157,7 @@ final class Win32FileCalls implements FileCalls {
             } while (Kernel32.INSTANCE.FindNextFile(search, entry.getPointer()));
             require(folder, Native.getLastError() == WinError.ERROR_NO_MORE_FILES);
             names.removeAll(List.of(".", ".."));
-            return names;
+            return Collections.unmodifiableList(names);
         } finally {
             Kernel32.INSTANCE.FindClose(search);
         }

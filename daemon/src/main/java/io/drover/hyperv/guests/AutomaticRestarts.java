@@ -76,7 +76,7 @@ public final class AutomaticRestarts {
         int retries = run.readsLeft - 1;
         run.readsLeft = 0;
         isReading = true;
-        var unused = ReadAhead.of(() -> {
+        var _ = ReadAhead.of(() -> {
             try {
                 endRead(run, known, endings.findCrash(system.guid(), unseen), 0);
             } catch (RuntimeException e) {

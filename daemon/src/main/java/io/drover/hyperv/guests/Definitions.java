@@ -55,7 +55,7 @@ public final class Definitions {
 
     /** Forgets the paths that a survey has found to be different. It may be the older of the two. */
     public synchronized void doubt(Map<String, String> surveyed) {
-        surveyed.forEach((guid, path) -> known.computeIfPresent(guid, (unused, old) -> old.equals(path) ? old : null));
+        surveyed.forEach((guid, path) -> known.computeIfPresent(guid, (_, old) -> old.equals(path) ? old : null));
     }
 
     /** Reads the path of one VM now; empty if the host does not give it. */

@@ -99,7 +99,7 @@ public final class Endings {
         Long due = retryAt.get(guid);
         if (due != null && System.nanoTime() - due >= 0 && retryAt.remove(guid, due)) {
             // A log that hangs must not hold up every poll.
-            var unused = ReadAhead.of(() -> explain(system, Ending.UNDECIDED));
+            var _ = ReadAhead.of(() -> explain(system, Ending.UNDECIDED));
         }
         return endings.getOrDefault(guid, Ending.UNKNOWN);
     }

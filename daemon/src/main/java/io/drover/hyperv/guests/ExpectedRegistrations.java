@@ -99,7 +99,7 @@ public final class ExpectedRegistrations {
     }
 
     private ReentrantLock lock(VmId vm) {
-        return imports.computeIfAbsent(vm, unused -> new ReentrantLock());
+        return imports.computeIfAbsent(vm, _ -> new ReentrantLock());
     }
 
     public static HypervisorException locked(String what) {

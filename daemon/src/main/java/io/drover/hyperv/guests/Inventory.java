@@ -113,7 +113,7 @@ public final class Inventory {
 
     /** Reports the VM under its name on the host, unless it is already known by the given name. */
     public void mayBeCalled(String guid, VmId name) {
-        names.computeIfPresent(guid, (unused, known) -> known.equals(name) ? known : null);
+        names.computeIfPresent(guid, (_, known) -> known.equals(name) ? known : null);
     }
 
     /** Returns whether the text is a VM identifier. The host's own name is not. */

@@ -389,7 +389,7 @@ public final class Registration {
         List<String> found = planned(vm, guid);
         if (found.size() == 1) {
             connections.mend(vm, found.get(0));
-            var unused = checkpoints.repair(vm, found.get(0), List.of());
+            var _ = checkpoints.repair(vm, found.get(0), List.of());
         }
     }
 

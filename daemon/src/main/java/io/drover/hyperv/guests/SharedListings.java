@@ -123,7 +123,7 @@ final class SharedListings {
     private synchronized void begin(long nowNanos) {
         begun++;
         progressNanos = nowNanos;
-        var unused = ReadAhead.of(() -> {
+        var _ = ReadAhead.of(() -> {
             Optional<Map<String, SystemFacts>> listed = Optional.empty();
             try {
                 listed = Optional.of(list.get());

@@ -114,7 +114,7 @@ public final class HardwareRecords {
                             event -> event.uint32("RecordNumber").orElse(0)))
                     .toList();
             if (found.size() >= sign.least()) {
-                CimInstance last = found.get(found.size() - 1);
+                CimInstance last = found.getLast();
                 findings.add(new HostFinding(
                         sign.level(),
                         "Windows has logged " + sign.meaning() + " (System log, "

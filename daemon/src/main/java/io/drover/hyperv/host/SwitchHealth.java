@@ -116,7 +116,7 @@ public final class SwitchHealth {
                     names.getOrDefault(Inventory.guidOf(row.text("InstanceID").orElse("")), "");
             if (!vm.isEmpty()) {
                 row.texts("HostResource")
-                        .forEach(path -> users.computeIfAbsent(path.toUpperCase(Locale.ROOT), unused -> new TreeSet<>())
+                        .forEach(path -> users.computeIfAbsent(path.toUpperCase(Locale.ROOT), _ -> new TreeSet<>())
                                 .add(vm));
             }
         }

@@ -89,6 +89,6 @@ final class GuardianCertificates {
             rest.get(data);
             properties.put(number, data);
         }
-        return Optional.ofNullable(properties.get(CERTIFICATE)).filter(unused -> properties.containsKey(KEY_LOCATION));
+        return Optional.ofNullable(properties.get(CERTIFICATE)).filter(_ -> properties.containsKey(KEY_LOCATION));
     }
 }

@@ -33,7 +33,7 @@ public final class HostCheckpoints {
         Map<String, List<String>> byVm = new HashMap<>();
         byId.forEach((id, rows) -> {
             if (rows.get(0).text("VirtualSystemType").orElse("").equals(LASTING)) {
-                byVm.computeIfAbsent(vmOf(rows), unused -> new ArrayList<>()).add(id);
+                byVm.computeIfAbsent(vmOf(rows), _ -> new ArrayList<>()).add(id);
             }
         });
         return byVm;

@@ -48,7 +48,7 @@ final class QuietGuests {
             return byHeartbeat;
         }
         long now = nanoTime.getAsLong();
-        Use use = uses.computeIfAbsent(guest, unused -> new Use(now));
+        Use use = uses.computeIfAbsent(guest, _ -> new Use(now));
         return now - use.knownAt > KEPT.toNanos() ? Vitals.DOUBTFUL : use.vitals;
     }
 

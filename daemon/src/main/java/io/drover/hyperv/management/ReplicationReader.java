@@ -16,6 +16,7 @@ import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.StartAction;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -98,7 +99,7 @@ final class ReplicationReader {
                     .map(copy -> copy.withHasTestCopy(hasTests && hasForeignTest(system)))
                     .ifPresent(copy -> found.put(guid, copy.withIsClusterRole(clusterRoles.contains(guid))));
         }
-        return found;
+        return Collections.unmodifiableMap(found);
     }
 
     /** Returns the last error that has left something unknown. */

@@ -59,7 +59,7 @@ record RoleMigrations(HostCalls calls) {
                 .bytes("Parameters", liveFor("Virtual Machine", "Virtual Machine Configuration"))
                 .number("Flags", RETURN_TO_SOURCE_ON_ERROR | QUEUE)
                 .build();
-        refusalOf(control).flatMap(unused -> refusalOf(move)).ifPresent(refusal -> {
+        refusalOf(control).flatMap(_ -> refusalOf(move)).ifPresent(refusal -> {
             throw refusal;
         });
     }
@@ -67,7 +67,7 @@ record RoleMigrations(HostCalls calls) {
     /** A call whose answer is late or lost may have begun the migration, which only a poll can show. */
     private Optional<HypervisorException> refusalOf(CimInvocation call) {
         try {
-            var unused = calls.callOrThrow(call);
+            var _ = calls.callOrThrow(call);
             return Optional.empty();
         } catch (CimException e) {
             boolean isUnanswered = e.kind() == CimException.Kind.TIMED_OUT || e.kind() == CimException.Kind.TRANSPORT;

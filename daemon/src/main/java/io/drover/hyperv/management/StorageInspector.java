@@ -43,7 +43,7 @@ final class StorageInspector {
         vms.stream()
                 .flatMap(vm -> DefinitionPath.of(vm.definition()).stream())
                 .forEach(path -> Shares.of(path.file())
-                        .ifPresent(share -> byShare.computeIfAbsent(share, unused -> new ArrayList<>())
+                        .ifPresent(share -> byShare.computeIfAbsent(share, _ -> new ArrayList<>())
                                 .add(path)));
         Optional<HostCheckpoints> found = vms.isEmpty() ? Optional.empty() : Optional.of(new HostCheckpoints(calls));
         Map<String, List<String>> checkpoints =

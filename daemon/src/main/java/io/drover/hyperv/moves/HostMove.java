@@ -277,7 +277,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         }
         boolean isKill = isEndAsked && now - endAskedAt > HostCalls.STOP_TIMEOUT.toNanos();
         if (isKill) {
-            boolean unused = source.calls().endJob(job, HostCalls.KILL);
+            var _ = source.calls().endJob(job, HostCalls.KILL);
         } else if (!isEndAsked) {
             endAskedAt = now;
             isEndAsked = source.calls().endJob(job, HostCalls.TERMINATE);

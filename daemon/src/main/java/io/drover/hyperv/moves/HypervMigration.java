@@ -318,7 +318,7 @@ public final class HypervMigration implements LiveMigration {
             }
             int how = System.nanoTime() > killAt ? HostCalls.KILL : HostCalls.TERMINATE;
             for (CimReference job : jobs) {
-                boolean unused = calls.endJob(job, how);
+                var _ = calls.endJob(job, how);
             }
             HostCalls.pause("cannot end the sending of VM '" + vm + "'", end);
         }

@@ -228,7 +228,7 @@ final class MoveCheck {
         try {
             all.addAll(counterpart.compare(SystemCompatibility.read(source.calls(), HostCalls.vm(guid))));
         } catch (HypervisorException e) {
-            if (counterpart != Counterpart.NONE) {
+            if (!counterpart.equals(Counterpart.NONE)) {
                 all.add(Objection.notKnown(
                         "whether the target's processor suits the virtual machine, but for "
                                 + (processors.isEmpty() ? "nothing" : "its vectors") + ": " + HostMove.text(e),

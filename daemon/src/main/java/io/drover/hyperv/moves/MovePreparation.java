@@ -59,8 +59,7 @@ final class MovePreparation {
 
     private void make(MoveRequest request, Duration left) {
         try {
-            HostCalls.JobEnd unused =
-                    calls.run(what, request.at(MoveRequest.Stage.MADE).call("MigrateVirtualSystemToHost"), left);
+            var _ = calls.run(what, request.at(MoveRequest.Stage.MADE).call("MigrateVirtualSystemToHost"), left);
         } catch (HypervisorException e) {
             if (!HostRefusal.is(e, HypervProblem.ALREADY_THERE)) {
                 throw e;
@@ -70,6 +69,6 @@ final class MovePreparation {
     }
 
     private void check(MoveRequest request) {
-        HostCalls.JobEnd unused = calls.run(what, request.call("CheckVirtualSystemIsMigratable"), checkTime);
+        var _ = calls.run(what, request.call("CheckVirtualSystemIsMigratable"), checkTime);
     }
 }

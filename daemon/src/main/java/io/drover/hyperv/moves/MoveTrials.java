@@ -15,6 +15,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.model.vm.GuestState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -76,7 +77,7 @@ public final class MoveTrials {
                 .filter(each -> each.hasMemory() || each.state() == GuestState.OFF)
                 .sorted(Comparator.comparing(SystemFacts::isStorageLost)
                         .thenComparing(each -> !each.hasMemory())
-                        .thenComparing(SystemFacts::memory)
+                        .thenComparingLong(SystemFacts::memory)
                         .thenComparing(SystemFacts::name))
                 .limit(VMS_MAX)
                 .toList();
@@ -91,13 +92,13 @@ public final class MoveTrials {
             MoveTrial trial = trial(each);
             if (trial.outcome() != Outcome.OWN_OBSTACLE) {
                 own.add(trial);
-                return own;
+                return Collections.unmodifiableList(own);
             }
             own.add(trial);
         }
         MoveTrial first = own.remove(0);
         own.add(trial(Outcome.IMPOSSIBLE, first.vm(), first.text(), first.remedy()));
-        return own;
+        return Collections.unmodifiableList(own);
     }
 
     private MoveTrial trial(SystemFacts vm) {

@@ -60,8 +60,8 @@ final class FailoverPreparations {
 
     /** See {@link HostPlannedFailovers#prepareFailover}. */
     int prepare(String guid, long number) {
-        Attempt attempt = attempts.compute(
-                guid, (unused, last) -> last != null && last.number == number ? last : new Attempt(number));
+        Attempt attempt =
+                attempts.compute(guid, (_, last) -> last != null && last.number == number ? last : new Attempt(number));
         synchronized (attempt) {
             if (attempt.job.isEmpty()) {
                 attempt.job = attempt.jobsBeforeRequest.flatMap(before -> newJob(guid, before));
@@ -129,7 +129,7 @@ final class FailoverPreparations {
         // A job that cannot reach the replica might otherwise keep the VM off for good.
         for (PreparationJob job : copies.preparations(guid)) {
             if (job.isRunning()) {
-                boolean unused = calls.endJob(job.reference(), HostCalls.TERMINATE);
+                var _ = calls.endJob(job.reference(), HostCalls.TERMINATE);
             }
         }
         if (!isPrepared(guid)) {

@@ -36,7 +36,7 @@ public final class HypervPlannedFailovers implements HostPlannedFailovers {
     @Override
     public void testReverseConnection(String guid) {
         String what = "cannot test the connection to the primary's host";
-        var unused = copies.require(ReplicationRole.STANDBY, what, guid);
+        var _ = copies.require(ReplicationRole.STANDBY, what, guid);
         ReplicaConnection.backFrom(calls, what, settings(guid)).test(calls);
     }
 

@@ -82,7 +82,7 @@ final class PairVerification {
     private void vmVersions() {
         ConfigurationVersions.of(target.version()).ifPresent(known -> {
             String oldest = known.get(0);
-            String newest = known.get(known.size() - 1);
+            String newest = known.getLast();
             Set<String> tooNew = vmsWhose(version -> isOlder(newest, version));
             Set<String> tooOld = vmsWhose(version -> isOlder(version, oldest));
             if (!tooNew.isEmpty()) {

@@ -59,7 +59,7 @@ public final class Scrubber {
 
     /** Takes the name of the recorded host, with or without its domain. It becomes {@code host-1}. */
     public Scrubber(String host) {
-        var unused = placeholder("host", host.split("\\.", 2)[0]);
+        var _ = placeholder("host", host.split("\\.", 2)[0]);
     }
 
     /** Returns a request or an answer in anonymised form. */

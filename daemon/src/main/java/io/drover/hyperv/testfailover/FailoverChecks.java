@@ -117,7 +117,7 @@ final class FailoverChecks {
         given(() -> vm.act(host, ScratchAct.STOP_SERVICE, ScratchAct.START_SERVICE));
         TrialMoves.watch(bench.patience, SETTLING, () -> vm.requireUnchanged(host, before));
         given(() -> {
-            var unused = bench.newVm().control(host, host);
+            var _ = bench.newVm().control(host, host);
         });
         return "the hashes of " + before.size() + " disk files were unchanged " + DurationText.format(SETTLING)
                 + " after the restart";

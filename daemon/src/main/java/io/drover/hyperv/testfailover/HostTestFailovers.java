@@ -191,7 +191,7 @@ public final class HostTestFailovers implements PlannedFailoverHost, AutoCloseab
         limits.apply(folder).ifPresent(objection -> {
             throw TestFailoverFailure.hindered(objection.text() + "; " + objection.remedy());
         });
-        var unused = parts.files().list(folder);
+        var _ = parts.files().list(folder);
     }
 
     @Override
@@ -244,7 +244,7 @@ public final class HostTestFailovers implements PlannedFailoverHost, AutoCloseab
 
     /** Stops vmms although guests may be in memory. No other agent can ask for that. */
     void stopServiceBesideGuests(Scratch vm) {
-        boolean unused = inTurn(vm, () -> {
+        boolean _ = inTurn(vm, () -> {
             new VmmsControl(calls, note, new Patience(parts.clock(), () -> isGivenUp)).stopBesideGuests();
             return true;
         });

@@ -27,7 +27,7 @@ record LogonEvents(HostCalls calls, Patience patience) {
                 .flatMap(row -> row.instant("LocalDateTime").stream())
                 .findFirst()
                 .orElseThrow(() -> new Inconclusive("the host does not report its time"));
-        var unused = patience.until(IDLE, () -> false);
+        var _ = patience.until(IDLE, () -> false);
         int logons = calls.list(
                         "the Security log", CimQuery.of(CimNamespace.CIMV2, SUCCESSFUL_LOGONS + CimQuery.quoted(begun)))
                 .size();

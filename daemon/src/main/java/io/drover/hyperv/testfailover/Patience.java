@@ -83,7 +83,7 @@ record Patience(InstantSource clock, BooleanSupplier isOver) {
     }
 
     void repeating(Predicate<HypervisorException> mayPass, Runnable call) {
-        boolean unused = retrying(mayPass, () -> {
+        boolean _ = retrying(mayPass, () -> {
             call.run();
             return true;
         });

@@ -19,13 +19,13 @@ record PauseTiming(Hypervisor adapter, Inventory inventory) {
                 .filter(each -> !each.isReplica() && !ScratchNames.isVm(each.name()))
                 .count();
         Duration reads = timeAtOnce(Collections.nCopies(PauseTimes.READS, vms.get(0)), vm -> {
-            var unused = inventory.one(vm.guid());
+            var _ = inventory.one(vm.guid());
         });
         try {
             Duration pause = timeAtOnce(vms, vm -> adapter.control(vm.id(), GuestControl.PAUSE));
             return new PauseTimes(vms.size(), pause, reads, (int) others);
         } finally {
-            var unused = timeAtOnce(vms, vm -> adapter.control(vm.id(), GuestControl.RESUME));
+            var _ = timeAtOnce(vms, vm -> adapter.control(vm.id(), GuestControl.RESUME));
         }
     }
 

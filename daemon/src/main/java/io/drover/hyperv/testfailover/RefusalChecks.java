@@ -49,7 +49,7 @@ record RefusalChecks(ScratchBench bench, HypervHypervisor adapter) {
         try {
             List<HostError> errors = refusalOfStart(vm);
             expect(
-                    ErrorCodes.of(List.of(errors.get(errors.size() - 1))) == HypervProblem.STORAGE,
+                    ErrorCodes.of(List.of(errors.getLast())) == HypervProblem.STORAGE,
                     "a missing disk is reported as: " + describe(errors));
             return describe(errors);
         } finally {
@@ -71,8 +71,7 @@ record RefusalChecks(ScratchBench bench, HypervHypervisor adapter) {
                 CimInvocation.of(HostCalls.vm(vm.guid()), "RequestStateChange")
                         .number("RequestedState", VmPower.START)
                         .build());
-        Optional<CimReference> job =
-                answer.reference("Job").filter(unused -> answer.returnValue() == HostCalls.JOB_STARTED);
+        Optional<CimReference> job = answer.reference("Job").filter(_ -> answer.returnValue() == HostCalls.JOB_STARTED);
         job.ifPresent(started -> given(() -> bench.patience.require(
                 "the start does not end", () -> bench.calls.poll(started).stage() != JobView.Stage.RUNNING)));
         if (bench.facts(vm).state() == GuestState.RUNNING && !bench.facts(vm).isPassing()) {

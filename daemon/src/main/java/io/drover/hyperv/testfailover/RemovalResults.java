@@ -26,7 +26,7 @@ final class RemovalResults {
         String found = byShare.getProperty(share, "");
         return found.equals(FAILED + build)
                 ? Optional.of(false)
-                : Optional.of(true).filter(unused -> found.equals(PASSED + build));
+                : Optional.of(true).filter(_ -> found.equals(PASSED + build));
     }
 
     void keep(String share, String build, boolean sparesCheckpoints) {

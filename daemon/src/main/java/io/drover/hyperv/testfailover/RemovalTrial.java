@@ -19,7 +19,7 @@ record RemovalTrial(HostTestFailovers host, Patience patience, BooleanSupplier m
      */
     boolean run(String tag) {
         // A host that merges nothing at all would pass without proving anything.
-        var unused = new TrialMoves(tag, 1, patience).control(host, host);
+        var _ = new TrialMoves(tag, 1, patience).control(host, host);
         TrialMoves vm = new TrialMoves(tag, 2, patience);
         vm.create(host, "");
         vm.act(host, ScratchAct.BRANCH);

@@ -59,8 +59,7 @@ public final class RemovalTrials {
                 EventKind.NODE,
                 host.name(),
                 "its test of removing a stale registration with checkpoints " + text));
-        Optional<Request> wanted =
-                mostUrgent().filter(unused -> !clock.instant().isBefore(nextAt));
+        Optional<Request> wanted = mostUrgent().filter(_ -> !clock.instant().isBefore(nextAt));
         if (wanted.isEmpty() || !mayRestart(host, wanted.get())) {
             return;
         }

@@ -152,7 +152,7 @@ final class ScratchWork implements AutoCloseable {
         Duration took = Duration.ofNanos(System.nanoTime() - begun);
         if (!note.mayServiceBeStopped()) {
             // By its polls an adapter remembers the definitions that a host may stop naming.
-            var unused = adapter.guests();
+            var _ = adapter.guests();
         }
         return new Answer(vm, text, took);
     }
@@ -275,7 +275,7 @@ final class ScratchWork implements AutoCloseable {
             if (e.kind() != HypervisorException.Kind.COPYING) {
                 throw e;
             }
-            var unused = patience.whileCopying(
+            var _ = patience.whileCopying(
                     () -> management.copyDefinition(new DefinitionImport(spec, generation, false)));
             adapter.start(spec);
         }

@@ -127,7 +127,7 @@ final class TrialMoves {
 
     /** Repeats a check for a time. */
     static void watch(Patience patience, Duration time, Runnable check) {
-        boolean unused = patience.until(time, () -> {
+        boolean _ = patience.until(time, () -> {
             check.run();
             return false;
         });

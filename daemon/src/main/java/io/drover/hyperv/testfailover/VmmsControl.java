@@ -43,7 +43,7 @@ record VmmsControl(HostCalls calls, ScratchNote note, Patience patience) {
             patience.require(
                     "the service vmms does not start; start it with: Start-Service vmms",
                     new VmmsService(calls)::start);
-            var unused = patience.retrying(failure -> true, new Inventory(calls)::systems);
+            var _ = patience.retrying(failure -> true, new Inventory(calls)::systems);
             note.serviceRuns();
         }
     }

@@ -55,7 +55,7 @@ public record CimNamespace(String path) {
 
     @Override
     public int hashCode() {
-        return Objects.hash(path.toLowerCase(Locale.ROOT));
+        return Objects.hashCode(path.toLowerCase(Locale.ROOT));
     }
 
     @Override

@@ -181,21 +181,22 @@ final class Envelopes {
 
     private static void parameter(StringBuilder xml, String name, CimValue value) {
         String element = "p:" + name;
-        if (value instanceof CimValue.Text text) {
-            XmlText.element(xml, element, text.text());
-        } else if (value instanceof CimValue.Reference reference) {
-            // Omit the a:EndpointReference wrapper, which a real host rejects as a schema violation.
-            xml.append('<').append(element).append('>');
-            XmlText.element(xml, "a:Address", WsmanNames.ANONYMOUS);
-            xml.append("<a:ReferenceParameters>");
-            XmlText.element(xml, "w:ResourceURI", reference.target().cimClass().uri());
-            selectors(xml, reference.target());
-            xml.append("</a:ReferenceParameters></").append(element).append('>');
-        } else if (value instanceof CimValue.Embedded embedded) {
-            embedded(xml, element, embedded.instance());
-        } else {
-            throw new IllegalArgumentException(
-                    "parameter " + name + " is " + value + " (expected: text, a reference or an object)");
+        switch (value) {
+            case CimValue.Text text -> XmlText.element(xml, element, text.text());
+            case CimValue.Reference reference -> {
+                // Omit the a:EndpointReference wrapper, which a real host rejects as a schema violation.
+                xml.append('<').append(element).append('>');
+                XmlText.element(xml, "a:Address", WsmanNames.ANONYMOUS);
+                xml.append("<a:ReferenceParameters>");
+                XmlText.element(
+                        xml, "w:ResourceURI", reference.target().cimClass().uri());
+                selectors(xml, reference.target());
+                xml.append("</a:ReferenceParameters></").append(element).append('>');
+            }
+            case CimValue.Embedded embedded -> embedded(xml, element, embedded.instance());
+            default ->
+                throw new IllegalArgumentException(
+                        "parameter " + name + " is " + value + " (expected: text, a reference or an object)");
         }
     }
 

@@ -35,7 +35,7 @@ final class OwnHostProver implements Prover {
                 proof.answer(challenge, shown);
             }
 
-            /** The host may have closed the connection that its challenge was for. */
+            /* The host may have closed the connection that its challenge was for. */
             @Override
             public boolean isOutdated(Optional<X509Certificate> shown) {
                 return true;

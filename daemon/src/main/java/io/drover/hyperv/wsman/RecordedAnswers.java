@@ -29,7 +29,7 @@ final class RecordedAnswers implements Answers {
 
     RecordedAnswers(List<WsmanExchange> exchanges) {
         exchanges.forEach(each -> bySubject
-                .computeIfAbsent(subject(each.request()), unused -> new ArrayDeque<>())
+                .computeIfAbsent(subject(each.request()), _ -> new ArrayDeque<>())
                 .add(each));
     }
 

@@ -166,7 +166,7 @@ final class SspiProof implements Prover.Proof {
         Optional<byte[]> reply = Prover.token(headers);
         try {
             if (reply.isPresent() && !isEstablished) {
-                var unused = step(reply);
+                var _ = step(reply);
             }
         } catch (CimException e) {
             throw status == 401 ? e : e.withOutcomeUnknown();

@@ -72,7 +72,7 @@ final class TicketCache {
         if (format == FORMAT_4) {
             skip(in.readUnsignedShort());
         }
-        List<String> unused = principal();
+        var _ = principal();
         Optional<Instant> last = Optional.empty();
         while (true) {
             try {
@@ -88,7 +88,7 @@ final class TicketCache {
 
     /** Returns the next ticket's expiry, or empty if it is not a ticket-granting ticket. */
     private Optional<Instant> ticket() throws IOException {
-        List<String> unused = principal();
+        var _ = principal();
         List<String> service = principal();
         // The key: its type, which format 3 has twice, and its bytes.
         skip(format == FORMAT_3 ? 4 : 2);
@@ -136,7 +136,7 @@ final class TicketCache {
     }
 
     private void skip(int length) throws IOException {
-        var unused = bytes(length);
+        var _ = bytes(length);
     }
 
     private byte[] bytes(int length) throws IOException {

@@ -3,6 +3,7 @@ package io.drover.hyperv.wsman;
 import java.io.ByteArrayInputStream;
 import java.io.StringReader;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -132,7 +133,7 @@ final class XmlReader {
         for (int i = 0; i < reader.getAttributeCount(); i++) {
             attributes.put(reader.getAttributeName(i), reader.getAttributeValue(i));
         }
-        return attributes;
+        return Collections.unmodifiableMap(attributes);
     }
 
     private XmlElement end() {

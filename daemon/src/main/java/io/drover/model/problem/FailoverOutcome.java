@@ -68,7 +68,7 @@ public record FailoverOutcome(
                 .sorted(Map.Entry.comparingByKey())
                 .map(host -> Map.entry("now running on " + host.getKey(), host.getValue()));
         Stream.concat(Stream.concat(vms.others(), roles.others()), byHost)
-                .forEach(part -> names.computeIfAbsent(part.getKey(), unused -> new ArrayList<>())
+                .forEach(part -> names.computeIfAbsent(part.getKey(), _ -> new ArrayList<>())
                         .addAll(part.getValue()));
         StringBuilder text = new StringBuilder(String.join(", ", numbers));
         names.forEach((label, named) -> text.append("; " + label + ": " + Summaries.names(named, NAMES_MAX)));

@@ -67,11 +67,11 @@ public record FaultGroup(Fault lead, List<Fault> others) {
         Map<Fault, List<Fault>> byLead = new LinkedHashMap<>();
         for (Fault problem : problems) {
             Fault lead = rootOf(problem, ofHosts, ofVms)
-                    .or(() -> failedUpdate.filter(unused -> isEndOfFailedUpdate(problem)))
+                    .or(() -> failedUpdate.filter(_ -> isEndOfFailedUpdate(problem)))
                     .orElseGet(() -> isOneOfMany(problem)
-                            ? firstAlike.computeIfAbsent(problem.kind() + " " + problem.cause(), unused -> problem)
+                            ? firstAlike.computeIfAbsent(problem.kind() + " " + problem.cause(), _ -> problem)
                             : problem);
-            List<Fault> others = byLead.computeIfAbsent(lead, unused -> new ArrayList<>());
+            List<Fault> others = byLead.computeIfAbsent(lead, _ -> new ArrayList<>());
             if (!lead.equals(problem)) {
                 others.add(problem);
             }

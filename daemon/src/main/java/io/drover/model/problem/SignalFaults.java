@@ -21,7 +21,7 @@ public final class SignalFaults {
      */
     public static Optional<Fault> of(Concern concern, WindowsCluster cluster, boolean isUpdating) {
         return filing(concern.kind())
-                .filter(unused -> concern.isLasting() && !(isUpdating && concern.kind() == ConcernKind.REPAIR_STALLED))
+                .filter(_ -> concern.isLasting() && !(isUpdating && concern.kind() == ConcernKind.REPAIR_STALLED))
                 .map(filing -> WindowsFaults.fault(cluster, concern.part(), filing.cause(), concern.why())
                         .withRemedy(filing.remedy()));
     }

@@ -128,7 +128,7 @@ public final class SettingDefinition {
             return FORMS.get(type).expected();
         }
         List<String> words = type.isEnum() ? shownChoices() : choices();
-        return String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.get(words.size() - 1);
+        return String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.getLast();
     }
 
     /** Returns all values that it takes; empty if it is no choice among a few. */
@@ -170,19 +170,17 @@ public final class SettingDefinition {
 
     /** Returns text that {@link #parse} reads as exactly this value. */
     public String format(Object value) {
-        if (value instanceof Duration time) {
-            return DurationText.format(time);
-        } else if (value instanceof Enum<?> constant) {
-            return Words.of(constant);
-        } else if (value instanceof List<?> names) {
-            return names.stream()
-                    .map(Object::toString)
-                    .map(name -> name.contains(",") ? '"' + name + '"' : name)
-                    .collect(Collectors.joining(","));
-        } else if (value instanceof Long bytes && bytes > 0) {
-            return SizeText.exact(bytes);
-        }
-        return value.toString();
+        return switch (value) {
+            case Duration time -> DurationText.format(time);
+            case Enum<?> constant -> Words.of(constant);
+            case List<?> names ->
+                names.stream()
+                        .map(Object::toString)
+                        .map(name -> name.contains(",") ? '"' + name + '"' : name)
+                        .collect(Collectors.joining(","));
+            case Long bytes when bytes > 0 -> SizeText.exact(bytes);
+            default -> value.toString();
+        };
     }
 
     void check(Object value) {

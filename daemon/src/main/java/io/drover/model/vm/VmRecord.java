@@ -129,7 +129,7 @@ public record VmRecord(
     public Optional<VmFailure> lastFailover() {
         return failures.isEmpty()
                 ? Optional.empty()
-                : Optional.of(failures.get(failures.size() - 1)).filter(VmFailure::isFailover);
+                : Optional.of(failures.getLast()).filter(VmFailure::isFailover);
     }
 
     /** Returns whether it has lost its host, and has had at most one owner since. */

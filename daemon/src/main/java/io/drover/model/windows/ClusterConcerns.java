@@ -130,7 +130,7 @@ public record ClusterConcerns(WindowsPicture picture) {
             boolean isNeeded = signal.isSlow()
                     || (signal == Signal.WITNESS && cluster().nodes().size() == 2);
             return picture.trouble(signal).stream()
-                    .filter(unused -> signal != Signal.OWNERS)
+                    .filter(_ -> signal != Signal.OWNERS)
                     .map(trouble -> new Concern(
                             isNeeded ? ConcernKind.NEEDED_SIGNAL_UNKNOWN : ConcernKind.SIGNAL_UNKNOWN,
                             part,

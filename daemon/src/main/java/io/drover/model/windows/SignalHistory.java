@@ -65,7 +65,7 @@ public final class SignalHistory {
     public static SignalReport ifItLasted(SignalReading reading, List<WindowsCluster.Node> nodes) {
         SignalHistory history = new SignalHistory();
         Instant later = Instant.EPOCH.plus(RETURNING).plusSeconds(1);
-        var unused = history.add(reading, Instant.EPOCH, "", Absences.NONE.after(nodes, Instant.EPOCH));
+        var _ = history.add(reading, Instant.EPOCH, "", Absences.NONE.after(nodes, Instant.EPOCH));
         return history.add(reading, later, "", Absences.NONE.after(nodes, later));
     }
 
@@ -89,7 +89,7 @@ public final class SignalHistory {
                 seenSince.remove(state);
                 continue;
             }
-            Instant since = seenSince.computeIfAbsent(state, unused -> now);
+            Instant since = seenSince.computeIfAbsent(state, _ -> now);
             if (now.isAfter(since.plus(patience(state)))) {
                 lasting.add(state);
             }

@@ -24,7 +24,7 @@ record StorageConcerns(WindowsPicture picture) {
                                         PartState.POOL_DISK_IN_MAINTENANCE,
                                         ConcernKind.DISKS_LEFT_IN_MAINTENANCE,
                                         PartLabels.maintenanceMode())
-                                .filter(unused -> absentNodes().isEmpty()),
+                                .filter(_ -> absentNodes().isEmpty()),
                         warning())
                 .flatMap(Optional::stream);
     }
@@ -114,7 +114,7 @@ record StorageConcerns(WindowsPicture picture) {
                 || picture.has(PartState.POOL_DISK_IN_MAINTENANCE);
         return named(PartState.POOL_DISK_WARNING, ConcernKind.POOL_WARNING, PartLabels.poolHealth())
                 .or(() -> named(PartState.POOL_WARNING, ConcernKind.POOL_WARNING, PartLabels.poolHealth())
-                        .filter(unused -> !isExplained))
+                        .filter(_ -> !isExplained))
                 .filter(Concern::isLasting);
     }
 

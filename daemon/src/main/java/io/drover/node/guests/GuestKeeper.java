@@ -144,7 +144,7 @@ public final class GuestKeeper {
     /**
      * Watches the records the core uses and notifies the core that the node has joined.
      *
-     * @param lateStarts from the previous keeper; see {@link NodeCore#lateStarts}
+     * @param lateStarts from the previous keeper; see {@link NodeFacts#lateStarts}
      */
     public void start(Map<VmId, Instant> lateStarts) {
         toldMark = lease.isHoldMarkSet();
@@ -190,7 +190,7 @@ public final class GuestKeeper {
         feed(new NodeEvent.Tick());
     }
 
-    /** See {@link NodeCore#lateStarts}. */
+    /** See {@link NodeFacts#lateStarts}. */
     public Map<VmId, Instant> lateStarts() {
         return core.facts().lateStarts();
     }
@@ -404,7 +404,7 @@ public final class GuestKeeper {
         return poll.recent();
     }
 
-    /** See {@link NodeCore#whyNotLooked}. */
+    /** See {@link NodeFacts#whyNotLooked}. */
     public Optional<String> whyNotLooked() {
         return core.facts().whyNotLooked();
     }
@@ -454,12 +454,12 @@ public final class GuestKeeper {
                 .isPresent();
     }
 
-    /** See {@link NodeCore#hasMemoryToHandOver}. */
+    /** See {@link NodeFacts#hasMemoryToHandOver}. */
     public boolean hasMemoryToHandOver(VmId vm) {
         return core.facts().hasMemoryToHandOver(vm);
     }
 
-    /** See {@link NodeCore#waitsFor}. */
+    /** See {@link NodeFacts#waitsFor}. */
     public GuestWait waitsFor(VmId vm) {
         return core.facts().waitsFor(vm);
     }
@@ -485,22 +485,22 @@ public final class GuestKeeper {
                 }));
     }
 
-    /** See {@link NodeCore#awaiting}. */
+    /** See {@link NodeFacts#awaiting}. */
     public List<VmId> awaiting() {
         return core.facts().awaiting();
     }
 
-    /** See {@link NodeCore#toBeAdded}. */
+    /** See {@link NodeFacts#toBeAdded}. */
     public List<VmId> toBeAdded() {
         return core.facts().toBeAdded();
     }
 
-    /** See {@link NodeCore#strays}. */
+    /** See {@link NodeFacts#strays}. */
     public SortedMap<VmId, Long> strays() {
         return core.facts().strays();
     }
 
-    /** See {@link NodeCore#abilities}. */
+    /** See {@link NodeFacts#abilities}. */
     public HostAbilities abilities() {
         return core.facts().abilities();
     }

@@ -66,7 +66,7 @@ final class ShareEras {
                 isCurrent.complete(null);
             }
         });
-        return isCurrent.thenCompose(unused -> call.get());
+        return isCurrent.thenCompose(_ -> call.get());
     }
 
     private boolean isLater(long found, QuorumEra era) {

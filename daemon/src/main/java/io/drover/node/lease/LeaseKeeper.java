@@ -552,7 +552,7 @@ public final class LeaseKeeper {
     }
 
     private void noted(String what, CompletionStage<Void> done) {
-        var unused = done.whenComplete((nothing, failure) -> {
+        var _ = done.whenComplete((nothing, failure) -> {
             if (failure != null) {
                 log.detail(() -> "voter: cannot " + what + ": " + failure);
             }

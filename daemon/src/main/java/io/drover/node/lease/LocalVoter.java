@@ -133,7 +133,7 @@ public final class LocalVoter {
         isBlank = false;
         before = length;
         voter.inherits(length);
-        var unused = keep();
+        var _ = keep();
     }
 
     /** Starts voting. The stage fails if the disk cannot be written. */
@@ -187,7 +187,7 @@ public final class LocalVoter {
         if (kept(voter.memory(), node, incarnation).compareTo(next) < 0) {
             // Round up to whole seconds, because the length a node needs keeps fluctuating.
             voter.remember(node, new LongPromise(incarnation, Duration.ofSeconds(next.toSeconds() + 1)));
-            var unused = keep();
+            var _ = keep();
         }
         return TimeOrder.shorter(next, kept(written.memory(), node, incarnation));
     }
@@ -203,7 +203,7 @@ public final class LocalVoter {
         epoch = found.number();
         recordsSince = found.recordsSince();
         voter.epochIs(found.number(), found.since(), recordsSince);
-        var unused = keepWhatIsNew();
+        var _ = keepWhatIsNew();
     }
 
     /** Returns when the current records were created; {@link Instant#EPOCH} if that is unknown. */
@@ -253,7 +253,7 @@ public final class LocalVoter {
             updateLentVote();
         }
         CompletionStage<Void> kept = written.memory().isRevoked(node, incarnation) ? NOTHING_TO_KEEP : keep();
-        return kept.thenApply(unused -> promiseEndsIn(node));
+        return kept.thenApply(_ -> promiseEndsIn(node));
     }
 
     private synchronized Duration promiseEndsIn(NodeId node) {
@@ -281,7 +281,7 @@ public final class LocalVoter {
             refusal = voter.announce(announced, revoked).orElse("");
             updateLentVote();
         }
-        return keepWhatIsNew().thenApply(unused -> new VoterCalls.Announced(votersOnDisk(), refusal));
+        return keepWhatIsNew().thenApply(_ -> new VoterCalls.Announced(votersOnDisk(), refusal));
     }
 
     /** Learns a voter set from the records. The stage fails if it cannot be written. */
@@ -371,7 +371,7 @@ public final class LocalVoter {
             served = List.copyOf(unwritten);
             unwritten.clear();
         }
-        var unused = disk.keep(next).whenComplete((done, failure) -> {
+        var _ = disk.keep(next).whenComplete((done, failure) -> {
             boolean isMore;
             synchronized (this) {
                 written = failure == null ? next : written;

@@ -57,11 +57,11 @@ final class VoterPaths {
     VoterPaths(List<VoterPath> known, Consumer<List<VoterPath>> onChange) {
         this.onChange = onChange;
         this.further = known;
-        known.forEach(way -> of(way.voter()).computeIfAbsent(way.address(), unused -> new Path()).hasWorked = true);
+        known.forEach(way -> of(way.voter()).computeIfAbsent(way.address(), _ -> new Path()).hasWorked = true);
     }
 
     private Map<String, Path> of(NodeId voter) {
-        return byVoter.computeIfAbsent(voter, unused -> new TreeMap<>());
+        return byVoter.computeIfAbsent(voter, _ -> new TreeMap<>());
     }
 
     /**
@@ -72,7 +72,7 @@ final class VoterPaths {
     List<String> due(NodeId voter, Optional<String> main, long now) {
         Map<String, Path> paths = of(voter);
         paths.entrySet().removeIf(each -> each.getValue().isMain && !main.equals(Optional.of(each.getKey())));
-        main.ifPresent(address -> paths.computeIfAbsent(address, unused -> new Path()).isMain = true);
+        main.ifPresent(address -> paths.computeIfAbsent(address, _ -> new Path()).isMain = true);
         boolean hasFallenSilent = hasAnswered(paths, now, TRY_EVERY) && !hasAnswered(paths, now, SILENT);
         List<String> due = new ArrayList<>();
         paths.forEach((address, path) -> {
@@ -113,7 +113,7 @@ final class VoterPaths {
         path.missed = 0;
         List<String> named = from.map(VoterCalls.Sender::furtherAddresses).orElse(List.of());
         isNews |= paths.entrySet().removeIf(each -> !each.getValue().isMain && !named.contains(each.getKey()));
-        named.forEach(address -> paths.computeIfAbsent(address, unused -> new Path()));
+        named.forEach(address -> paths.computeIfAbsent(address, _ -> new Path()));
         from.ifPresent(sender -> sender.otherVoters().forEach(this::heardOf));
         if (isNews) {
             list();
@@ -125,7 +125,7 @@ final class VoterPaths {
     private void heardOf(VoterPath way) {
         Map<String, Path> paths = byVoter.get(way.voter());
         if (paths != null && paths.values().stream().noneMatch(Path::works)) {
-            paths.computeIfAbsent(way.address(), unused -> new Path());
+            paths.computeIfAbsent(way.address(), _ -> new Path());
         }
     }
 

@@ -146,7 +146,7 @@ abstract class MoveSession {
     }
 
     private void read() {
-        var unused = ports.store().read(RecordKey.of(vm)).whenComplete((found, failure) -> {
+        var _ = ports.store().read(RecordKey.of(vm)).whenComplete((found, failure) -> {
             Duration at = elapsed();
             ports.loop().execute(() -> {
                 if (failure != null) {
@@ -171,7 +171,7 @@ abstract class MoveSession {
                 Optional.empty(),
                 Optional.of(attempt.migrating().operation()),
                 List.of(new Change.Update<>(latest, commit.next())));
-        var unused = ports.store().commit(transaction).whenComplete((outcome, failure) -> {
+        var _ = ports.store().commit(transaction).whenComplete((outcome, failure) -> {
             Duration at = elapsed();
             ports.loop().execute(() -> {
                 Optional<Versioned<VmRecord>> written = outcome instanceof CommitOutcome.Committed committed
@@ -223,7 +223,7 @@ abstract class MoveSession {
             return;
         }
         isActing = true;
-        var unused = acts.remove().get().thenAccept(event -> {
+        var _ = acts.remove().get().thenAccept(event -> {
             Duration at = elapsed();
             ports.loop().execute(() -> {
                 isActing = false;
@@ -251,7 +251,7 @@ abstract class MoveSession {
     }
 
     static CompletionStage<MigrationEvent> done(GuestAct act, CompletionStage<Void> call) {
-        return call.thenApply(unused -> new MigrationEvent.ActDone(act));
+        return call.thenApply(_ -> new MigrationEvent.ActDone(act));
     }
 
     private CompletionStage<MigrationEvent> poll() {
@@ -267,7 +267,7 @@ abstract class MoveSession {
                                 ? irreversible.turnOff(
                                         ports.guests(), ports.self(), vm, Permit.NOT_NEEDED, Grounds.LEFT_BY_MOVE)
                                 : NOTHING)
-                .thenCompose(unused -> status())
+                .thenCompose(_ -> status())
                 .thenCompose(left ->
                         left.filter(guest -> guest.state() != GuestState.OFF).isPresent()
                                 ? irreversible.forget(ports.guests(), vm, Grounds.LEFT_BY_MOVE)

@@ -35,7 +35,7 @@ public interface Loop extends InstantSource {
 
     /** Calls back on this loop with a completed stage's value or failure. One of the two is null. */
     default <T> void when(CompletionStage<T> stage, BiConsumer<T, Throwable> then) {
-        var unused = stage.whenComplete((value, failure) -> execute(() -> then.accept(value, failure)));
+        var _ = stage.whenComplete((value, failure) -> execute(() -> then.accept(value, failure)));
     }
 
     /** A task that is repeated until it is cancelled. */

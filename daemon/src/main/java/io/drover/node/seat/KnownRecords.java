@@ -252,7 +252,7 @@ final class KnownRecords {
             }
         }
         changes.addAll(deletePages(next.id(), pages.size()));
-        return changes;
+        return Collections.unmodifiableList(changes);
     }
 
     private List<Change> deletePages(OperationId operation, int from) {

@@ -130,23 +130,21 @@ final class WaitingRequests {
     }
 
     void conclude(Waiting waiting, Verdict.Accepted accepted, CommitOutcome outcome) {
-        if (outcome instanceof CommitOutcome.Committed) {
-            waiting.answer().complete(answerOf(accepted));
-        } else if (outcome instanceof CommitOutcome.Conflict && waiting.tries() < TRIES) {
-            tryAgain(waiting);
-        } else if (outcome instanceof CommitOutcome.TooLarge tooLarge) {
-            waiting.answer()
-                    .completeExceptionally(new RequestException(RequestError.of(
-                            ErrorKind.USAGE,
-                            "the request is refused",
-                            tooLarge.text(),
-                            "split the request into smaller ones")));
-        } else if (outcome instanceof CommitOutcome.Unknown unknown) {
-            waiting.answer()
-                    .completeExceptionally(noCoordinator("it is unknown whether the request was stored ("
-                            + unknown.text() + "); repeating it is safe"));
-        } else {
-            waiting.answer().completeExceptionally(noCoordinator("another node has become the coordinator"));
+        switch (outcome) {
+            case CommitOutcome.Committed _ -> waiting.answer().complete(answerOf(accepted));
+            case CommitOutcome.Conflict _ when waiting.tries() < TRIES -> tryAgain(waiting);
+            case CommitOutcome.TooLarge tooLarge ->
+                waiting.answer()
+                        .completeExceptionally(new RequestException(RequestError.of(
+                                ErrorKind.USAGE,
+                                "the request is refused",
+                                tooLarge.text(),
+                                "split the request into smaller ones")));
+            case CommitOutcome.Unknown unknown ->
+                waiting.answer()
+                        .completeExceptionally(noCoordinator("it is unknown whether the request was stored ("
+                                + unknown.text() + "); repeating it is safe"));
+            default -> waiting.answer().completeExceptionally(noCoordinator("another node has become the coordinator"));
         }
     }
 

@@ -33,7 +33,7 @@ public final class TurnOffNotes {
         // The fraction of a second is rounded up.
         long note = (seconds(mayTakeEffectUntil) + 1) << SECOND_AT | key;
         if (!replaceFirst(word -> (word & KEY) == key, note)) {
-            var unused = replaceFirst(word -> word == 0, note);
+            var _ = replaceFirst(word -> word == 0, note);
         }
     }
 
@@ -65,7 +65,7 @@ public final class TurnOffNotes {
             long word = page.get(at);
             // The shift makes the difference wrap around as the stored seconds do.
             if (isNote(word) && hash(vm) == (int) word && (seconds(time) << SECOND_AT) - (word & ~KEY) >= 0) {
-                var unused = page.replace(at, word, 0);
+                var _ = page.replace(at, word, 0);
             }
         }
     }

@@ -311,25 +311,27 @@ public final class Watchdog {
 
     private void carryOut(WatchdogRules.Act act) {
         VmId vm = act.vm();
-        if (act instanceof WatchdogRules.Act.Hold) {
-            loop.when(restraint.hold(vm, this::mayPause), (done, failure) -> held(vm, Optional.ofNullable(failure)));
-        } else if (act instanceof WatchdogRules.Act.End end) {
-            loop.when(
-                    end.isForDisks() ? turnOff.forItsDisks(vm) : turnOff.ifRunning(vm, () -> !watch.stands(vm)),
-                    (outcome, failure) -> {
-                        if (failure == null) {
-                            ended(vm, outcome);
-                        } else {
-                            notEnded(vm, failure);
-                        }
-                    });
-        } else if (act instanceof WatchdogRules.Act.Save) {
-            loop.when(restraint.save(vm), (done, failure) -> saved(vm, Optional.ofNullable(failure)));
-        } else {
-            loop.when(
-                    restraint.request(vm),
-                    (token, failure) -> watch.requestRead(
-                            vm, failure == null ? Optional.of(token) : Optional.empty(), loop.nanos()));
+        switch (act) {
+            case WatchdogRules.Act.Hold _ ->
+                loop.when(
+                        restraint.hold(vm, this::mayPause), (done, failure) -> held(vm, Optional.ofNullable(failure)));
+            case WatchdogRules.Act.End end ->
+                loop.when(
+                        end.isForDisks() ? turnOff.forItsDisks(vm) : turnOff.ifRunning(vm, () -> !watch.stands(vm)),
+                        (outcome, failure) -> {
+                            if (failure == null) {
+                                ended(vm, outcome);
+                            } else {
+                                notEnded(vm, failure);
+                            }
+                        });
+            case WatchdogRules.Act.Save _ ->
+                loop.when(restraint.save(vm), (done, failure) -> saved(vm, Optional.ofNullable(failure)));
+            default ->
+                loop.when(
+                        restraint.request(vm),
+                        (token, failure) -> watch.requestRead(
+                                vm, failure == null ? Optional.of(token) : Optional.empty(), loop.nanos()));
         }
     }
 

@@ -29,7 +29,7 @@ public final class RealPaths {
     /** Unlike {@link Files#exists}, this does not take an error for a missing file. */
     private static boolean exists(Path path) throws IOException {
         try {
-            var unused = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            var _ = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             return true;
         } catch (NoSuchFileException e) {
             return false;

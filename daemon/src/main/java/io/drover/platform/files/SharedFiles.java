@@ -39,7 +39,7 @@ public final class SharedFiles {
      * @throws IOException if the move is refused for a second, which leaves both files unchanged
      */
     public static void replace(Path next, Path file) throws IOException {
-        Path unused = retrying(() -> {
+        Path _ = retrying(() -> {
             try {
                 return Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             } catch (AtomicMoveNotSupportedException e) {

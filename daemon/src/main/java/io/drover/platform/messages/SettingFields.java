@@ -76,38 +76,37 @@ public final class SettingFields {
     }
 
     private static Object toField(Object value, FieldDescriptor field) {
-        if (value instanceof Duration time) {
-            return Times.toProto(time);
-        } else if (value instanceof Enum<?> constant) {
-            return field.getEnumType()
-                    .findValueByName(prefix(field.getEnumType().getValues().get(0)) + constant.name());
-        } else if (value instanceof ReadySign
-                || value instanceof MaintenanceWindow
-                || value instanceof IgnoredSignals) {
-            return value.toString();
-        }
-        return value instanceof List<?> names
-                ? names.stream().map(Object::toString).toList()
-                : value;
+        return switch (value) {
+            case Duration time -> Times.toProto(time);
+            case Enum<?> constant ->
+                field.getEnumType()
+                        .findValueByName(prefix(field.getEnumType().getValues().get(0)) + constant.name());
+            case ReadySign _, MaintenanceWindow _, IgnoredSignals _ -> value.toString();
+            default ->
+                value instanceof List<?> names
+                        ? names.stream().map(Object::toString).toList()
+                        : value;
+        };
     }
 
     private static Object fromField(Object value, SettingDefinition setting) {
-        if (value instanceof com.google.protobuf.Duration time) {
-            return Times.fromProto(time);
-        } else if (value instanceof EnumValueDescriptor word) {
-            String prefix = prefix(word.getType().getValues().get(0));
-            return Stream.of(setting.type().getEnumConstants())
-                    .filter(constant -> word.getName().equals(prefix + ((Enum<?>) constant).name()))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            setting.name() + ": " + word.getNumber() + " (expected: a value that this version knows)"));
-        } else if (value instanceof List<?> names) {
-            return names.stream()
-                    .<Object>map(name ->
-                            setting.type() == NodeId.class ? new NodeId((String) name) : new VmId((String) name))
-                    .toList();
-        }
-        return value instanceof String text ? setting.parse(text) : value;
+        return switch (value) {
+            case com.google.protobuf.Duration time -> Times.fromProto(time);
+            case EnumValueDescriptor word -> {
+                String prefix = prefix(word.getType().getValues().get(0));
+                yield Stream.of(setting.type().getEnumConstants())
+                        .filter(constant -> word.getName().equals(prefix + ((Enum<?>) constant).name()))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException(setting.name() + ": " + word.getNumber()
+                                + " (expected: a value that this version knows)"));
+            }
+            case List<?> names ->
+                names.stream()
+                        .<Object>map(name ->
+                                setting.type() == NodeId.class ? new NodeId((String) name) : new VmId((String) name))
+                        .toList();
+            default -> value instanceof String text ? setting.parse(text) : value;
+        };
     }
 
     /** The first word of each enum is its prefix, followed by UNSPECIFIED. */

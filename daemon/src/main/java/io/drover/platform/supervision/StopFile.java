@@ -25,7 +25,7 @@ public final class StopFile {
 
     /** Runs an action on a daemon thread once this process is asked to stop. Earlier requests are discarded. */
     public void listen(Runnable stop) throws IOException {
-        boolean unused = SharedFiles.retrying(() -> Files.deleteIfExists(requested));
+        boolean _ = SharedFiles.retrying(() -> Files.deleteIfExists(requested));
         new ProcessMark(listening).write(ProcessHandle.current());
         Thread thread = new Thread(
                 () -> {

@@ -217,7 +217,7 @@ public final class Supervisor implements AutoCloseable {
 
     private void watch(ProcessHandle process) {
         running = process;
-        var unused = process.onExit().thenAccept(gone -> exited(process));
+        var _ = process.onExit().thenAccept(gone -> exited(process));
     }
 
     private synchronized void exited(ProcessHandle process) {

@@ -195,8 +195,8 @@ public final class ClusterSnapshots {
         Optional<NodeId> host = given(vm.getNode()).map(NodeId::new);
         return new ClusterSnapshot.Vm(
                 vm.getName(),
-                host.filter(unused -> isWatched),
-                host.filter(unused -> movesLive && !isWatched && vm.getState() == VmState.VM_STATE_RUNNING),
+                host.filter(_ -> isWatched),
+                host.filter(_ -> movesLive && !isWatched && vm.getState() == VmState.VM_STATE_RUNNING),
                 movesLive || (vm.getSpec().getPlannedFailover() && !hasOneOwner),
                 isPinned,
                 vm.getSpec().getPlannedFailover(),

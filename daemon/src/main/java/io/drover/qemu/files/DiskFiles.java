@@ -126,7 +126,7 @@ public final class DiskFiles {
 
     /** Whether a QEMU on any host has the disk open. */
     static boolean isInUse(Path disk) throws IOException {
-        synchronized (LOCK_TESTS.computeIfAbsent(disk.toRealPath(), unused -> new Object())) {
+        synchronized (LOCK_TESTS.computeIfAbsent(disk.toRealPath(), _ -> new Object())) {
             try (FileChannel file = FileChannel.open(disk, StandardOpenOption.WRITE)) {
                 awaitTurn(file);
                 try (FileLock lock = file.tryLock(LOCKS_FROM, LOCKS_BYTES, false)) {

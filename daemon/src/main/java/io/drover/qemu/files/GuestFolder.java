@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -338,9 +337,9 @@ public final class GuestFolder {
             return List.of();
         }
         try (Stream<Path> files = Files.list(path)) {
-            return new ArrayList<>(files.filter(file -> serialNumber(file) > 0)
+            return files.filter(file -> serialNumber(file) > 0)
                     .sorted(Comparator.comparingInt(GuestFolder::serialNumber))
-                    .toList());
+                    .toList();
         } catch (IOException e) {
             throw failure("list its serial logs", e);
         }
@@ -349,11 +348,11 @@ public final class GuestFolder {
     /** Returns the log path for a new process and deletes excess old logs. */
     public Path nextSerialLog() {
         List<Path> logs = serialLogs();
-        int last = logs.isEmpty() ? 0 : serialNumber(logs.get(logs.size() - 1));
+        int last = logs.isEmpty() ? 0 : serialNumber(logs.getLast());
         attempt("delete old serial logs", () -> {
-            while (logs.size() >= SERIAL_LOGS_KEPT) {
-                Files.deleteIfExists(LogFile.older(logs.get(0)));
-                Files.deleteIfExists(logs.remove(0));
+            for (Path old : logs.subList(0, Math.max(0, logs.size() + 1 - SERIAL_LOGS_KEPT))) {
+                Files.deleteIfExists(LogFile.older(old));
+                Files.deleteIfExists(old);
             }
         });
         return path.resolve("serial-" + (last + 1) + ".log");

@@ -37,7 +37,7 @@ final class GuestProcesses {
             String arguments = QemuProcess.arguments(process);
             Matcher guest = pidFile.matcher(arguments);
             if (guest.find()) {
-                found.computeIfAbsent(new VmId(guest.group(1)), unused -> new ArrayList<>())
+                found.computeIfAbsent(new VmId(guest.group(1)), _ -> new ArrayList<>())
                         .add(process);
             } else if (!arguments.isEmpty()) {
                 others.add(process);

@@ -92,7 +92,7 @@ final class Heartbeat {
                 ? qemu.send("query-blockstats", QmpConnection.arguments())
                 : CompletableFuture.completedFuture(MissingNode.getInstance());
         // Not on the connection's thread, which must never wait for this object.
-        var unused = CompletableFuture.allOf(ports, disks).whenCompleteAsync((all, failure) -> {
+        var _ = CompletableFuture.allOf(ports, disks).whenCompleteAsync((all, failure) -> {
             synchronized (this) {
                 isAsking = false;
                 if (failure == null) {

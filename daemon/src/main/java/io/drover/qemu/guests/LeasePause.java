@@ -70,7 +70,7 @@ public final class LeasePause {
 
     private static boolean responds(QemuGuest guest) {
         try {
-            var unused = guest.observe();
+            var _ = guest.observe();
             return true;
         } catch (HypervisorException e) {
             return false;

@@ -160,7 +160,7 @@ public final class QemuGuest {
 
     /** Sends a QMP command whose result does not matter. QEMU runs it before any later one. */
     public void tell(String command, ObjectNode arguments) {
-        var unused = connection().send(command, arguments);
+        var _ = connection().send(command, arguments);
     }
 
     /** Asks for the sizes of the disks, by path, unless they are known. They do not change while QEMU runs. */
@@ -349,7 +349,7 @@ public final class QemuGuest {
         }
         isThawing = true;
         processes.get().forEach(ProcessFreezer::thaw);
-        boolean unused = Poll.pause(POLL_EVERY)
+        boolean _ = Poll.pause(POLL_EVERY)
                 && Poll.until(() -> !connection().isSilentFor(Duration.ZERO), THAW_DEADLINE, POLL_EVERY);
     }
 

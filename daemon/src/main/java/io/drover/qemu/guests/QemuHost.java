@@ -15,6 +15,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +92,7 @@ public final class QemuHost {
         if (wanted.firmware() == MachineSpec.Firmware.UEFI) {
             UefiFirmware.objection().ifPresent(objections::add);
         }
-        return objections;
+        return Collections.unmodifiableList(objections);
     }
 
     /**

@@ -138,7 +138,7 @@ final class EnsembleRescue {
 
     private ForceEnsembleResponse withoutServer() {
         try {
-            var unused = store.offers();
+            var _ = store.offers();
             return ForceEnsembleResponse.getDefaultInstance();
         } catch (IOException e) {
             throw notHere();

@@ -50,7 +50,7 @@ final class WantedDisks {
     }
 
     private void inBackground(VmSpec vm, Change change) {
-        var unused = workers.call(() -> {
+        var _ = workers.call(() -> {
             try {
                 change.of(vm);
             } catch (IOException e) {

@@ -106,7 +106,7 @@ public final class HostSelfTest {
         Path state = Files.createDirectories(configFile.resolveSibling("self-test"));
         try (FileChannel lock =
                 FileChannel.open(state.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            var unused = lock.lock();
+            var _ = lock.lock();
             LocalMachine local = machine.get();
             SelfTestAgent agent = new SelfTestAgent(configFile);
             if (part == SelfTestPart.CLEANUP) {

@@ -94,7 +94,7 @@ final class HostWalk {
         if (!known.contains(address.host())) {
             pending.add(ReadAhead.of(() -> {
                 Duration left = Duration.ofNanos(endNanos - System.nanoTime());
-                boolean unused = Uninterruptibles.awaitUninterruptibly(introductions, left);
+                var _ = Uninterruptibles.awaitUninterruptibly(introductions, left);
                 return isNew(address.host()) ? read(address, () -> {}) : Optional.empty();
             }));
         }

@@ -100,7 +100,7 @@ final class Inspections {
                 Instant at = Instant.parse(record.required("at").asText());
                 begun = begun.or(() -> Optional.of(at));
                 byAddress
-                        .computeIfAbsent(record.required("host").asText(), unused -> new ArrayList<>())
+                        .computeIfAbsent(record.required("host").asText(), _ -> new ArrayList<>())
                         .add(new WsmanExchange(
                                 "",
                                 record.requiredAt("/request/xml").asText(),

@@ -72,7 +72,7 @@ record RemoteTestFailoverHost(String name, Channel channel) implements PlannedFa
 
     @Override
     public void begin(String tag, String folder) {
-        var unused = call(
+        var _ = call(
                 ACT,
                 stub -> stub.begin(BeginRehearsalRequest.newBuilder()
                         .setTag(tag)
@@ -89,7 +89,7 @@ record RemoteTestFailoverHost(String name, Channel channel) implements PlannedFa
 
     @Override
     public void beginLocally(String tag) {
-        var unused = call(
+        var _ = call(
                 ACT,
                 stub -> stub.begin(BeginRehearsalRequest.newBuilder()
                         .setTag(tag)
@@ -99,7 +99,7 @@ record RemoteTestFailoverHost(String name, Channel channel) implements PlannedFa
 
     @Override
     public void keepPlannedFailoverResult(boolean hasPassed) {
-        var unused = call(
+        var _ = call(
                 QUESTION,
                 stub -> stub.keepPlannedFailoverResult(KeepPlannedFailoverResultRequest.newBuilder()
                         .setPassed(hasPassed)
@@ -108,7 +108,7 @@ record RemoteTestFailoverHost(String name, Channel channel) implements PlannedFa
 
     /** Tells the agent that the test failover goes on. If it is away, the next act finds out. */
     void goOn(String tag) {
-        var unused = ScratchServiceGrpc.newFutureStub(channel)
+        var _ = ScratchServiceGrpc.newFutureStub(channel)
                 .withDeadlineAfter(QUESTION)
                 .continue_(ContinueRehearsalRequest.newBuilder().setTag(tag).build());
     }
@@ -167,7 +167,7 @@ record RemoteTestFailoverHost(String name, Channel channel) implements PlannedFa
     public void end(String tag, Optional<HostResult> result) {
         EndRehearsalRequest.Builder request = EndRehearsalRequest.newBuilder().setTag(tag);
         result.ifPresent(found -> request.setResult(TestFailoverCodec.toProto(name, found)));
-        var unused = call(ACT, stub -> stub.end(request.build()));
+        var _ = call(ACT, stub -> stub.end(request.build()));
     }
 
     List<RehearsalResult> results() {

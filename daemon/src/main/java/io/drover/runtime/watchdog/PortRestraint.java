@@ -96,7 +96,7 @@ public final class PortRestraint implements Restraint {
     private static boolean endWorker(String guid) {
         if (File.separatorChar == '\\') {
             // The watchdog process reports a missing right.
-            var unused = WorkerAccess.obtain();
+            var _ = WorkerAccess.obtain();
         }
         return WorkerProcess.end(guid);
     }
@@ -133,7 +133,7 @@ public final class PortRestraint implements Restraint {
 
     private List<GuestStatus> listOrFindProcesses(ProtectedGuests listed) {
         CompletableFuture<Void> answered = new CompletableFuture<>();
-        var unused = answered.orTimeout(listingOverdue.toNanos(), TimeUnit.NANOSECONDS)
+        var _ = answered.orTimeout(listingOverdue.toNanos(), TimeUnit.NANOSECONDS)
                 .exceptionallyAsync(
                         overdue -> {
                             findProcesses(listed);
@@ -173,7 +173,7 @@ public final class PortRestraint implements Restraint {
             return false;
         }
         try {
-            var unused = hypervisor.guests();
+            var _ = hypervisor.guests();
             return false;
         } catch (HypervisorException e) {
             return true;

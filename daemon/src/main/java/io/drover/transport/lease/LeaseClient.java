@@ -139,7 +139,7 @@ public final class LeaseClient implements VoterCalls, AutoCloseable {
     }
 
     private VoterLink link(String address) {
-        return links.computeIfAbsent(address, unused -> new VoterLink(() -> main.to(address), () -> spare.to(address)));
+        return links.computeIfAbsent(address, _ -> new VoterLink(() -> main.to(address), () -> spare.to(address)));
     }
 
     @Override

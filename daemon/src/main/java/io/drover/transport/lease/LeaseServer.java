@@ -81,18 +81,15 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
                 .addAllFurtherAddresses(sender.furtherAddresses())
                 .addAllOtherVoters(PolicyCodec.toProto(sender.otherVoters()));
         LeaseVoter.Answer answer = renewal.answer();
-        if (answer instanceof LeaseVoter.Answer.Granted) {
-            response.setGranted(true).setDuration(Times.toProto(renewal.promised()));
-        } else if (answer instanceof LeaseVoter.Answer.Revoked) {
-            response.setRevoked(true).setReason("this incarnation is revoked");
-        } else if (answer instanceof LeaseVoter.Answer.OtherVoters other) {
-            response.setVoters(PolicyCodec.toProto(other.known()))
-                    .setReason(
-                            "the voters are those of version " + other.known().version());
-        } else if (answer instanceof LeaseVoter.Answer.NotVoting not) {
-            response.setReason(not.why());
-        } else {
-            throw new AssertionError("unhandled answer: " + answer);
+        switch (answer) {
+            case LeaseVoter.Answer.Granted _ ->
+                response.setGranted(true).setDuration(Times.toProto(renewal.promised()));
+            case LeaseVoter.Answer.Revoked _ -> response.setRevoked(true).setReason("this incarnation is revoked");
+            case LeaseVoter.Answer.OtherVoters other ->
+                response.setVoters(PolicyCodec.toProto(other.known()))
+                        .setReason("the voters are those of version "
+                                + other.known().version());
+            case LeaseVoter.Answer.NotVoting not -> response.setReason(not.why());
         }
         return response.build();
     }
@@ -132,7 +129,7 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
             out.onError(Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException());
             return;
         }
-        var unused = stage.whenComplete((answer, failure) -> {
+        var _ = stage.whenComplete((answer, failure) -> {
             if (failure == null) {
                 out.onNext(answer);
                 out.onCompleted();

@@ -38,6 +38,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -165,7 +166,7 @@ final class SharedFolder {
         }
         parsed = next;
         guests.sort(Comparator.comparing(guest -> guest.spec().id()));
-        return guests;
+        return Collections.unmodifiableList(guests);
     }
 
     Optional<SimulatedGuest> guest(NodeId node, VmId vm) throws IOException {

@@ -26,7 +26,7 @@ record Acknowledged(long acceptedEpoch, long currentEpoch, List<Long> zxids) {
     }
 
     long lastZxid() {
-        return zxids.isEmpty() ? 0 : zxids.get(zxids.size() - 1);
+        return zxids.isEmpty() ? 0 : zxids.getLast();
     }
 
     /** Returns whether a history that goes directly from one transaction to another skips an acknowledged one. */
@@ -45,7 +45,7 @@ record Acknowledged(long acceptedEpoch, long currentEpoch, List<Long> zxids) {
         }
         List<Long> next = new ArrayList<>(zxids);
         if (next.size() > 1 && isSameEpoch(lastZxid(), zxid)) {
-            next.remove(next.size() - 1);
+            next.removeLast();
         } else if (next.size() == ZXIDS_MAX) {
             next.remove(1);
         }

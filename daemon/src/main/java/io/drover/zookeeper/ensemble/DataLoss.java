@@ -68,7 +68,7 @@ final class DataLoss {
         if (isPending && (before.isEmpty() || isCoveredBy(epoch, zxid))) {
             // If a power cut undoes the deletion, the file must not understate what is acknowledged from now on.
             SharedFiles.keep(file, new byte[0]);
-            var unused = SharedFiles.retrying(() -> Files.deleteIfExists(file));
+            var _ = SharedFiles.retrying(() -> Files.deleteIfExists(file));
             SharedFiles.syncNameOf(file.resolveSibling(AcknowledgedFile.NAME));
             isPending = false;
             LOG.info("this server has resynchronized its data, and votes again");

@@ -159,7 +159,7 @@ public final class EnsembleServer {
                 exitOnDiskError(e);
             }
         };
-        var unused = Executors.newSingleThreadScheduledExecutor(task -> {
+        var _ = Executors.newSingleThreadScheduledExecutor(task -> {
                     Thread thread = new Thread(task, "drover-zookeeper-era");
                     thread.setDaemon(true);
                     return thread;

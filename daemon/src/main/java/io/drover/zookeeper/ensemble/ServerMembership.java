@@ -108,7 +108,7 @@ final class ServerMembership {
     /** Leaves if the others would otherwise lose their majority. Blocks until it succeeds or gives up. */
     void leave() {
         stopped.countDown();
-        boolean unused = Poll.until(() -> admin.isDone(secret, this::leaveNow), LEAVING_LIMIT, ASK_AGAIN);
+        boolean _ = Poll.until(() -> admin.isDone(secret, this::leaveNow), LEAVING_LIMIT, ASK_AGAIN);
     }
 
     private boolean leaveNow(ZooKeeperAdmin own) throws KeeperException, InterruptedException {

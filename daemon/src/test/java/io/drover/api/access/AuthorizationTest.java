@@ -154,7 +154,7 @@ class AuthorizationTest {
         Optional.ofNullable(request.getDescriptorForType().findFieldByName("node"))
                 .ifPresent(field -> request.setField(field, node));
         try {
-            var unused = ClientCalls.blockingUnaryCall(
+            var _ = ClientCalls.blockingUnaryCall(
                     channel,
                     method,
                     CallOptions.DEFAULT,
@@ -237,7 +237,7 @@ class AuthorizationTest {
                 .setContext(RequestContext.newBuilder().setActor("somebody else"))
                 .build();
         for (AccessRole role : List.of(AccessRole.OPERATOR, AccessRole.AGENT)) {
-            var unused = ClusterServiceGrpc.newBlockingStub(as(role)).stopVm(request);
+            var _ = ClusterServiceGrpc.newBlockingStub(as(role)).stopVm(request);
         }
 
         assertThat(received)
@@ -285,7 +285,7 @@ class AuthorizationTest {
         serve(TlsMode.REQUIRE);
         Path file = pki.issue("script", AccessRole.OPERATOR).identity();
         try (DroverClient client = new DroverClient("localhost:" + server.getPort(), DroverClient.credentials(file))) {
-            var unused = client.cluster(Duration.ofMinutes(1))
+            var _ = client.cluster(Duration.ofMinutes(1))
                     .stopVm(StopVmRequest.newBuilder()
                             .setContext(DroverClient.context("test"))
                             .build());

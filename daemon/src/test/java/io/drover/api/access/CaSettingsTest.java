@@ -153,7 +153,7 @@ class CaSettingsTest {
                 .createServerSocket(0, 0, InetAddress.getAllByName(HOST)[0])) {
             new Thread(() -> readOneByte(server, hasRequest)).start();
             // The server never answers.
-            Throwable unused = catchThrowable(() -> call(setting, server.getLocalPort(), ca));
+            Throwable _ = catchThrowable(() -> call(setting, server.getLocalPort(), ca));
         }
         return hasRequest.get();
     }

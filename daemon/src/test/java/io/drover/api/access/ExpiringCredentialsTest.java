@@ -47,7 +47,7 @@ class ExpiringCredentialsTest {
     }
 
     private void use(CertifiedKey key) throws Exception {
-        var unused = node.keys().identify(key.certificate());
+        var _ = node.keys().identify(key.certificate());
         credentials.recordUse();
     }
 

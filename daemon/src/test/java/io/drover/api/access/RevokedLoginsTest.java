@@ -91,7 +91,7 @@ class RevokedLoginsTest {
         }
 
         void hears(Host other) throws IOException {
-            var unused = exchange.answer(ExchangeLedgerRequest.newBuilder()
+            var _ = exchange.answer(ExchangeLedgerRequest.newBuilder()
                     .setLedger(other.certificates.keys().ledger().format())
                     .build());
         }
@@ -142,7 +142,7 @@ class RevokedLoginsTest {
         String login = two.logIn(two.link(keys.get(asking), name));
         String ofAnother = two.logIn(two.link(keys.get("root"), "carl"));
 
-        var unused = one.revoke("anna");
+        var _ = one.revoke("anna");
         two.hears(one);
         one.hears(two);
 
@@ -179,7 +179,7 @@ class RevokedLoginsTest {
 
     @Test
     void aNewCertificateOfARevokedHolderLogsIn() throws IOException {
-        var unused = issued("anna");
+        var _ = issued("anna");
         assertThat(one.revoke("anna")).hasSize(1);
 
         assertThat(one.logins.find(one.logIn(one.link(issued("anna"), "anna")))).isPresent();

@@ -153,7 +153,7 @@ class EventJournalTest {
         try (EventJournal journal = EventJournal.open(folder, NODE, InstantSource.fixed(NOW), fileBytesMax)) {
             List<Event> events = journal.latest(1_000);
             assertThat(events).hasSizeBetween(10, 30);
-            assertThat(events.get(events.size() - 1).sequence()).isEqualTo(200);
+            assertThat(events.getLast().sequence()).isEqualTo(200);
             assertThat(journal.append(reason("next")).sequence()).isEqualTo(201);
         }
     }
@@ -300,7 +300,7 @@ class EventJournalTest {
     void tooManyFollowersAreRefused() {
         try (EventJournal journal = open()) {
             for (int i = 0; i < EventJournal.FOLLOWERS_MAX; i++) {
-                var unused = journal.follow(0, () -> {});
+                var _ = journal.follow(0, () -> {});
             }
             assertThatExceptionOfType(RequestException.class).isThrownBy(() -> journal.follow(0, () -> {}));
         }

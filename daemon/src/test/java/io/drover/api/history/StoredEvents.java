@@ -13,7 +13,7 @@ public final class StoredEvents {
         EventArchive archive = new EventArchive(folder);
         archive.load();
         NewestEvents found = new NewestEvents(Integer.MAX_VALUE);
-        var unused = archive.search(ListEventsRequest.getDefaultInstance(), found);
+        var _ = archive.search(ListEventsRequest.getDefaultInstance(), found);
         return found.toList();
     }
 }

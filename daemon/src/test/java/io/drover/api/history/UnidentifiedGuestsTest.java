@@ -22,7 +22,7 @@ class UnidentifiedGuestsTest {
     private static final VmId WEB = new VmId("web");
     private static final String FILES = "\\\\fs\\vms\\web.vmcx";
 
-    private enum Finding {
+    enum Finding {
         THE_VM,
         A_COPY,
         NO_RECORD

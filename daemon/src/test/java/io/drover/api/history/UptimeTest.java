@@ -405,7 +405,7 @@ class UptimeTest {
         cluster.skip(Duration.ofHours(1)).newCoordinator();
         pass(Duration.ofSeconds(10));
         List<Watch> all = watches.values().stream()
-                .sorted(Comparator.comparing(watch -> watch.getSince().getSeconds()))
+                .sorted(Comparator.comparingLong(watch -> watch.getSince().getSeconds()))
                 .toList();
         try (WatchFolder first = new WatchFolder(folder, cluster::now)) {
             first.extend(all.get(0), true);

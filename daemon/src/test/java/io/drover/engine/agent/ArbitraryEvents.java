@@ -182,26 +182,31 @@ final class ArbitraryEvents {
     }
 
     private NodeEvent answer(NodeDecision decision) {
-        if (decision instanceof NodeDecision.Read read) {
-            return oneIn(15) ? new NodeEvent.NotRead(read.id(), read.subject(), "away") : read(read);
-        } else if (decision instanceof NodeDecision.ReadRecord read) {
-            Optional<SeenVm> found = Optional.ofNullable(records.get(read.vm())).map(ReadRecord::new);
-            return oneIn(15)
-                    ? new NodeEvent.RecordNotRead(read.vm(), read.id(), "away")
-                    : new NodeEvent.RecordRead(read.vm(), read.id(), found);
-        } else if (decision instanceof NodeDecision.Poll poll) {
-            List<GuestStatus> all = new ArrayList<>(guests.values());
-            all.addAll(lookalikes.values());
-            return oneIn(15) ? new NodeEvent.LookFailed(poll.id(), "away") : new NodeEvent.Looked(poll.id(), all);
-        } else if (decision instanceof NodeDecision.TakeSurvey survey) {
-            List<HostedVm> all = guests.values().stream().map(HostedVm::of).toList();
-            return new NodeEvent.Surveyed(survey.id(), Optional.of(new Survey(all, HostAbilities.UNKNOWN)));
-        } else if (decision instanceof NodeDecision.Commit commit) {
-            return records.replace(commit.vm(), commit.seen().record(), commit.next()) && !oneIn(15)
-                    ? new NodeEvent.Committed(commit.vm(), commit.id(), new ReadRecord(commit.next()))
-                    : new NodeEvent.NotCommitted(commit.vm(), commit.id(), "lost");
-        }
-        return call(decision);
+        return switch (decision) {
+            case NodeDecision.Read read ->
+                oneIn(15) ? new NodeEvent.NotRead(read.id(), read.subject(), "away") : read(read);
+            case NodeDecision.ReadRecord read -> {
+                Optional<SeenVm> found =
+                        Optional.ofNullable(records.get(read.vm())).map(ReadRecord::new);
+                yield oneIn(15)
+                        ? new NodeEvent.RecordNotRead(read.vm(), read.id(), "away")
+                        : new NodeEvent.RecordRead(read.vm(), read.id(), found);
+            }
+            case NodeDecision.Poll poll -> {
+                List<GuestStatus> all = new ArrayList<>(guests.values());
+                all.addAll(lookalikes.values());
+                yield oneIn(15) ? new NodeEvent.LookFailed(poll.id(), "away") : new NodeEvent.Looked(poll.id(), all);
+            }
+            case NodeDecision.TakeSurvey survey -> {
+                List<HostedVm> all = guests.values().stream().map(HostedVm::of).toList();
+                yield new NodeEvent.Surveyed(survey.id(), Optional.of(new Survey(all, HostAbilities.UNKNOWN)));
+            }
+            case NodeDecision.Commit commit ->
+                records.replace(commit.vm(), commit.seen().record(), commit.next()) && !oneIn(15)
+                        ? new NodeEvent.Committed(commit.vm(), commit.id(), new ReadRecord(commit.next()))
+                        : new NodeEvent.NotCommitted(commit.vm(), commit.id(), "lost");
+            default -> call(decision);
+        };
     }
 
     private NodeEvent read(NodeDecision.Read read) {

@@ -69,8 +69,7 @@ class HandleClosingTest {
     }
 
     private void answer(ClosedHandles result) {
-        world.give(new NodeEvent.HandlesClosed(
-                VM, closings.get(closings.size() - 1).id(), result));
+        world.give(new NodeEvent.HandlesClosed(VM, closings.getLast().id(), result));
         world.settle();
     }
 

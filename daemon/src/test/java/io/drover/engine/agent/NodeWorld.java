@@ -242,31 +242,32 @@ class NodeWorld {
 
     private void take(NodeDecision decision) {
         check(decision);
-        if (decision instanceof NodeDecision.SetHoldMark mark) {
-            isMarked = mark.isSet();
-            tell("hold mark " + isMarked);
-        } else if (decision instanceof NodeDecision.NoteHeldForLease saved) {
-            tell("noted as saved for the lease: " + saved.vm());
-        } else if (decision instanceof NodeDecision.TurnOffForLease off) {
-            if (guests.replace(off.vm(), GuestState.RUNNING, GuestState.OFF)) {
-                tell("stopped " + off.vm());
+        switch (decision) {
+            case NodeDecision.SetHoldMark mark -> {
+                isMarked = mark.isSet();
+                tell("hold mark " + isMarked);
             }
-        } else if (decision instanceof NodeDecision.KeepProtected keep) {
-            clustered = keep.guests();
-        } else if (decision instanceof NodeDecision.Rejoin rejoin) {
-            tell("rejoin: " + rejoin.why());
-            isRejoining = true;
-        } else if (decision instanceof NodeDecision.BeginSend send) {
-            VmId vm = send.seen().record().id();
-            sessions.add(vm);
-            tell("sends " + vm);
-        } else if (decision instanceof NodeDecision.Tell
-                || decision instanceof NodeDecision.VoidAttempt
-                || decision instanceof NodeDecision.HintMigration
-                || decision instanceof NodeDecision.TellMigrations) {
-            told.add(decision);
-        } else {
-            asked.add(decision);
+            case NodeDecision.NoteHeldForLease saved -> tell("noted as saved for the lease: " + saved.vm());
+            case NodeDecision.TurnOffForLease off -> {
+                if (guests.replace(off.vm(), GuestState.RUNNING, GuestState.OFF)) {
+                    tell("stopped " + off.vm());
+                }
+            }
+            case NodeDecision.KeepProtected keep -> clustered = keep.guests();
+            case NodeDecision.Rejoin rejoin -> {
+                tell("rejoin: " + rejoin.why());
+                isRejoining = true;
+            }
+            case NodeDecision.BeginSend send -> {
+                VmId vm = send.seen().record().id();
+                sessions.add(vm);
+                tell("sends " + vm);
+            }
+            case NodeDecision.Tell _,
+                    NodeDecision.VoidAttempt _,
+                    NodeDecision.HintMigration _,
+                    NodeDecision.TellMigrations _ -> told.add(decision);
+            default -> asked.add(decision);
         }
     }
 
@@ -319,23 +320,24 @@ class NodeWorld {
 
     /** Does what is asked for; the answer. */
     NodeEvent act(NodeDecision decision) {
-        if (decision instanceof NodeDecision.Read read) {
-            return isStoreAway ? new NodeEvent.NotRead(read.id(), read.subject(), "away") : read(read);
-        } else if (decision instanceof NodeDecision.ReadRecord read) {
-            return isStoreAway
-                    ? new NodeEvent.RecordNotRead(read.vm(), read.id(), "away")
-                    : new NodeEvent.RecordRead(read.vm(), read.id(), Optional.ofNullable(store.get(read.vm())));
-        } else if (decision instanceof NodeDecision.TakeSurvey survey) {
-            surveys++;
-            return new NodeEvent.Surveyed(survey.id(), surveyed);
-        } else if (decision instanceof NodeDecision.Poll poll) {
-            return hypervisor.poll(poll);
-        } else if (decision instanceof NodeDecision.Commit commit) {
-            return isStoreAway || !isStored(commit)
-                    ? new NodeEvent.NotCommitted(commit.vm(), commit.id(), "conflict")
-                    : new NodeEvent.Committed(commit.vm(), commit.id(), store.get(commit.vm()));
-        }
-        return hypervisor.call((NodeDecision.Call) decision);
+        return switch (decision) {
+            case NodeDecision.Read read ->
+                isStoreAway ? new NodeEvent.NotRead(read.id(), read.subject(), "away") : read(read);
+            case NodeDecision.ReadRecord read ->
+                isStoreAway
+                        ? new NodeEvent.RecordNotRead(read.vm(), read.id(), "away")
+                        : new NodeEvent.RecordRead(read.vm(), read.id(), Optional.ofNullable(store.get(read.vm())));
+            case NodeDecision.TakeSurvey survey -> {
+                surveys++;
+                yield new NodeEvent.Surveyed(survey.id(), surveyed);
+            }
+            case NodeDecision.Poll poll -> hypervisor.poll(poll);
+            case NodeDecision.Commit commit ->
+                isStoreAway || !isStored(commit)
+                        ? new NodeEvent.NotCommitted(commit.vm(), commit.id(), "conflict")
+                        : new NodeEvent.Committed(commit.vm(), commit.id(), store.get(commit.vm()));
+            default -> hypervisor.call((NodeDecision.Call) decision);
+        };
     }
 
     private NodeEvent read(NodeDecision.Read read) {

@@ -23,7 +23,7 @@ class RulesChangeNothingTest {
         for (int seed = 0; seed < 30; seed++) {
             ArbitraryEvents events = new ArbitraryEvents(seed);
             for (int step = 0; step < 500; step++) {
-                var unused = events.step();
+                var _ = events.step();
                 NodeCore core = events.core;
                 List<Object> before = stateOf(core);
 

@@ -69,24 +69,20 @@ final class Records {
     }
 
     private boolean hasChanged(ClusterView view, Proposal.Put put) {
-        if (put instanceof Proposal.Put.Vm vm) {
-            return hasChanged(view, vm.next().id());
-        } else if (put instanceof Proposal.Put.ForgetVm forget) {
-            return hasChanged(view, forget.vm());
-        } else if (put instanceof Proposal.Put.Node node) {
-            return hasChanged(view, node.next().id());
-        } else if (put instanceof Proposal.Put.Unchanged same) {
-            return hasChanged(view, same.node());
-        } else if (put instanceof Proposal.Put.ForgetNode forget) {
-            return hasChanged(view, forget.node());
-        } else if (put instanceof Proposal.Put.Voters) {
-            return !voters.equals(view.voters());
-        } else if (put instanceof Proposal.Put.Op op) {
-            OperationId id = op.next().id();
-            return !Optional.ofNullable(operations.get(id))
-                    .equals(Optional.ofNullable(view.operations().get(id)));
-        }
-        return put instanceof Proposal.Put.Settings && !settings.equals(view.settings());
+        return switch (put) {
+            case Proposal.Put.Vm vm -> hasChanged(view, vm.next().id());
+            case Proposal.Put.ForgetVm forget -> hasChanged(view, forget.vm());
+            case Proposal.Put.Node node -> hasChanged(view, node.next().id());
+            case Proposal.Put.Unchanged same -> hasChanged(view, same.node());
+            case Proposal.Put.ForgetNode forget -> hasChanged(view, forget.node());
+            case Proposal.Put.Voters _ -> !voters.equals(view.voters());
+            case Proposal.Put.Op op -> {
+                OperationId id = op.next().id();
+                yield !Optional.ofNullable(operations.get(id))
+                        .equals(Optional.ofNullable(view.operations().get(id)));
+            }
+            default -> put instanceof Proposal.Put.Settings && !settings.equals(view.settings());
+        };
     }
 
     private boolean hasChanged(ClusterView view, NodeId node) {

@@ -121,18 +121,24 @@ public final class ReplicaPairModel {
 
     private ReplicaResult carryOut(ReplicaOrder order, boolean isSource) {
         String vm = order.vm().value();
-        if (order.kind() == ReplicaOrder.Kind.FAIL_OVER) {
-            promote(vm);
-            survey(vm);
-            cluster.host("hv1").forget(vm);
-            return ReplicaResult.success(order);
-        } else if (order.kind() == ReplicaOrder.Kind.SYNCHRONIZE) {
-            primaries.put(
-                    key(vm), COPY.withRole(ReplicationRole.PRIMARY).withState(ReplicationState.PREPARED_FOR_FAILOVER));
-        } else if (order.kind() == ReplicaOrder.Kind.REVERSE) {
-            replicas.put(key(vm), COPY.withRole(ReplicationRole.PRIMARY));
-            primaries.put(key(vm), COPY);
-            oldCopies.put(order.vm(), new CopyReport(GuestState.OFF, "D:\\" + vm + ".vmcx", ReplicationRole.STANDBY));
+        switch (order.kind()) {
+            case ReplicaOrder.Kind.FAIL_OVER -> {
+                promote(vm);
+                survey(vm);
+                cluster.host("hv1").forget(vm);
+                return ReplicaResult.success(order);
+            }
+            case ReplicaOrder.Kind.SYNCHRONIZE ->
+                primaries.put(
+                        key(vm),
+                        COPY.withRole(ReplicationRole.PRIMARY).withState(ReplicationState.PREPARED_FOR_FAILOVER));
+            case ReplicaOrder.Kind.REVERSE -> {
+                replicas.put(key(vm), COPY.withRole(ReplicationRole.PRIMARY));
+                primaries.put(key(vm), COPY);
+                oldCopies.put(
+                        order.vm(), new CopyReport(GuestState.OFF, "D:\\" + vm + ".vmcx", ReplicationRole.STANDBY));
+            }
+            default -> {}
         }
         Replication copy = Objects.requireNonNull((isSource ? primaries : replicas).get(key(vm)));
         return ReplicaResult.success(

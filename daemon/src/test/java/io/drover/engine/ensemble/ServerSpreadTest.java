@@ -35,7 +35,7 @@ class ServerSpreadTest {
         for (int id = 1; id <= rackOfEach.length(); id++) {
             NodeId node = new NodeId("hv" + id);
             hosts.put(id, ServerHost.of(NodeRecord.unseen(node, true), Duration.ZERO));
-            byRack.computeIfAbsent(rackOfEach.substring(id - 1, id), unused -> new ArrayList<>())
+            byRack.computeIfAbsent(rackOfEach.substring(id - 1, id), _ -> new ArrayList<>())
                     .add(node);
         }
         Racks racks = Racks.of(byRack.entrySet().stream()

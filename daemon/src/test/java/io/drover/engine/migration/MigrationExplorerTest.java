@@ -187,30 +187,33 @@ class MigrationExplorerTest {
                 return isMine ? claim(step, event) : step;
             }
 
-            /** By compare-and-set first, and then by resume: what the record says is right, and not enough. */
+            /* By compare-and-set first, and then by resume: what the record says is right, and not enough. */
             private MigrationStep<TargetMigration> claim(
                     MigrationStep<TargetMigration> step, MigrationEvent.ForTarget event) {
                 VmRecord record = step.next().record;
                 Attempt attempt = step.next().attempt();
                 MigrationResult moved =
                         attempt.moved(new MigrationFigures(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0));
-                if (event instanceof MigrationEvent.GuestSeen seen) {
-                    boolean isWhole = seen.state().equals(Optional.of(GuestState.ARRIVED));
-                    boolean isOpen = attempt.isCurrent(record) && !attempt.hasNote(record);
-                    return instead(
-                            step,
-                            isWhole && isOpen
-                                    ? new MigrationAction.Commit(record, record.arrivedAt(MigrationWorld.B, 1, moved))
-                                    : new MigrationAction.Act(GuestAct.DISCARD));
-                } else if (event instanceof MigrationEvent.CommitWon) {
-                    return instead(step, new MigrationAction.Act(GuestAct.RESUME));
-                } else if (event instanceof MigrationEvent.RecordSeen) {
-                    GuestAct act = attempt.isWon(record) ? GuestAct.RESUME : GuestAct.LOOK;
-                    return instead(step, new MigrationAction.Act(act));
-                } else if (event instanceof MigrationEvent.ActDone done && done.act() == GuestAct.RESUME) {
-                    return instead(step, new MigrationAction.Finish(moved));
-                }
-                return step;
+                return switch (event) {
+                    case MigrationEvent.GuestSeen seen -> {
+                        boolean isWhole = seen.state().equals(Optional.of(GuestState.ARRIVED));
+                        boolean isOpen = attempt.isCurrent(record) && !attempt.hasNote(record);
+                        yield instead(
+                                step,
+                                isWhole && isOpen
+                                        ? new MigrationAction.Commit(
+                                                record, record.arrivedAt(MigrationWorld.B, 1, moved))
+                                        : new MigrationAction.Act(GuestAct.DISCARD));
+                    }
+                    case MigrationEvent.CommitWon _ -> instead(step, new MigrationAction.Act(GuestAct.RESUME));
+                    case MigrationEvent.RecordSeen _ -> {
+                        GuestAct act = attempt.isWon(record) ? GuestAct.RESUME : GuestAct.LOOK;
+                        yield instead(step, new MigrationAction.Act(act));
+                    }
+                    case MigrationEvent.ActDone done
+                    when done.act() == GuestAct.RESUME -> instead(step, new MigrationAction.Finish(moved));
+                    default -> step;
+                };
             }
         },
         RESTARTED_TARGET_CLAIMS_A_COMPLETE_COPY {

@@ -111,7 +111,7 @@ final class MigrationWorld {
     }
 
     VmRecord record() {
-        return history.get(history.size() - 1);
+        return history.getLast();
     }
 
     boolean isChance(double probability) {
@@ -288,7 +288,7 @@ final class MigrationWorld {
 
     /** The connection between the hypervisors is gone with a host: the source lets the guest go on, if it is still there. */
     void copyLosesHost(WorldSide dead) {
-        if (dead == source) {
+        if (dead.equals(source)) {
             copy = Copy.IDLE;
         } else if (copy != Copy.COMPLETE) {
             endCopy("the connection is gone");

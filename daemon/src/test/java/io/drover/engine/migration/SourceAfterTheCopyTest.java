@@ -152,6 +152,6 @@ class SourceAfterTheCopyTest {
 
     private static MigrationResult finished(Source source) {
         assertThat(source.machine.state()).isEqualTo(State.FINISHED);
-        return ((MigrationAction.Finish) source.last.get(source.last.size() - 1)).result();
+        return ((MigrationAction.Finish) source.last.getLast()).result();
     }
 }

@@ -384,7 +384,7 @@ class SourceMigrationTest {
     /** The record that the source, now taking back, wants to write. */
     private static VmRecord takingBack(Source source) {
         assertThat(source.machine.state()).isEqualTo(State.TAKING_BACK);
-        MigrationAction.Commit commit = (MigrationAction.Commit) source.last.get(source.last.size() - 1);
+        MigrationAction.Commit commit = (MigrationAction.Commit) source.last.getLast();
         assertThat(commit.next().phase()).isEqualTo(new Phase.Placed(A, 1));
         return commit.next();
     }

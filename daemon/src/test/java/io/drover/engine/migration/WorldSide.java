@@ -294,7 +294,7 @@ abstract class WorldSide {
 
     private Recovery.Verdict verdict(VmRecord record) {
         Duration waited = world.now().minus(restartedAt);
-        boolean isSending = this == world.source && world.copy != MigrationWorld.Copy.IDLE;
+        boolean isSending = equals(world.source) && world.copy != MigrationWorld.Copy.IDLE;
         return world.rules.recover(
                 self,
                 life,
@@ -321,7 +321,7 @@ abstract class WorldSide {
         if (verdict instanceof Recovery.Abandon) {
             recoveryAct(GuestAct.ABANDON);
         } else if (verdict instanceof Recovery.Destroy) {
-            recoveryAct(this == world.source ? GuestAct.FORGET : GuestAct.DISCARD);
+            recoveryAct(equals(world.source) ? GuestAct.FORGET : GuestAct.DISCARD);
         } else if (verdict instanceof Recovery.Write write && isAllowed(write)) {
             isRecovering = true;
             int of = life;

@@ -37,27 +37,29 @@ final class WorldSource extends WorldSide {
     void takeAction(MigrationAction action) {
         WorldStream stream = world.stream;
         int of = life;
-        if (action instanceof MigrationAction.SendOffer) {
-            VmRecord record = world.record();
-            stream.toTarget(side -> ((WorldTarget) side).offered(record));
-        } else if (action instanceof MigrationAction.StartSending) {
-            world.send(of);
-        } else if (action instanceof MigrationAction.CancelSending) {
-            if (world.copy == MigrationWorld.Copy.COPYING && world.sender == of) {
-                world.endCopy("cancelled");
+        switch (action) {
+            case MigrationAction.SendOffer _ -> {
+                VmRecord record = world.record();
+                stream.toTarget(side -> ((WorldTarget) side).offered(record));
             }
-        } else if (action instanceof MigrationAction.SendHandOver handOver) {
-            world.tell("HandOver given");
-            stream.toTarget(side -> side.post(
-                    new MigrationEvent.HandedOver(handOver.pausedFor(), handOver.hypervisorTime(), handOver.bytes())));
-        } else if (action instanceof MigrationAction.SendSourceFailed failed) {
-            stream.toTarget(side -> side.post(new MigrationEvent.SourceFailed(failed.text())));
-        } else if (action instanceof MigrationAction.SendCancel cancel) {
-            stream.toTarget(side -> side.post(new MigrationEvent.CancelReported(cancel.why())));
-        } else if (action instanceof MigrationAction.SendProgress progress) {
-            stream.toTarget(side -> side.post(new MigrationEvent.ProgressReported(progress.progress())));
-        } else {
-            throw new AssertionError("not for a source: " + action);
+            case MigrationAction.StartSending _ -> world.send(of);
+            case MigrationAction.CancelSending _ -> {
+                if (world.copy == MigrationWorld.Copy.COPYING && world.sender == of) {
+                    world.endCopy("cancelled");
+                }
+            }
+            case MigrationAction.SendHandOver handOver -> {
+                world.tell("HandOver given");
+                stream.toTarget(side -> side.post(new MigrationEvent.HandedOver(
+                        handOver.pausedFor(), handOver.hypervisorTime(), handOver.bytes())));
+            }
+            case MigrationAction.SendSourceFailed failed ->
+                stream.toTarget(side -> side.post(new MigrationEvent.SourceFailed(failed.text())));
+            case MigrationAction.SendCancel cancel ->
+                stream.toTarget(side -> side.post(new MigrationEvent.CancelReported(cancel.why())));
+            case MigrationAction.SendProgress progress ->
+                stream.toTarget(side -> side.post(new MigrationEvent.ProgressReported(progress.progress())));
+            default -> throw new AssertionError("not for a source: " + action);
         }
     }
 

@@ -211,8 +211,7 @@ class PlannerTest {
             names.add(vm.id());
         }
         VmId rival = names.get(random.nextInt(names.size() - 1));
-        rules.add(new AffinityRule(
-                "apart", AffinityRule.Kind.SEPARATE, List.of(rival, names.get(names.size() - 1)), true));
+        rules.add(new AffinityRule("apart", AffinityRule.Kind.SEPARATE, List.of(rival, names.getLast()), true));
     }
 
     private boolean fits(List<Host> state, int next) {

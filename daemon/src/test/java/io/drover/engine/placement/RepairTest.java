@@ -269,7 +269,7 @@ class RepairTest {
             }
             return;
         }
-        VmId next = left.remove(left.size() - 1);
+        VmId next = left.removeLast();
         for (NodeId host : hosts.keySet()) {
             at.put(next, host);
             search(left, at, best);

@@ -140,7 +140,7 @@ class WsmanTlsTest {
         try (Socket connection = listener.accept()) {
             // As hosts do: an answer to nothing may reach the client before it has begun to speak, and is no handshake
             // then.
-            int unused = connection.getInputStream().read();
+            var _ = connection.getInputStream().read();
             RawHost.write(connection, "HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n");
             // Until the other side leaves.
             connection.getInputStream().transferTo(OutputStream.nullOutputStream());

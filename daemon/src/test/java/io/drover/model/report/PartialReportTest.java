@@ -44,7 +44,7 @@ class PartialReportTest {
 
     @Test
     void aGuestThatTheBaseLacksIsRefused() {
-        var unused = received.complete(PartialReport.whole(report(1, 1, 3, -1)));
+        var _ = received.complete(PartialReport.whole(report(1, 1, 3, -1)));
         PartialReport wrong = new PartialReport(1, Set.of(PartialReport.Part.GUESTS), List.of(3), report(1, 2, 1, 0));
 
         assertThatIllegalArgumentException().isThrownBy(() -> received.complete(wrong));

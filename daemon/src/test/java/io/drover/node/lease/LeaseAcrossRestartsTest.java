@@ -276,7 +276,7 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
 
         keeper.joined(5);
         loop.pass(TERMS.renewEvery());
-        assertThat(requests.get(requests.size() - 1).isEarlierOver()).isTrue();
+        assertThat(requests.getLast().isEarlierOver()).isTrue();
         assertThat(keeper.votersVersion()).isEqualTo(keeper.voters().version());
     }
 

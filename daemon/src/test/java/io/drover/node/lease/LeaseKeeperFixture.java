@@ -185,7 +185,7 @@ abstract class LeaseKeeperFixture {
 
         void changed(LeaseKeeper keeper) {
             marks.add(keeper.isHoldMarkSet());
-            if (states.isEmpty() || states.get(states.size() - 1) != keeper.state()) {
+            if (states.isEmpty() || states.getLast() != keeper.state()) {
                 states.add(keeper.state());
                 moments.add(loop.nanos());
             }

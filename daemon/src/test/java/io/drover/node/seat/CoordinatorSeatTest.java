@@ -148,7 +148,7 @@ class CoordinatorSeatTest {
         records.put(KEY, vm().assignedTo(SELF));
 
         assertThat(views).hasSizeGreaterThan(before);
-        assertThat(views.get(views.size() - 1).vms().get(VM).phase()).isEqualTo(new Phase.Assigned(SELF));
+        assertThat(views.getLast().vms().get(VM).phase()).isEqualTo(new Phase.Assigned(SELF));
     }
 
     @Test

@@ -39,7 +39,7 @@ class HostTasksTest {
                 @Override
                 public CompletionStage<HostTasks.Outcome> run(long run, RollingUpdateTask task, Duration limit) {
                     started.add(new CompletableFuture<>());
-                    return started.get(started.size() - 1);
+                    return started.getLast();
                 }
 
                 @Override
@@ -60,8 +60,7 @@ class HostTasksTest {
     }
 
     private void endsWith(int code, String output) {
-        started.get(started.size() - 1)
-                .complete(new HostTasks.Outcome(new StepResult.Exited(code, "exited with " + code), output));
+        started.getLast().complete(new HostTasks.Outcome(new StepResult.Exited(code, "exited with " + code), output));
         loop.pass(Duration.ofMillis(1));
     }
 

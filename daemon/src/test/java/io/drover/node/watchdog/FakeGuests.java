@@ -83,7 +83,7 @@ final class FakeGuests implements AsyncRestraint {
         } else if (states.get(vm) == State.HANGS) {
             return new CompletableFuture<>();
         }
-        return later(() -> states.computeIfPresent(vm, (unused, state) -> state == State.RUNS ? State.HELD : state));
+        return later(() -> states.computeIfPresent(vm, (_, state) -> state == State.RUNS ? State.HELD : state));
     }
 
     @Override

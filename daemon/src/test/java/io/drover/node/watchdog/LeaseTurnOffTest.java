@@ -27,7 +27,7 @@ class LeaseTurnOffTest extends WatchdogFixture {
     }
 
     private void send(VmId vm) {
-        var unused = request(vm);
+        var _ = request(vm);
     }
 
     private CompletableFuture<Outcome> request(VmId vm) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
 import io.drover.proto.v1.AddVmRequest;
+import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.MigrateVmRequest;
+import io.drover.proto.v1.MoveKind;
 import io.drover.proto.v1.SetConfigRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -29,7 +31,7 @@ class JsonMessagesTest {
                 .setQuorate(true);
         status.getAtBuilder().setSeconds(1_900_000_000).setNanos(5_000);
         status.addNodesBuilder()
-                .setDrainStatusValue(2)
+                .setDrainStatus(DrainStatus.DRAIN_STATUS_IN_PROGRESS)
                 .setCpuLoad(0.25)
                 .addVms("a")
                 .addVms("b")
@@ -50,8 +52,10 @@ class JsonMessagesTest {
     void takesAnyCaseNullsObjectsForMapsAndAByteOrderMark() {
         assertThat(read("\uFEFF{\"VM\": \"a\", \"kind\": \"quick\", \"target\": null}", MigrateVmRequest.newBuilder())
                         .build())
-                .isEqualTo(
-                        MigrateVmRequest.newBuilder().setVm("a").setKindValue(3).build());
+                .isEqualTo(MigrateVmRequest.newBuilder()
+                        .setVm("a")
+                        .setKind(MoveKind.MOVE_KIND_QUICK)
+                        .build());
         assertThat(read("{\"values\": {\"a\": \"b\"}}", SetConfigRequest.newBuilder())
                         .getValuesMap())
                 .isEqualTo(Map.of("a", "b"));

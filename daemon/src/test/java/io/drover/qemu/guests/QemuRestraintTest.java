@@ -96,7 +96,7 @@ class QemuRestraintTest {
         try {
             return logs.isEmpty()
                     ? 0
-                    : SerialLog.last(logs.get(logs.size() - 1))
+                    : SerialLog.last(logs.getLast())
                             .map(SerialLog.Tick::counter)
                             .orElse(0L);
         } catch (IOException e) {

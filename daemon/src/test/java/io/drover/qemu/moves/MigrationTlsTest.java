@@ -126,7 +126,7 @@ class MigrationTlsTest {
         CompletableFuture<Boolean> hasDeparted = new CompletableFuture<>();
         // The limit keeps the whole guest from fitting into socket buffers before the target has refused it.
         SendOptions options = new SendOptions(1 << 20, Duration.ofSeconds(1), Duration.ofMinutes(1));
-        var unused = source.migration().send(VM, endpoint, options, new SendListener() {
+        var _ = source.migration().send(VM, endpoint, options, new SendListener() {
             @Override
             public void progress(MoveProgress progress) {}
 

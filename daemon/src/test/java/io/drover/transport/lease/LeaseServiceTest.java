@@ -246,7 +246,7 @@ class LeaseServiceTest {
         // One call can take several tasks, which must not each be delayed.
         CompletableFuture<Void> isAwake = new CompletableFuture<>();
         server = serve(0, task -> {
-            var unused = isAwake.completeOnTimeout(null, 9 * expected.toMillis(), TimeUnit.MILLISECONDS)
+            var _ = isAwake.completeOnTimeout(null, 9 * expected.toMillis(), TimeUnit.MILLISECONDS)
                     .thenRunAsync(task);
         });
         var request = new VoterCalls.Request(

@@ -76,8 +76,8 @@ class SeededDamageTest {
         // By their places in the order of crashes, each server is damaged and then meets each other one alone.
         for (int pair : shuffled(List.of(0, 1, 2, 3, 4, 5))) {
             List<Integer> rest = crashAll();
-            int damaged = rest.remove(pair / 2);
-            int partner = rest.remove(pair % 2);
+            int damaged = rest.remove(/* index */ pair / 2);
+            int partner = rest.remove(/* index */ pair % 2);
             damage(damaged);
             restartAndCheck(List.of(damaged, partner));
             ensemble.restart(rest.get(0));

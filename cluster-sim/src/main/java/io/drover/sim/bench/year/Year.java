@@ -166,7 +166,7 @@ public final class Year {
             if (before == null || (before != OrdinaryEvent.BACKUP && !dice.chance(OVERLAPPING))) {
                 bursts.add(new ArrayList<>());
             }
-            bursts.get(bursts.size() - 1).add(event);
+            bursts.getLast().add(event);
             before = event;
         }
         return bursts;
@@ -220,7 +220,7 @@ public final class Year {
                         .findFirst())
                 .orElse(Optional.of("nobody coordinates"));
         return problem.or(() -> downtime.doAllServe() ? Optional.empty() : Optional.of("a VM does not serve"))
-                .filter(unused -> !checks.isBroken());
+                .filter(_ -> !checks.isBroken());
     }
 
     /** Puts right what a person could, so that one fault is counted once. */

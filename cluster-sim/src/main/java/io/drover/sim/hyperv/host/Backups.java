@@ -72,7 +72,7 @@ public final class Backups {
         vm.checkpoints.stream()
                 .filter(each -> each.settings().text("VirtualSystemType").equals(Checkpoints.RECOVERY))
                 .reduce((older, newer) -> newer)
-                .filter(unused -> !VmObjects.isStorageGone(host, vm))
+                .filter(_ -> !VmObjects.isStorageGone(host, vm))
                 .ifPresent(each -> new Checkpoints(host).delete(vm, each));
     }
 
@@ -100,7 +100,7 @@ public final class Backups {
             new OtherHands(host, vm).request(EnabledState.SAVED);
             host.timeline().after(PowerMethods.SAVE.plus(saved), () -> {
                 if (isHere() && vm.state == EnabledState.SAVED) {
-                    var unused = new PowerMethods(host).request(vm, EnabledState.RUNNING.enabledState());
+                    var _ = new PowerMethods(host).request(vm, EnabledState.RUNNING.enabledState());
                 }
             });
         }

@@ -139,7 +139,7 @@ final class Checkpoints {
     private Map<String, Object> destroy(Vm vm, VmCheckpoint checkpoint) {
         delete(vm, checkpoint);
         return MethodResult.started(host.jobs.run(
-                "Msvm_ConcreteJob", JOB_DELETING, PowerMethods.CHANGE, List.of(HostMethods.ref(host, vm)), unused -> {
+                "Msvm_ConcreteJob", JOB_DELETING, PowerMethods.CHANGE, List.of(HostMethods.ref(host, vm)), _ -> {
                     if (host.vms.containsValue(vm)) {
                         host.merging.resume(vm);
                     }

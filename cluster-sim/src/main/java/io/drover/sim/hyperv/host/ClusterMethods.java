@@ -50,7 +50,7 @@ final class ClusterMethods {
 
     /** The option that also cleans up is not emulated, so that no caller can come to rely on it. */
     private Map<String, Object> destroy(CimObject target, Map<String, Object> inputs) {
-        long unused = option(inputs, "Options", 1, 1);
+        var _ = option(inputs, "Options", 1, 1);
         ClusterRole role = cluster().role(target.text("Name"));
         if (role.move.isPresent()) {
             throw ClusterFault.INVALID_STATE.fault();

@@ -5,6 +5,7 @@ import io.drover.sim.hyperv.storage.Tick;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +40,7 @@ final class DataAccount {
     }
 
     void add(Tick tick) {
-        written.computeIfAbsent(tick.boot(), unused -> new BitSet()).set(Math.toIntExact(tick.counter()));
+        written.computeIfAbsent(tick.boot(), _ -> new BitSet()).set(Math.toIntExact(tick.counter()));
         lastTick = Optional.of(tick);
     }
 
@@ -63,7 +64,7 @@ final class DataAccount {
         List<String> all = new ArrayList<>(count == 0 ? List.of() : List.of(count + " of its ticks are on no disk"));
         all.addAll(definitions().stream()
                 .map(this::missingFrom)
-                .min(Comparator.comparing(List::size))
+                .min(Comparator.comparingInt(List::size))
                 .orElse(List.of("it has no definition any more")));
         return all;
     }
@@ -111,7 +112,7 @@ final class DataAccount {
                     .flatMap(each -> host.chains.damage(each).stream())
                     .forEach(damage -> all.add("in its checkpoint " + id + ", " + damage.text()));
         }
-        return all;
+        return Collections.unmodifiableList(all);
     }
 
     /** A copy that is not imported yet has its checkpoints beside it. */

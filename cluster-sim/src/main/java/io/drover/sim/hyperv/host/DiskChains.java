@@ -59,7 +59,7 @@ final class DiskChains {
 
     String base(String disk) {
         List<String> chain = chain(disk);
-        return chain.get(chain.size() - 1);
+        return chain.getLast();
     }
 
     /** Returns why a disk cannot be used, if a link of its chain is missing or has changed. */

@@ -215,7 +215,7 @@ public final class EmulatedCluster {
                     role.drainedFrom = Optional.empty();
                     boolean returns = failback == 1 || (failback == 2 && role.policy.failsBack());
                     if (role.move.isEmpty()) {
-                        role.target = Optional.of(host).filter(unused -> returns && role.owner != host);
+                        role.target = Optional.of(host).filter(_ -> returns && role.owner != host);
                     }
                 }
             }

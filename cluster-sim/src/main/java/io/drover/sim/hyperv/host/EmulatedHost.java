@@ -490,7 +490,7 @@ public final class EmulatedHost implements Repository, Methods {
                 vm.startsAt = Optional.empty();
             } else if (vm.startsAt.filter(at -> !at.isAfter(now())).isPresent()) {
                 vm.startsAt = Optional.empty();
-                var unused = new PowerMethods(this).request(vm, EnabledState.RUNNING.enabledState());
+                var _ = new PowerMethods(this).request(vm, EnabledState.RUNNING.enabledState());
             }
         }
     }

@@ -132,7 +132,7 @@ public final class EmulatedReplication {
                 .filter(other -> isReady.test(other.vm.replication));
         Optional<MsvmError> problem = ReplicaServer.refusal(host, vm.replication.replicaHost, vm.replication.connection)
                 .or(() -> replica.isPresent() ? Optional.empty() : error("the replica is not ready for changes"));
-        replica.filter(unused -> problem.isEmpty()).ifPresent(work);
+        replica.filter(_ -> problem.isEmpty()).ifPresent(work);
         return problem;
     }
 

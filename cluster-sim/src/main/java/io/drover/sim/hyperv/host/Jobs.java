@@ -82,7 +82,7 @@ final class Jobs {
                 problem.message().lines().forEach(line -> entries.add(MsvmError.of(problem.messageId(), 0, line))));
         if (misbehaviours.has(Misbehaviour.ERRORS_JOINED)) {
             job.problems.add(MsvmError.of(
-                    entries.get(entries.size() - 1).messageId(),
+                    entries.getLast().messageId(),
                     0,
                     entries.stream().map(MsvmError::message).collect(Collectors.joining("\r\n\r\n"))));
         } else {

@@ -83,7 +83,7 @@ public final class LossLedger {
     }
 
     void own(EmulatedHost host, Vm vm) {
-        DataAccount account = accounts.computeIfAbsent(vm.lineage, unused -> new DataAccount(host, vm));
+        DataAccount account = accounts.computeIfAbsent(vm.lineage, _ -> new DataAccount(host, vm));
         account.host = host;
         account.owner = vm;
     }
@@ -96,7 +96,7 @@ public final class LossLedger {
 
     /** Stops watching a VM whose owner is meant to delete it. */
     void forget(Vm vm) {
-        owned(vm).ifPresent(unused -> accounts.remove(vm.lineage));
+        owned(vm).ifPresent(_ -> accounts.remove(vm.lineage));
     }
 
     /** Notes that a guest boots or leaves its saved state, and finds these ticks on its disk. */

@@ -172,13 +172,13 @@ final class ManagementMethods {
         }
         for (String root : List.of("ConfigurationDataRoot", "SnapshotDataRoot")) {
             if (wanted.value(root).isPresent()) {
-                var unused = host.file(wanted.text(root) + "\\"); // Refuses a path that is not absolute.
+                var _ = host.file(wanted.text(root) + "\\"); // Refuses a path that is not absolute.
             }
         }
         if (!HostMethods.ignoresWrites(host)) {
             vm.get().settings.takeFrom(withoutPlaces(wanted));
             wanted.value("ConfigurationDataRoot")
-                    .filter(unused -> vm.get().isPlanned)
+                    .filter(_ -> vm.get().isPlanned)
                     .ifPresent(root -> vm.get().settings.with("ConfigurationDataRoot", root));
             changed(vm.get());
         }

@@ -114,7 +114,7 @@ final class MigrationChecks {
         }
         checkParents(target);
         Fittings.migrationProblem(source, target, vm).ifPresent(problems::add);
-        Fittings.keyProblem(target, vm).filter(unused -> triesKeys).ifPresent(problems::add);
+        Fittings.keyProblem(target, vm).filter(_ -> triesKeys).ifPresent(problems::add);
         if (request.type() == MigrationRequest.STAGED) {
             return; // A VM is staged precisely so that missing switches can be fixed.
         }

@@ -50,12 +50,12 @@ public final class NextFailures {
 
     /** The same, with a message. Each of its lines becomes an error of the job. */
     public synchronized void fail(Work work, String messageId, long hresult, String text) {
-        failures.computeIfAbsent(work, unused -> new ArrayDeque<>()).add(new Failure(messageId, hresult, text));
+        failures.computeIfAbsent(work, _ -> new ArrayDeque<>()).add(new Failure(messageId, hresult, text));
     }
 
     /** Makes the next call of a method, on any object, do nothing and return this value. */
     public synchronized void answer(String method, long returnValue) {
-        answers.computeIfAbsent(method, unused -> new ArrayDeque<>()).add(returnValue);
+        answers.computeIfAbsent(method, _ -> new ArrayDeque<>()).add(returnValue);
     }
 
     synchronized Optional<MsvmError> take(Work work, Texts texts, String vm) {

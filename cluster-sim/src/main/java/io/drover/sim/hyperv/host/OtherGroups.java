@@ -40,7 +40,7 @@ public final class OtherGroups {
 
     /** Changes the state of a group, or adds one of that GroupType. */
     public void set(String name, long type, State state) {
-        groups.merge(name, new Group(type, state), (known, unused) -> new Group(known.type(), state));
+        groups.merge(name, new Group(type, state), (known, _) -> new Group(known.type(), state));
     }
 
     List<CimObject> objects(SchemaClass type, String owner) {

@@ -84,7 +84,7 @@ public final class OtherHands {
             require(
                     problems.isEmpty(),
                     "cannot move: " + problems.stream().map(MsvmError::message).toList());
-            var unused = Migration.begin(host, request);
+            var _ = Migration.begin(host, request);
         }
     }
 

@@ -80,7 +80,7 @@ final class PowerMethods {
         }
         if ((requested == 10 || requested == 11) && from == EnabledState.RUNNING) {
             Job job = host.jobs.run(
-                    "Msvm_ConcreteJob", 15, CHANGE, List.of(HostMethods.ref(host, vm)), unused -> host.boot(vm));
+                    "Msvm_ConcreteJob", 15, CHANGE, List.of(HostMethods.ref(host, vm)), _ -> host.boot(vm));
             return MethodResult.started(job);
         }
         boolean isKnown = requested == 2 || requested == 3 || requested == 6 || (requested >= 9 && requested <= 11);
@@ -89,7 +89,7 @@ final class PowerMethods {
 
     private Map<String, Object> through(Vm vm, int jobType, EnabledState between, EnabledState end, Duration length) {
         vm.become(between, host.now());
-        Job job = host.jobs.run("Msvm_ConcreteJob", jobType, length, List.of(HostMethods.ref(host, vm)), unused -> {
+        Job job = host.jobs.run("Msvm_ConcreteJob", jobType, length, List.of(HostMethods.ref(host, vm)), _ -> {
             if (vm.state == between) {
                 settle(vm, end);
             }
@@ -124,7 +124,7 @@ final class PowerMethods {
 
     private void finishStart(Vm vm, EnabledState from, Job job) {
         Optional<MsvmError> problem = startProblem(vm)
-                .or(() -> ImportMethods.savedStateProblem(host, vm).filter(unused -> from == EnabledState.SAVED));
+                .or(() -> ImportMethods.savedStateProblem(host, vm).filter(_ -> from == EnabledState.SAVED));
         if (problem.isPresent()) {
             vm.become(from, host.now());
             host.jobs.fail(job, List.of(problem.get()));

@@ -49,7 +49,7 @@ public final class RealTimeline implements Timeline {
         synchronized (lock) {
             if (!thread.isShutdown()) {
                 events.add(instant().plus(delay), what);
-                var unused = thread.schedule(this::catchUp, real(delay), TimeUnit.NANOSECONDS);
+                var _ = thread.schedule(this::catchUp, real(delay), TimeUnit.NANOSECONDS);
             }
         }
     }

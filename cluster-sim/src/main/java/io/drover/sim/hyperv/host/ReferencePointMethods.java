@@ -33,7 +33,7 @@ final class ReferencePointMethods {
 
     private Map<String, Object> create(CimObject target, Map<String, Object> inputs) {
         Vm vm = HostMethods.vmOf(host, inputs.get("AffectedSystem"))
-                .filter(unused -> inputs.getOrDefault("ReferencePointType", 0L).equals(CHANGE_TRACKING))
+                .filter(_ -> inputs.getOrDefault("ReferencePointType", 0L).equals(CHANGE_TRACKING))
                 .orElseThrow(() -> new IllegalArgumentException("no such VM or type"));
         if (vm.isPlanned || VmObjects.isStorageGone(host, vm)) {
             return MethodResult.of(ReturnCode.INVALID_STATE);

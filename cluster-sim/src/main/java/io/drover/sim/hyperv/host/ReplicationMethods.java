@@ -44,7 +44,7 @@ record ReplicationMethods(EmulatedHost host) {
     /** The state changes at once. The primary is not asked, as in a partition, so that a caller's mistake shows as a split brain. */
     private Job failOver(Vm vm) {
         new EmulatedReplication(host, vm).perform(EmulatedReplication.Action.FAILOVER);
-        Job job = run(host, JOB_FAILOVER, vm, unused -> {});
+        Job job = run(host, JOB_FAILOVER, vm, _ -> {});
         job.undo = () -> {
             vm.replication.state = Relationship.REPLICATING;
             vm.replication.failedOverType = 0;

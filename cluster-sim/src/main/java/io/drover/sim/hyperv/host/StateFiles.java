@@ -35,7 +35,7 @@ final class StateFiles {
 
     static String memory(Vm vm) {
         return vm.guest
-                .filter(unused -> vm.state == EnabledState.SAVED)
+                .filter(_ -> vm.state == EnabledState.SAVED)
                 .map(guest -> NO_MEMORY + "guest " + guest.boot + " " + guest.counter + " " + guest.bootedAt + "\n")
                 .orElse(NO_MEMORY);
     }

@@ -154,7 +154,7 @@ public final class StoragePool {
             noteLosses(host);
         } else if (!isAway && disk.awaySince.isPresent()) {
             long bytes = staleBytes(disk);
-            disk.repair = Optional.of(new Repair(host.now(), repairTime, bytes)).filter(unused -> isEnabled);
+            disk.repair = Optional.of(new Repair(host.now(), repairTime, bytes)).filter(_ -> isEnabled);
             disk.awaySince = Optional.empty();
         }
     }
@@ -231,6 +231,6 @@ public final class StoragePool {
 
     private Disk disk(EmulatedHost host) {
         return disks.computeIfAbsent(
-                host.hostName(), unused -> new Disk(site.cluster().node(host)));
+                host.hostName(), _ -> new Disk(site.cluster().node(host)));
     }
 }

@@ -146,7 +146,7 @@ public final class Vm {
     Stream<CimObject> configurableResources() {
         return Stream.concat(
                 resources.stream(),
-                checkpoints.stream().filter(unused -> isPlanned).flatMap(each -> each.resources().stream()));
+                checkpoints.stream().filter(_ -> isPlanned).flatMap(each -> each.resources().stream()));
     }
 
     List<String> isoPaths() {

@@ -30,9 +30,7 @@ public final class Schema {
 
     Schema(Collection<SchemaClass> classes) {
         for (SchemaClass each : classes) {
-            namespaces
-                    .computeIfAbsent(each.namespace(), unused -> new TreeMap<>())
-                    .put(each.name(), each);
+            namespaces.computeIfAbsent(each.namespace(), _ -> new TreeMap<>()).put(each.name(), each);
         }
     }
 
@@ -42,7 +40,7 @@ public final class Schema {
      * @param withNewer whether to include the properties added after Windows Server 2019
      */
     public static Schema load(boolean withNewer) {
-        return LOADED.computeIfAbsent(withNewer, unused -> new SchemaFiles(withNewer).load());
+        return LOADED.computeIfAbsent(withNewer, _ -> new SchemaFiles(withNewer).load());
     }
 
     /** Returns whether a namespace exists, ignoring case. */

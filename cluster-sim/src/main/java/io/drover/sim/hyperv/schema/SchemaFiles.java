@@ -109,7 +109,7 @@ final class SchemaFiles {
         boolean isNewer = columns[5].equals("1");
         if (isOld || (withNewer && isNewer)) {
             SchemaType type = typeOf(columns[2], columns.length > COLUMNS_MIN ? columns[6] : "");
-            listed.computeIfAbsent(columns[0], unused -> new TreeMap<>())
+            listed.computeIfAbsent(columns[0], _ -> new TreeMap<>())
                     .put(columns[1], new Property(columns[1], type, columns[3].equals("1")));
         }
     }

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  */
 public final class GuestTicks {
     private static final Comparator<Tick> ORDER = Comparator.comparing(Tick::at)
-            .thenComparing(Tick::boot)
-            .thenComparing(Tick::counter)
+            .thenComparingLong(Tick::boot)
+            .thenComparingLong(Tick::counter)
             .thenComparing(Tick::host);
 
     private final SortedMap<String, List<Tick>> ticks = new TreeMap<>();
@@ -45,7 +45,7 @@ public final class GuestTicks {
         Stream.of(".avhdx", ".vhdx")
                 .flatMap(ending -> files.stream().filter(file -> file.toString().endsWith(ending)))
                 .flatMap(file -> Tick.allIn(reader.apply(file).orElse("")).stream())
-                .forEach(tick -> found.computeIfAbsent(tick.vm(), unused -> new TreeSet<>(ORDER))
+                .forEach(tick -> found.computeIfAbsent(tick.vm(), _ -> new TreeSet<>(ORDER))
                         .add(tick));
         found.forEach((vm, all) -> truth.ticks.put(vm, List.copyOf(all)));
         return truth;
@@ -94,7 +94,7 @@ public final class GuestTicks {
     public List<String> hosts(String vm) {
         List<String> hosts = new ArrayList<>();
         for (Tick each : ticks(vm)) {
-            if (hosts.isEmpty() || !hosts.get(hosts.size() - 1).equals(each.host())) {
+            if (hosts.isEmpty() || !hosts.getLast().equals(each.host())) {
                 hosts.add(each.host());
             }
         }
@@ -104,8 +104,6 @@ public final class GuestTicks {
     /** Returns when a VM last ran. */
     public Optional<Instant> lastAt(String vm) {
         List<Tick> all = ticks(vm);
-        return all.isEmpty()
-                ? Optional.empty()
-                : Optional.of(all.get(all.size() - 1).at());
+        return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast().at());
     }
 }

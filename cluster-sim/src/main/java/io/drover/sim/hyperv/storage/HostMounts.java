@@ -59,7 +59,7 @@ public final class HostMounts {
         links.forEach((prefix, link) -> {
             // A Samba mount hangs or fails by itself.
             Path target = storage.samba()
-                    .filter(unused -> link.endsWith(USUAL_SERVER))
+                    .filter(_ -> link.endsWith(USUAL_SERVER))
                     .map(server -> server.host(host).mount().getParent())
                     .orElseGet(() -> reaches ? folder.relativize(storage.resolve(host, prefix + "\\")) : NOWHERE);
             if (!target.equals(targets.put(link, target))) {

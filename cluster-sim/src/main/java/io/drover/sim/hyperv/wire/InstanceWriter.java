@@ -75,16 +75,17 @@ final class InstanceWriter {
             return;
         }
         xml.append('<').append(name).append('>');
-        if (value instanceof Ref ref) {
-            xml.append(reference(ref));
-        } else if (value instanceof Instant moment) {
-            xml.append('<').append(cimPrefix).append("Datetime>").append(moment.truncatedTo(ChronoUnit.MICROS));
-            xml.append("</").append(cimPrefix).append("Datetime>");
-        } else if (value instanceof Duration interval) {
-            xml.append('<').append(cimPrefix).append("Interval>").append(interval(interval));
-            xml.append("</").append(cimPrefix).append("Interval>");
-        } else {
-            xml.append(Xml.escape(value.toString()));
+        switch (value) {
+            case Ref ref -> xml.append(reference(ref));
+            case Instant moment -> {
+                xml.append('<').append(cimPrefix).append("Datetime>").append(moment.truncatedTo(ChronoUnit.MICROS));
+                xml.append("</").append(cimPrefix).append("Datetime>");
+            }
+            case Duration interval -> {
+                xml.append('<').append(cimPrefix).append("Interval>").append(interval(interval));
+                xml.append("</").append(cimPrefix).append("Interval>");
+            }
+            default -> xml.append(Xml.escape(value.toString()));
         }
         xml.append("</").append(name).append('>');
     }

@@ -43,7 +43,7 @@ final class Parameters {
                     .filter(known -> Xml.is(each, type.uri(), known.name()))
                     .orElseThrow(
                             () -> WsmanFault.schema(method.name() + " has no parameter '" + each.getTagName() + "'."));
-            List<Object> values = lists.computeIfAbsent(parameter.name(), unused -> new ArrayList<>());
+            List<Object> values = lists.computeIfAbsent(parameter.name(), _ -> new ArrayList<>());
             if (!isNil(each)) {
                 values.addAll(values(parameter, each));
             }
@@ -108,7 +108,7 @@ final class Parameters {
                     .orElseThrow(
                             () -> WsmanFault.schema(type.name() + " has no property '" + each.getTagName() + "'."));
             if (!isNil(each)) {
-                List<Object> values = lists.computeIfAbsent(property.name(), unused -> new ArrayList<>());
+                List<Object> values = lists.computeIfAbsent(property.name(), _ -> new ArrayList<>());
                 values.addAll(values(property, each));
                 object.with(property.name(), property.isArray() ? values : values.get(0));
             }
@@ -165,8 +165,7 @@ final class Parameters {
                     + " is wrapped in EndpointReference (expected: Address and ReferenceParameters).");
         }
         Element parts = Xml.child(element, WsmanUris.ADDRESSING, "ReferenceParameters")
-                .filter(unused ->
-                        Xml.child(element, WsmanUris.ADDRESSING, "Address").isPresent())
+                .filter(_ -> Xml.child(element, WsmanUris.ADDRESSING, "Address").isPresent())
                 .orElseThrow(() -> WsmanFault.schema(
                         "The reference " + parameter.name() + " has no Address and ReferenceParameters."));
         String uri = Xml.child(parts, WsmanUris.WSMAN, "ResourceURI")

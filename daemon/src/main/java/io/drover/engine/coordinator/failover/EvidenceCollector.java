@@ -368,7 +368,7 @@ public final class EvidenceCollector {
             poweredAt.remove(node);
             // An answer to an earlier question does not show that the order has been carried out.
             ordersEnd.computeIfPresent(
-                    node, (unused, end) -> sentAt.plus(OFF_TIMEOUT).isBefore(end) ? end : null);
+                    node, (_, end) -> sentAt.plus(OFF_TIMEOUT).isBefore(end) ? end : null);
         }
         FencingEvidence.Power power = new FencingEvidence.Power(state, sentAt);
         powers.put(node, power);

@@ -102,7 +102,7 @@ public final class ObservationPlan {
             for (VmRecord vm : host.keptVms()) {
                 evidence.diskCheckers(vm.spec())
                         .forEach(checker -> vmsByChecker
-                                .computeIfAbsent(checker.id(), unused -> new ArrayList<>())
+                                .computeIfAbsent(checker.id(), _ -> new ArrayList<>())
                                 .add(vm.spec()));
                 if (node.record().fencing() == FencingState.FENCED && host.isWanted(vm)) {
                     wanted.add(vm.id());

@@ -211,7 +211,7 @@ public final class VoterChoice {
     /** Returns the voter that somebody has asked to remove, and that will get no successor. */
     static Optional<NodeId> dismissed(ClusterView view) {
         return member(view, node -> !preferences(node, view))
-                .filter(unused -> view.voters().members().size() > wanted(view));
+                .filter(_ -> view.voters().members().size() > wanted(view));
     }
 
     private static Optional<Voters.Change> surplus(ClusterView view) {

@@ -109,7 +109,7 @@ final class Blame {
     private Map<NodeId, String> evidence() {
         Map<NodeId, List<VmId>> byHost = new HashMap<>();
         proved.forEach((vm, miss) ->
-                byHost.computeIfAbsent(miss.host(), unused -> new ArrayList<>()).add(vm));
+                byHost.computeIfAbsent(miss.host(), _ -> new ArrayList<>()).add(vm));
         Map<NodeId, String> evidence = new HashMap<>();
         byHost.forEach((host, vms) -> {
             if (vms.size() >= VMS_NEEDED) {

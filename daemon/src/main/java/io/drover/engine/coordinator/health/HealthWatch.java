@@ -112,8 +112,7 @@ public final class HealthWatch {
         for (NodeView host : hosts) {
             for (ProbeStatus signal : HostHealth.signals(host, found)) {
                 if (signal.level().compareTo(HealthLevel.CRITICAL) >= 0) {
-                    showing.computeIfAbsent(signal.name(), unused -> new HashSet<>())
-                            .add(host.id());
+                    showing.computeIfAbsent(signal.name(), _ -> new HashSet<>()).add(host.id());
                 }
             }
         }

@@ -28,7 +28,7 @@ final class SharedOutages {
             for (String share : host.abilities().shares().keySet()) {
                 if (reaches(host.abilities(), share)) {
                     reached.add(share);
-                    recovered.computeIfAbsent(share, unused -> new HashSet<>()).add(host.id());
+                    recovered.computeIfAbsent(share, _ -> new HashSet<>()).add(host.id());
                 } else {
                     waiting.add(new LostShare(host.id(), share));
                 }

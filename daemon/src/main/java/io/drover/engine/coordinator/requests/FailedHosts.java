@@ -40,7 +40,7 @@ final class FailedHosts {
             return unlessResumable(view, what, next);
         }
         boolean beginsTurn = before.stage() == RollingUpdate.Stage.WAITING && next.stage() != before.stage();
-        return guard(view).ofTurn(next).filter(unused -> beginsTurn).map(suspect -> refused(what, suspect));
+        return guard(view).ofTurn(next).filter(_ -> beginsTurn).map(suspect -> refused(what, suspect));
     }
 
     private static PatchGuard guard(ClusterView view) {

@@ -44,7 +44,7 @@ final class FencingRequests {
         boolean mayStillBeOn = record.proof() == ProofKind.LEASE_EXPIRED
                 && view.findings().fenceable().contains(record.id());
         Optional<Verdict> refusal =
-                settled(record, what).filter(unused -> !mayStillBeOn).or(() -> fenceRefusal(view, found.get(), what));
+                settled(record, what).filter(_ -> !mayStillBeOn).or(() -> fenceRefusal(view, found.get(), what));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -150,7 +150,7 @@ final class FencingRequests {
                         || ObservationPlan.isObserved(found.get(), view)
                         || !view.vms().on(record.id()).isEmpty()
                         || Replicas.canRecoverAny(view, record.id()));
-        return settled(record, notConfirmed(record.id())).filter(unused -> !isNews);
+        return settled(record, notConfirmed(record.id())).filter(_ -> !isNews);
     }
 
     private static String notConfirmed(NodeId node) {

@@ -12,6 +12,7 @@ import io.drover.model.vm.ProtectedGuests;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +63,7 @@ public final class GuestNames {
                 }
             }
         }
-        return orders;
+        return Collections.unmodifiableMap(orders);
     }
 
     /** Returns a node whose report would mislead as to where a new VM runs, until it has obeyed its orders. */

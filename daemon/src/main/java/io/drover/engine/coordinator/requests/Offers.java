@@ -88,14 +88,12 @@ public final class Offers {
 
     /** Decides a request as if the operator had switched its host off, or had started its copy. Empty if nothing is against it. */
     private Optional<Verdict> later(Request request) {
-        if (request instanceof Request.ConfirmDead confirm) {
-            return FencingRequests.refusalOnceOff(view, confirm);
-        } else if (request instanceof Request.FailOverReplicas failover) {
-            return Optional.of(ReplicaRequests.answerOnceOff(view, failover));
-        } else if (request instanceof Request.KeepVm keep) {
-            return KeepRequests.unknownName(view, keep);
-        }
-        return Optional.of(Intake.decide(view, request));
+        return switch (request) {
+            case Request.ConfirmDead confirm -> FencingRequests.refusalOnceOff(view, confirm);
+            case Request.FailOverReplicas failover -> Optional.of(ReplicaRequests.answerOnceOff(view, failover));
+            case Request.KeepVm keep -> KeepRequests.unknownName(view, keep);
+            default -> Optional.of(Intake.decide(view, request));
+        };
     }
 
     private Remedy instead(Question refused) {

@@ -50,7 +50,7 @@ final class ProtectionLevels {
         }
         return new Round(view)
                 .operationOn(vm.id())
-                .filter(unused -> next.isWatched())
+                .filter(_ -> next.isWatched())
                 .map(busy -> Verdicts.refused(
                         what,
                         "operation " + busy.id() + " is working on it",

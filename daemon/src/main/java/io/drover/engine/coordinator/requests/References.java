@@ -59,20 +59,17 @@ public final class References {
     }
 
     private static Object resolve(ClusterView view, Object value, UnaryOperator<NodeId> nodes) {
-        if (value instanceof NodeId name) {
-            return nodes.apply(name);
-        } else if (value instanceof VmId name) {
-            return vm(view, name);
-        } else if (value instanceof VmSpec spec) {
-            return spec(view, spec);
-        } else if (value instanceof Optional<?> optional) {
-            return optional.map(present -> resolve(view, present, nodes));
-        } else if (value instanceof List<?> list) {
-            return list.stream().allMatch(VmId.class::isInstance)
-                    ? vms(view, list.stream().map(VmId.class::cast).toList())
-                    : list.stream().map(each -> resolve(view, each, nodes)).toList();
-        }
-        return value;
+        return switch (value) {
+            case NodeId name -> nodes.apply(name);
+            case VmId name -> vm(view, name);
+            case VmSpec spec -> spec(view, spec);
+            case Optional<?> optional -> optional.map(present -> resolve(view, present, nodes));
+            case List<?> list ->
+                list.stream().allMatch(VmId.class::isInstance)
+                        ? vms(view, list.stream().map(VmId.class::cast).toList())
+                        : list.stream().map(each -> resolve(view, each, nodes)).toList();
+            default -> value;
+        };
     }
 
     /** Returns the clustered VM that a name refers to, or else the name. */

@@ -122,7 +122,7 @@ final class SettingRequests {
     private static ClusterSettings withResolvedRacks(ClusterView view, ClusterSettings next) {
         List<Rack> known = view.settings().placement().racks().list();
         List<Rack> racks = next.placement().racks().list().stream()
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                         rack -> References.owners(view, rack.nodes()).equals(rack.nodes()) ? 0 : 1))
                 .map(rack -> known.contains(rack) ? rack : rack.withNodes(References.owners(view, rack.nodes())))
                 .toList();

@@ -68,7 +68,7 @@ public final class UpdateResults {
                 .flatMap(UpdateFacts::applied)
                 .filter(applied -> applied.run() == turn.run() && host.live().isPresent())
                 .map(applied -> turn.withIsApplied(true)
-                        .withRebootPendingIn(Optional.of(bootId).filter(unused -> applied.needsReboot())))
+                        .withRebootPendingIn(Optional.of(bootId).filter(_ -> applied.needsReboot())))
                 .orElse(turn);
     }
 

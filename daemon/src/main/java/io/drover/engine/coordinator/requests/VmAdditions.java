@@ -252,8 +252,8 @@ final class VmAdditions {
                     "it is off, and the cluster starts no VM that it only monitors",
                     Remedy.of("add it with", Action.repeat(ActionOption.STATE, "off")));
         }
-        Optional<NodeId> wanted = request.node()
-                .or(() -> vm.phase().node().filter(unused -> !vm.spec().isProtected()));
+        Optional<NodeId> wanted =
+                request.node().or(() -> vm.phase().node().filter(_ -> !vm.spec().isProtected()));
         Choice choice = Destinations.toStart(round, vm, Set.of(), wanted);
         // Nothing would start a VM that needs an operator, and an operator's choice of node would be forgotten.
         boolean mayWait = wanted.isEmpty() && vm.spec().priority() != Priority.NO_AUTO_START;

@@ -24,6 +24,7 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -182,7 +183,7 @@ final class Occupancy {
 
     /** Notes that the round has changed a node's record. */
     void nodeChanged(NodeId node) {
-        var unused = changed(node);
+        var _ = changed(node);
     }
 
     void setLastResorts(Set<NodeId> next) {
@@ -297,7 +298,7 @@ final class Occupancy {
 
     private Load load(NodeId node) {
         return loads.computeIfAbsent(
-                node, unused -> new Load(view.vms().node(node).records().keySet()));
+                node, _ -> new Load(view.vms().node(node).records().keySet()));
     }
 
     private void count(VmRecord vm, int sign) {
@@ -377,7 +378,7 @@ final class Occupancy {
         }
         Set<NodeId> both = new TreeSet<>(vm.phase().nodes());
         both.add(target);
-        return both;
+        return Collections.unmodifiableSet(both);
     }
 
     /** Returns the nodes a VM is leaving. It may run there until this round's write, which can fail, is stored. */
@@ -392,7 +393,7 @@ final class Occupancy {
         if (vm.phase() instanceof Phase.Migrating migrating) {
             left.add(migrating.source());
         }
-        return left;
+        return Collections.unmodifiableSet(left);
     }
 
     /** Returns whether the node's reported free memory already accounts for the VM. */

@@ -272,7 +272,7 @@ public final class Round {
     }
 
     private void remember(Object key, Proposal.Put put, Reason... reasons) {
-        Pending change = pending.computeIfAbsent(key, unused -> new Pending(put));
+        Pending change = pending.computeIfAbsent(key, _ -> new Pending(put));
         change.put = put;
         change.reasons.addAll(List.of(reasons));
     }
@@ -335,9 +335,7 @@ public final class Round {
 
     /** Notes what a step waits for, and returns the step with that message. Only the message is stored. */
     public OperationStep holdUp(Operation operation, OperationStep step, Obstacle obstacle) {
-        obstacles
-                .computeIfAbsent(operation.id(), unused -> new HashMap<>())
-                .put(step.vm(), obstacle.holding(step.vm()));
+        obstacles.computeIfAbsent(operation.id(), _ -> new HashMap<>()).put(step.vm(), obstacle.holding(step.vm()));
         return step.waitingFor(Obstacles.waiting(obstacle), obstacle.remedy());
     }
 

@@ -41,8 +41,8 @@ public final class Advice {
     public static List<Remedy> of(ClusterView view) {
         boolean needsQuorum = !QuorumView.isUnneeded(view);
         Stream<Remedy> general = Stream.of(
-                        onWitness(view).filter(unused -> needsQuorum),
-                        onLease(view.settings().lease()).filter(unused -> needsQuorum),
+                        onWitness(view).filter(_ -> needsQuorum),
+                        onLease(view.settings().lease()).filter(_ -> needsQuorum),
                         onRoles(view),
                         onAwayRoles(view),
                         new Replications(view).advice(),

@@ -132,7 +132,7 @@ final class ClusterProblems {
                 .health()
                 .lostSince()
                 .keySet()
-                .forEach(loss -> losers.computeIfAbsent(loss.share(), unused -> new ArrayList<>())
+                .forEach(loss -> losers.computeIfAbsent(loss.share(), _ -> new ArrayList<>())
                         .add(loss.node()));
         List<Fault> problems = new ArrayList<>();
         losers.forEach((share, nodes) -> {

@@ -141,7 +141,7 @@ final class FailoverNews {
         return isDown
                 ? NodeRemedies.withWayBack(news, host.id(), view)
                 : windows.stateOf(node)
-                        .filter(unused -> ifUp == FailedHost.OUT_OF_WINDOWS)
+                        .filter(_ -> ifUp == FailedHost.OUT_OF_WINDOWS)
                         .map(state -> news.withRemedy(WindowsFaults.remedy(state)))
                         .orElse(news);
     }
@@ -174,7 +174,7 @@ final class FailoverNews {
             Optional<RecordedFailover> finished = finished(entry.getKey(), entry.getValue());
             finished.flatMap(RecordedFailover::backOn)
                     .ifPresent(host -> restarted
-                            .computeIfAbsent(host, unused -> new ArrayList<>())
+                            .computeIfAbsent(host, _ -> new ArrayList<>())
                             .add(entry.getKey()));
             VmRecord vm = view.vms().get(entry.getKey());
             if (finished.isPresent()
@@ -186,7 +186,7 @@ final class FailoverNews {
             VmStates.Condition condition = Objects.requireNonNull(conditions.get(vm.id()));
             List<VmId> list = switch (condition.state()) {
                 case RUNNING, MIGRATING, STOPPING ->
-                    restarted.computeIfAbsent(vm.phase().node().orElseThrow(), unused -> new ArrayList<>());
+                    restarted.computeIfAbsent(vm.phase().node().orElseThrow(), _ -> new ArrayList<>());
                 case STARTING -> starting;
                 case OFF -> PASSING.contains(condition.cause()) && !vm.isKeptSaved() ? starting : down;
                 case PAUSED, SAVED, FAILED -> down;

@@ -146,7 +146,7 @@ public final class Inspection {
                 state,
                 unknown,
                 unknown,
-                state.map(unused -> unknown),
+                state.map(_ -> unknown),
                 OptionalLong.empty(),
                 OptionalLong.empty());
     }
@@ -172,7 +172,7 @@ public final class Inspection {
         Answer ofVms = OtherVms.outside(view, id).isEmpty()
                 ? known
                 : new Answer(Grade.NO, List.of("a reboot would stop " + Summaries.names(OtherVms.outside(view, id))));
-        Optional<WindowsCluster> cluster = windows.of(node).filter(unused -> WindowsClusters.isMember(node));
+        Optional<WindowsCluster> cluster = windows.of(node).filter(_ -> WindowsClusters.isMember(node));
         if (cluster.isEmpty()) {
             return new Host(
                     id.value(), Optional.empty(), ofVms, Answer.YES, Optional.empty(), running, OptionalLong.empty());
@@ -194,7 +194,7 @@ public final class Inspection {
                 Optional.of(Answer.of(clearance.allFailOver()).and(room)),
                 running,
                 free.stream()
-                        .filter(unused -> areRolesKnown)
+                        .filter(_ -> areRolesKnown)
                         .map(bytes -> bytes - needed)
                         .findFirst());
     }

@@ -46,7 +46,7 @@ final class NodeProblems {
                 .filter(vm -> !vm.spec().isRole())
                 .map(VmRecord::id);
         Stream<VmId> roles = view.node(node).stream()
-                .filter(unused -> kind == FaultKind.NODE_DOWN)
+                .filter(_ -> kind == FaultKind.NODE_DOWN)
                 .flatMap(host -> Stream.concat(
                         host.record().windows().awaitingFailover().map(WindowsNotes.NotedRole::vm),
                         WindowsProblems.idleRoles(node, view).stream()));

@@ -76,7 +76,7 @@ final class PlannedFaults {
         RollingUpdateState state = new RollingUpdateState(view);
         return state.run().pending().stream()
                 .findFirst()
-                .filter(unused -> state.isLed())
+                .filter(_ -> state.isLed())
                 .flatMap(view::node)
                 .flatMap(host -> new UpdatedHost(view, host).turn().map(turn -> new PlannedFaults(view, host, turn)))
                 .map(update -> problems.stream()

@@ -48,8 +48,8 @@ public final class Replications {
         for (NodeView node : view.nodes().values()) {
             node.abilities()
                     .replications()
-                    .forEach((guid, copy) -> byGuid.computeIfAbsent(guid, unused -> new ArrayList<>())
-                            .add(new Side(node, copy)));
+                    .forEach((guid, copy) ->
+                            byGuid.computeIfAbsent(guid, _ -> new ArrayList<>()).add(new Side(node, copy)));
         }
     }
 

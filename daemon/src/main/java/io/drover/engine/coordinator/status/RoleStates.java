@@ -43,7 +43,7 @@ final class RoleStates {
                     .isPresent();
             List<VmId> list;
             if (target.isPresent()) {
-                list = restarted.computeIfAbsent(target.get(), unused -> new ArrayList<>());
+                list = restarted.computeIfAbsent(target.get(), _ -> new ArrayList<>());
             } else if (isGivenUp) {
                 list = down;
             } else if (loss.back().contains(noted) || windows.of(host).isEmpty()) {

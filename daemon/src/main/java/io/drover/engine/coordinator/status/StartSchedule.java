@@ -96,6 +96,6 @@ final class StartSchedule {
 
     private Queue<Duration> slots(NodeId node) {
         return slotsFreeAt.computeIfAbsent(
-                node, unused -> new PriorityQueue<>(Collections.nCopies(slotsPerNode, Duration.ZERO)));
+                node, _ -> new PriorityQueue<>(Collections.nCopies(slotsPerNode, Duration.ZERO)));
     }
 }

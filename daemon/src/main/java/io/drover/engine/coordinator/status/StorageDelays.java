@@ -14,6 +14,7 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -85,7 +86,7 @@ final class StorageDelays {
                         .isPresent()) {
             causes.add(DelayCause.of(FailoverAdviceKind.SAMBA_TIMEOUT, server, target.id()));
         }
-        return causes;
+        return Collections.unmodifiableList(causes);
     }
 
     private static Optional<FailoverAdviceKind> adviceFor(HandleAccess.Status access) {

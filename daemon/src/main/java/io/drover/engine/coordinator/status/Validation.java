@@ -191,7 +191,7 @@ public record Validation(
         outlooks.forEach((vm, outlook) -> outlook.target().ifPresent(target -> targets.put(vm, target)));
         estimator
                 .of(node, targets)
-                .forEach((vm, estimate) -> outlooks.computeIfPresent(vm, (unused, outlook) -> outlook.with(estimate)));
+                .forEach((vm, estimate) -> outlooks.computeIfPresent(vm, (_, outlook) -> outlook.with(estimate)));
         List<VmRecord> roles = byIsRole.getOrDefault(true, List.of());
         if (!roles.isEmpty()) {
             Optional<Clearance> clearance =
@@ -267,7 +267,7 @@ public record Validation(
     private static Optional<Obstacle> whyNotProtectable(ClusterView view, VmRecord vm) {
         return vm.phase()
                 .node()
-                .filter(unused ->
+                .filter(_ ->
                         !vm.spec().isProtected() && vm.spec().traits().pin().isEmpty())
                 .flatMap(owner -> HostSuitability.noOtherHost(view, vm.spec(), owner))
                 .map(why -> Obstacles.notProtectable(vm.spec(), why));
@@ -336,7 +336,7 @@ public record Validation(
         Optional<Outlook> ofRoles = windows.clearance(node)
                 .map(clearance -> objection(clearance.canBeEmptied()))
                 .orElseGet(() -> Optional.of(Outlook.not(Finding.NOT_KNOWN, WindowsObstacles.unanswered()))
-                        .filter(unused -> WindowsClusters.isMember(node)));
+                        .filter(_ -> WindowsClusters.isMember(node)));
         if (ofRoles.filter(outlook -> outlook.finding() != Finding.NOT_KNOWN).isPresent()) {
             return ofRoles.get();
         }

@@ -103,8 +103,7 @@ final class VmProblems {
 
     /** Returns a VM's host, and the one that it went down with while it waits to run again. */
     private static List<NodeId> hosts(VmRecord vm, VmStates.Condition condition) {
-        Optional<NodeId> lost =
-                vm.lastFailover().map(VmFailure::node).filter(unused -> condition.state() == VmState.OFF);
+        Optional<NodeId> lost = vm.lastFailover().map(VmFailure::node).filter(_ -> condition.state() == VmState.OFF);
         return Stream.concat(vm.phase().node().stream(), lost.stream())
                 .distinct()
                 .toList();
@@ -259,7 +258,7 @@ final class VmProblems {
         reasons.values().removeIf(String::isEmpty);
         StaleRegistrations.sharing(node, view).forEach(vm -> reasons.put(vm.id(), whenRemoved(vm)));
         return reasons.entrySet().stream()
-                .filter(unused -> NodeStates.isHeard(node, view.now()))
+                .filter(_ -> NodeStates.isHeard(node, view.now()))
                 .map(each -> FaultCatalog.staleRegistration(each.getKey(), node.id(), each.getValue()))
                 .toList();
     }

@@ -140,24 +140,24 @@ public final class VmStates {
         if ((vm.failed() && !isOffAsDesired) || FailureHistory.awaitsDiscard(vm, view)) {
             return new Found(VmState.FAILED, Cause.REPEATED_FAILURES, () -> failure(vm, view));
         }
-        if (phase instanceof Phase.Migrating migrating) {
-            return Stream.of(migrating.source(), migrating.target())
-                    .flatMap(id -> view.node(id).stream())
-                    .filter(node -> NodeStates.isGone(node.record()))
-                    .flatMap(node -> mayStillRun(vm, node).stream())
-                    .findFirst()
-                    .orElseGet(() -> new Found(VmState.MIGRATING, () -> migrating(vm, migrating, view)));
-        } else if (phase instanceof Phase.Placed placed) {
-            return placed(vm, placed.owner());
-        } else if (phase instanceof Phase.Assigned assigned) {
-            return isHeardOrJoining(assigned.owner(), view)
-                    ? new Found(VmState.STARTING, false, () -> unclaimed(assigned.owner()))
-                    : Found.waiting(
-                            Cause.HOST_OUT_OF_CONTACT,
-                            () -> "waiting for " + assigned.owner()
-                                    + ", which is unresponsive and is the only host that may have the VM");
-        }
-        return stopped(vm);
+        return switch (phase) {
+            case Phase.Migrating migrating ->
+                Stream.of(migrating.source(), migrating.target())
+                        .flatMap(id -> view.node(id).stream())
+                        .filter(node -> NodeStates.isGone(node.record()))
+                        .flatMap(node -> mayStillRun(vm, node).stream())
+                        .findFirst()
+                        .orElseGet(() -> new Found(VmState.MIGRATING, () -> migrating(vm, migrating, view)));
+            case Phase.Placed placed -> placed(vm, placed.owner());
+            case Phase.Assigned assigned ->
+                isHeardOrJoining(assigned.owner(), view)
+                        ? new Found(VmState.STARTING, false, () -> unclaimed(assigned.owner()))
+                        : Found.waiting(
+                                Cause.HOST_OUT_OF_CONTACT,
+                                () -> "waiting for " + assigned.owner()
+                                        + ", which is unresponsive and is the only host that may have the VM");
+            default -> stopped(vm);
+        };
     }
 
     private Why unclaimed(NodeId owner) {
@@ -216,7 +216,7 @@ public final class VmStates {
             return Found.waiting(Cause.CONFLICTING_COPY, () -> WaitReasons.forChoice(vm));
         }
         Optional<NodeId> unheard = UnheardReplicas.awaited(view, vm)
-                .filter(unused -> awaited.kind() == GuestWait.Kind.DEPENDENCIES && !state.isInMemory());
+                .filter(_ -> awaited.kind() == GuestWait.Kind.DEPENDENCIES && !state.isInMemory());
         if (unheard.isPresent()) {
             return Found.waiting(Cause.POSSIBLE_OLD_COPY, () -> UnheardReplicas.waitingFor(unheard.get(), vm));
         }
@@ -304,7 +304,7 @@ public final class VmStates {
                             ? "the coordinator is too old to read the record of " + owner
                             : owner + " is not a node of the cluster"));
         }
-        return switch (nodes.computeIfAbsent(owner, unused -> NodeStates.of(node, view))) {
+        return switch (nodes.computeIfAbsent(owner, _ -> NodeStates.of(node, view))) {
             case UP, PAUSED, QUARANTINED -> Optional.empty();
             case JOINING ->
                 node.report().isPresent()
@@ -345,7 +345,7 @@ public final class VmStates {
     }
 
     private Optional<Found> mayStillRun(VmRecord vm, NodeView node) {
-        SilentHost host = silentHosts.computeIfAbsent(node.id(), unused -> new SilentHost(view, node));
+        SilentHost host = silentHosts.computeIfAbsent(node.id(), _ -> new SilentHost(view, node));
         return host.mayStillRun(vm)
                 ? Optional.of(new Found(
                         VmState.UNMONITORED,

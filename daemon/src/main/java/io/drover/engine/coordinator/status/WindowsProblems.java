@@ -55,8 +55,8 @@ public final class WindowsProblems {
         for (NodeView host : view.nodes().values()) {
             host.report()
                     .flatMap(NodeReport::windows)
-                    .filter(unused -> NodeStates.isHeard(host, view.now()))
-                    .filter(unused -> windows.stateOf(host)
+                    .filter(_ -> NodeStates.isHeard(host, view.now()))
+                    .filter(_ -> windows.stateOf(host)
                             .filter(WindowsNodeState::isOut)
                             .isEmpty())
                     .flatMap(membership -> ofMembership(host.record(), membership, view))
@@ -133,7 +133,7 @@ public final class WindowsProblems {
         return windows.obeyed()
                 .filter(order ->
                         order.failback().isPresent() && !windows.refusal().isEmpty())
-                .filter(unused -> node.windowsPause().isPresent())
+                .filter(_ -> node.windowsPause().isPresent())
                 .map(order -> FaultCatalog.windowsNodePaused(node.id(), order.cmdlet(cluster.self())));
     }
 }

@@ -51,7 +51,7 @@ public final class AssumedReports {
     }
 
     private void change(NodeId node, Consumer<Map<VmId, GuestReport>> change) {
-        changes.computeIfAbsent(node, unused -> new ArrayList<>()).add(change);
+        changes.computeIfAbsent(node, _ -> new ArrayList<>()).add(change);
     }
 
     /** Returns a view with the assumed reports. A host that has not reported stays silent. */
@@ -62,7 +62,7 @@ public final class AssumedReports {
         SortedMap<NodeId, NodeView> nodes = new TreeMap<>(view.nodes());
         changes.forEach((id, list) -> nodes.computeIfPresent(
                 id,
-                (unused, node) ->
+                (_, node) ->
                         new NodeView(node.record(), node.live(), node.heard().map(heard -> assumed(heard, list)))));
         return view.reportedBy(nodes);
     }

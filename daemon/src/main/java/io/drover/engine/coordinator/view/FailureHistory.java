@@ -62,7 +62,7 @@ public final class FailureHistory {
         List<VmFailure> recent = recent(vm, view);
         return recent.isEmpty()
                 ? Optional.empty()
-                : Optional.of(recent.get(recent.size() - 1).node());
+                : Optional.of(recent.getLast().node());
     }
 
     private static List<VmFailure> counted(VmRecord vm, ClusterView view) {

@@ -61,7 +61,7 @@ public final class GiveUps {
     public static String outlook(VmRecord vm, ClusterView view) {
 
         Optional<Instant> at = retryAt(vm, view)
-                .filter(unused -> view.settings().failover().isEnabled(view.now())
+                .filter(_ -> view.settings().failover().isEnabled(view.now())
                         && view.clusterStop().isEmpty());
         if (at.isEmpty()) {
             return "it is not tried again by itself";

@@ -117,8 +117,7 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
         private static Map<NodeId, List<RenewalSeen>> byNode(NodeReport report) {
             Map<NodeId, List<RenewalSeen>> byNode = new HashMap<>();
             for (RenewalSeen seen : report.lease().renewals()) {
-                byNode.computeIfAbsent(seen.node(), unused -> new ArrayList<>(1))
-                        .add(seen);
+                byNode.computeIfAbsent(seen.node(), _ -> new ArrayList<>(1)).add(seen);
             }
             return byNode;
         }

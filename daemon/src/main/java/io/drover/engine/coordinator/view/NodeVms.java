@@ -7,6 +7,7 @@ import io.drover.model.report.GuestReport;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -57,7 +58,7 @@ public record NodeVms(
             }
         });
         earlier.guests.keySet().stream().filter(vm -> !guests.containsKey(vm)).forEach(changed::add);
-        return changed;
+        return Collections.unmodifiableList(changed);
     }
 
     /** Tests identity, which is cheap. Missing an equal copy only costs a comparison. */

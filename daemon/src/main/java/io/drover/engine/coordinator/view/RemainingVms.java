@@ -35,7 +35,7 @@ public final class RemainingVms {
         for (VmRecord vm : view.vms().values()) {
             if (vm.phase() instanceof Phase.Stopped phase) {
                 phase.lastOwner()
-                        .ifPresent(node -> stopped.computeIfAbsent(node, unused -> new ArrayList<>())
+                        .ifPresent(node -> stopped.computeIfAbsent(node, _ -> new ArrayList<>())
                                 .add(vm));
             }
         }

@@ -18,6 +18,7 @@ import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,7 +50,7 @@ public record ReplicationChecks(VmSpec vm, boolean isRunning) {
             replica.filter(side -> side.copy().state() != ReplicationState.UNKNOWN)
                     .ifPresent(side -> findings.addAll(ofReplica(own.copy(), side)));
         }
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 
     /** Checks a VM whose host reports nothing about its replication. */

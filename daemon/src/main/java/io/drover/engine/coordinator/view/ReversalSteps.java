@@ -34,7 +34,7 @@ public final class ReversalSteps {
                         .replicationOf(vm.spec())
                         .filter(copy -> copy.role() == ReplicationRole.PROMOTED)
                         .ifPresent(copy -> byOldHost
-                                .computeIfAbsent(oldHost(copy), unused -> new ArrayList<>())
+                                .computeIfAbsent(oldHost(copy), _ -> new ArrayList<>())
                                 .add(new Promoted(vm.spec(), copy)));
             }
         }

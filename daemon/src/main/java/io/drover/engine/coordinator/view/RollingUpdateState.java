@@ -119,7 +119,7 @@ public record RollingUpdateState(ClusterView view) {
         RollingUpdate run = run();
         return run.changedAt()
                 .filter(at -> !run.done().isEmpty() && view.now().isBefore(at.plus(CATCHING_UP)))
-                .map(unused -> run.done().get(run.done().size() - 1));
+                .map(_ -> run.done().getLast());
     }
 
     /** Returns the nodes that rolling updates are meant for: all but the witnesses. */

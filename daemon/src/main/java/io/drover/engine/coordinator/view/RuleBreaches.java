@@ -40,7 +40,7 @@ public final class RuleBreaches {
             VmRecord vm = view.vms().get(name);
             if (vm != null && !(vm.phase() instanceof Phase.Stopped)) {
                 String place = racks.place(rule.scope(), vm.phase().node().orElseThrow());
-                places.computeIfAbsent(place, unused -> new TreeSet<>()).add(name);
+                places.computeIfAbsent(place, _ -> new TreeSet<>()).add(name);
             }
         }
         return places;

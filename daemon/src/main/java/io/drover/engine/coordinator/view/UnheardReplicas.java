@@ -62,7 +62,7 @@ public final class UnheardReplicas {
     private static Optional<NodeView> owner(ClusterView view, VmRecord vm, OtherCopy copy) {
         return vm.phase()
                 .node()
-                .filter(unused -> vm.isReplicated() && copy.state() == OtherCopy.State.IDLE)
+                .filter(_ -> vm.isReplicated() && copy.state() == OtherCopy.State.IDLE)
                 .flatMap(view::node)
                 .filter(owner -> NodeStates.isInContact(owner, view));
     }

@@ -53,7 +53,7 @@ public final class WindowsClusters {
         for (NodeView host : view.nodes().values()) {
             hosts.putIfAbsent(nameOf(host), host);
             answerOf(host, view)
-                    .ifPresent(seen -> reports.computeIfAbsent(seen.name(), unused -> new ArrayList<>())
+                    .ifPresent(seen -> reports.computeIfAbsent(seen.name(), _ -> new ArrayList<>())
                             .add(seen));
         }
         hosts.remove("");
@@ -103,7 +103,7 @@ public final class WindowsClusters {
 
     /** Returns one of {@link #all} with what the agents of its members have read. */
     public WindowsPicture picture(WindowsCluster cluster) {
-        return pictures.computeIfAbsent(cluster.name(), unused -> withReadings(cluster));
+        return pictures.computeIfAbsent(cluster.name(), _ -> withReadings(cluster));
     }
 
     private WindowsPicture withReadings(WindowsCluster cluster) {
@@ -111,9 +111,9 @@ public final class WindowsClusters {
         List<String> paused = new ArrayList<>();
         for (WindowsCluster.Node node : cluster.nodes()) {
             host(node.name()).ifPresent(host -> {
-                host.record().windowsPause().ifPresent(unused -> paused.add(node.name()));
+                host.record().windowsPause().ifPresent(_ -> paused.add(node.name()));
                 host.report()
-                        .filter(unused ->
+                        .filter(_ ->
                                 !node.state().isOut() && answerOf(host, view).isPresent())
                         .ifPresent(report -> members.add(new WindowsPicture.Member(
                                 node.name(),
@@ -184,7 +184,7 @@ public final class WindowsClusters {
 
     /** Returns the host on which a role is online. */
     public Optional<NodeView> runsOn(Role role) {
-        return host(role.owner()).filter(unused -> role.state() == RoleState.ONLINE);
+        return host(role.owner()).filter(_ -> role.state() == RoleState.ONLINE);
     }
 
     /** Returns whether a node other than this host takes roles. */

@@ -32,7 +32,7 @@ public record WindowsHost(ClusterView view, WindowsClusters windows, NodeView ho
         return host.report()
                 .flatMap(NodeReport::windows)
                 .map(WindowsMembership::cluster)
-                .filter(unused -> NodeStates.isHeard(host, view.now()))
+                .filter(_ -> NodeStates.isHeard(host, view.now()))
                 .or(() -> isMember
                         ? Optional.of(
                                 WindowsCluster.unknown(WindowsClusters.nameOf(host), "its agent does not report it"))

@@ -58,7 +58,7 @@ public final class WindowsTurn {
                         stage.isPresent() && !DECISIVE.stream().allMatch(signal -> known.isRead(signal, occasion)))
                 .map(known -> "its Windows cluster is being read again")
                 .or(() -> whyNotDown(Clearance.Grade.NOT_CHECKED))
-                .or(() -> unsettled().filter(unused -> stage.equals(Optional.of(RollingUpdate.Stage.WAITING))));
+                .or(() -> unsettled().filter(_ -> stage.equals(Optional.of(RollingUpdate.Stage.WAITING))));
     }
 
     private Optional<String> whyNotDown(Clearance.Grade grade) {
@@ -78,7 +78,7 @@ public final class WindowsTurn {
                 .or(() -> picture.flatMap(known -> known.trouble(Signal.STORAGE))
                         .map(trouble -> "its storage could not be checked: " + trouble))
                 .or(this::unsettled)
-                .filter(unused -> stage.equals(Optional.of(RollingUpdate.Stage.RETURNING)));
+                .filter(_ -> stage.equals(Optional.of(RollingUpdate.Stage.RETURNING)));
     }
 
     private Optional<String> unsettled() {

@@ -127,8 +127,7 @@ class NoisyYearTest {
                 if (node.equals(host.fake.id().value())
                         && !cluster.nodeOf(vm.value()).equals(node)) {
                     assertThat(host.cause).as("why %s left %s", vm, node).isNotEmpty();
-                    assertThat(causes.computeIfAbsent(vm, unused -> new HashSet<>())
-                                    .add(host.cause))
+                    assertThat(causes.computeIfAbsent(vm, _ -> new HashSet<>()).add(host.cause))
                             .as("%s has moved only once for %s", vm, host.cause)
                             .isTrue();
                 }

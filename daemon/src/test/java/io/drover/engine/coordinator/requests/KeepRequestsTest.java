@@ -113,7 +113,7 @@ class KeepRequestsTest {
     void aMoveDoesNotStopAVmThatCouldNotStartAgain() {
         reports(HV2, GuestState.RUNNING, ReplicationRole.PROMOTED);
 
-        var unused = cluster.ask(
+        var _ = cluster.ask(
                 new Request.MigrateVm(Requests.ADMIN, DB, Optional.empty(), MoveKind.RESTART, StoragePlan.NONE));
         cluster.ticks(10);
 

@@ -71,7 +71,7 @@ public final class FailedVmRetries {
 
     /** Returns the time after which an improvement of this host came too late for the VM's last placement. */
     private static Instant lastChance(VmRecord vm, NodeView host) {
-        VmFailure last = vm.failures().get(vm.failures().size() - 1);
+        VmFailure last = vm.failures().getLast();
         return vm.failures().stream()
                 .filter(failure -> failure.generation() == last.generation()
                         && !failure.node().equals(host.id()))

@@ -54,7 +54,7 @@ final class HotSpots {
 
     /** Returns whether the target of the last move stays below {@link HealthWatch#BUSY}, so that no VM has to leave it. */
     static boolean allows(ClusterView view, List<PlanChecker.Move> moves) {
-        NodeId target = moves.get(moves.size() - 1).target();
+        NodeId target = moves.getLast().target();
         double added = moves.stream()
                 .filter(move -> move.target().equals(target))
                 .mapToDouble(move -> processors(view, move.source(), move.vm()))

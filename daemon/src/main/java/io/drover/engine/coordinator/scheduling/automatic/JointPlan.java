@@ -349,7 +349,7 @@ public final class JointPlan {
             round.vm(vm)
                     .flatMap(record -> record.phase().node())
                     .ifPresent(node -> candidates
-                            .computeIfAbsent(node, unused -> new TreeSet<>())
+                            .computeIfAbsent(node, _ -> new TreeSet<>())
                             .add(vm));
         }
         List<Host> settled = new ArrayList<>();

@@ -78,7 +78,7 @@ final class Preemptions {
                 // No VM is shut down for a start that is likely to fail.
                 .map(demand -> Destinations.avoidingStale(round, demand))
                 .filter(demand -> Placement.isPossible(demand, plan.hosts(), round.affinity()))
-                .forEach(demand -> waiting.computeIfAbsent(demand.first().priority(), unused -> new ArrayList<>())
+                .forEach(demand -> waiting.computeIfAbsent(demand.first().priority(), _ -> new ArrayList<>())
                         .add(demand));
         for (Map.Entry<Priority, List<Demand>> ofPriority : waiting.entrySet()) {
             Set<VmId> spared = spared(round, ofPriority.getKey());

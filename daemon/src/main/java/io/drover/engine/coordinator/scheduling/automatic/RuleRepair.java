@@ -156,7 +156,7 @@ public final class RuleRepair {
         for (VmId vm : vms) {
             round.vm(vm)
                     .flatMap(RuleRepair::destination)
-                    .ifPresent(node -> found.computeIfAbsent(racks.place(scope, node), unused -> new ArrayList<>())
+                    .ifPresent(node -> found.computeIfAbsent(racks.place(scope, node), _ -> new ArrayList<>())
                             .add(vm));
         }
         return found.values();

@@ -123,10 +123,10 @@ final class OperationResults {
 
     private static String reasons(List<OperationStep> steps, Map<String, List<VmId>> others) {
         Map<String, List<VmId>> byReason = new LinkedHashMap<>();
-        steps.forEach(step -> byReason.computeIfAbsent(step.message(), unused -> new ArrayList<>())
-                .add(step.vm()));
+        steps.forEach(step ->
+                byReason.computeIfAbsent(step.message(), _ -> new ArrayList<>()).add(step.vm()));
         others.forEach((why, vms) ->
-                byReason.computeIfAbsent(why, unused -> new ArrayList<>()).addAll(vms));
+                byReason.computeIfAbsent(why, _ -> new ArrayList<>()).addAll(vms));
         String text = byReason.entrySet().stream()
                 .filter(reason -> !reason.getValue().isEmpty())
                 .map(reason -> Summaries.names(reason.getValue()) + " (" + reason.getKey() + ")")

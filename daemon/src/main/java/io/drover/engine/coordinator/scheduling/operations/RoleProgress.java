@@ -98,7 +98,7 @@ final class RoleProgress {
         Optional<NodeId> wanted = wanted(operation).or(() -> step.step().target());
         if (view.node(step.source())
                 .filter(this::isUndecided)
-                .filter(unused -> isNoted(step))
+                .filter(_ -> isNoted(step))
                 .isPresent()) {
             return step;
         } else if (operation.emptiesNode() || host.equals(wanted)) {

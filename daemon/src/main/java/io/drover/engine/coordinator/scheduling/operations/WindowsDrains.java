@@ -119,7 +119,7 @@ public final class WindowsDrains {
             return Optional.empty();
         }
         if (emptying.isPresent()) {
-            return emptying.filter(unused -> pause.equals(emptying) || state != WindowsNodeState.UP)
+            return emptying.filter(_ -> pause.equals(emptying) || state != WindowsNodeState.UP)
                     .map(WindowsOrder::drain);
         }
         // Until it is paused, Windows may give roles to a host that has been evacuated without a pause.
@@ -129,7 +129,7 @@ public final class WindowsDrains {
         // A refused resume is repeated after its operation has ended, with the same failback.
         Optional<Operation> resume = pause.flatMap(id -> Resumes.after(view, node.id(), id));
         FailbackMode failback = resume.map(Operation::failback).orElse(FailbackMode.POLICY);
-        return pause.filter(unused -> isInService(node, view)
+        return pause.filter(_ -> isInService(node, view)
                         && resume.filter(WindowsDrains::isMoving).isEmpty())
                 .map(id -> new WindowsOrder(id, Optional.of(failback)));
     }
@@ -277,6 +277,6 @@ public final class WindowsDrains {
     }
 
     private static Optional<WindowsMembership> membership(NodeView node, ClusterView view) {
-        return node.report().flatMap(NodeReport::windows).filter(unused -> NodeStates.isHeard(node, view.now()));
+        return node.report().flatMap(NodeReport::windows).filter(_ -> NodeStates.isHeard(node, view.now()));
     }
 }

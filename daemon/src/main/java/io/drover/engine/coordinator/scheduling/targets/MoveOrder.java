@@ -25,7 +25,7 @@ public final class MoveOrder {
         Map<VmId, List<VmRecord>> groups = new LinkedHashMap<>();
         for (VmRecord vm : sorted) {
             VmId first = round.affinity().group(vm.id()).first();
-            groups.computeIfAbsent(first, unused -> new ArrayList<>()).add(vm);
+            groups.computeIfAbsent(first, _ -> new ArrayList<>()).add(vm);
         }
         return groups.values().stream()
                 .sorted(Comparator.comparing(

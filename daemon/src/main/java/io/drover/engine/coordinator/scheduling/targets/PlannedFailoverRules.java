@@ -115,7 +115,7 @@ public final class PlannedFailoverRules {
                 .map(finding -> PlannedFailoverObstacles.finding(finding.kind(), finding.text(), finding.remedy()))
                 .or(() -> replicas.isEmpty() ? Optional.of(ReplicaObstacles.noReplica()) : Optional.empty())
                 .or(() -> own(view, vm)
-                        .filter(unused -> isRated(view, vm, ReplicationHealth.FAILING))
+                        .filter(_ -> isRated(view, vm, ReplicationHealth.FAILING))
                         .map(side -> PlannedFailoverObstacles.finding(
                                 ReplicationFindingKind.NOT_REPLICATING,
                                 "Hyper-V rates the health of its replication as Critical",

@@ -15,6 +15,7 @@ import io.drover.model.windows.RoleFit;
 import io.drover.model.windows.WindowsCluster.Role;
 import io.drover.model.windows.WindowsNodeState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,7 +58,7 @@ public final class RolePlans {
                         .ifPresent(source -> steps.add(RoleStep.queued(role.vm(), role.group(), source.id())));
             }
         }
-        return steps;
+        return Collections.unmodifiableList(steps);
     }
 
     /** Tells which of the roles that had to leave a host a resume does not bring back, and how they can return. */
@@ -104,7 +105,7 @@ public final class RolePlans {
         }
         RoleTargets targets = new RoleTargets(round, new WindowsClusters(round.view()));
         Optional<NodeView> home =
-                operation.node().filter(unused -> !operation.emptiesNode()).flatMap(round.view()::node);
+                operation.node().filter(_ -> !operation.emptiesNode()).flatMap(round.view()::node);
         List<Plan.RoleMove> moves = new ArrayList<>();
         List<Obstacle> blocked = new ArrayList<>(plan.blocked());
         for (RoleStep step : operation.roles()) {

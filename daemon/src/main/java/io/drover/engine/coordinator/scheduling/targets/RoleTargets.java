@@ -144,11 +144,11 @@ public final class RoleTargets {
     }
 
     private Optional<Obstacle> notAnOwner(RoleStep step, NodeView host) {
-        return concern(step, host, ConcernKind.ROLE_PINNED).map(unused -> RoleObstacles.notAnOwner());
+        return concern(step, host, ConcernKind.ROLE_PINNED).map(_ -> RoleObstacles.notAnOwner());
     }
 
     private Optional<Obstacle> lackOfMemory(RoleStep step, NodeView host) {
-        return concern(step, host, ConcernKind.ROLE_WITHOUT_MEMORY).map(unused -> RoleObstacles.noMemory());
+        return concern(step, host, ConcernKind.ROLE_WITHOUT_MEMORY).map(_ -> RoleObstacles.noMemory());
     }
 
     private Optional<Concern> concern(RoleStep step, NodeView host, ConcernKind kind) {
@@ -167,8 +167,7 @@ public final class RoleTargets {
 
     private Optional<String> whyClosed(RoleStep step, NodeView host) {
         Optional<WindowsNodeState> state = windows.stateOf(host)
-                .filter(unused ->
-                        windows.of(host).equals(view.node(step.source()).flatMap(windows::of)));
+                .filter(_ -> windows.of(host).equals(view.node(step.source()).flatMap(windows::of)));
         boolean isEmptied = running.stream()
                 .anyMatch(
                         operation -> operation.emptiesNode() && operation.node().equals(Optional.of(host.id())));
@@ -178,9 +177,9 @@ public final class RoleTargets {
         return NodeStates.closed(host, view)
                 .or(() -> state.filter(found -> found != WindowsNodeState.UP)
                         .map(found -> "is " + (found.isPaused() ? "paused" : found.text()) + " in its Windows cluster"))
-                .or(() -> Optional.of("is being emptied").filter(unused -> isEmptied))
+                .or(() -> Optional.of("is being emptied").filter(_ -> isEmptied))
                 .or(() -> Optional.of("does not report its Windows cluster")
-                        .filter(unused -> WindowsClusters.answerOf(host, view).isEmpty()));
+                        .filter(_ -> WindowsClusters.answerOf(host, view).isEmpty()));
     }
 
     private long free(NodeView host) {
