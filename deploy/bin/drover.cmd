@@ -86,7 +86,7 @@ rem The installer makes the class archive of the commands, as drover-archive --c
 set "work=%archives%-rehearsal"
 mkdir "%work%" || exit /b 1
 "%java%" %flags% -Xshare:off "-XX:DumpLoadedClassList=%work%\classes" -cp "%jar%" io.drover.cli.ArchiveTraining "%work%" >nul
-"%java%" -XX:+UseSerialGC -Xshare:dump "-XX:SharedClassListFile=%work%\classes" "-XX:SharedArchiveFile=%archives%-command.jsa" -cp "%jar%" >nul
+"%java%" -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Xshare:dump "-XX:SharedClassListFile=%work%\classes" "-XX:SharedArchiveFile=%archives%-command.jsa" -cp "%jar%" >nul
 set "code=%ERRORLEVEL%"
 rmdir /s /q "%work%"
 exit /b %code%

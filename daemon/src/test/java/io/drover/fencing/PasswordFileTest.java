@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -119,7 +120,7 @@ class PasswordFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void passwordIsReadAsPowerShellSavesIt(String encoding) throws IOException {
-        Path file = Files.write(folder.resolve("password"), "\ufeffpäss\r\n\r\n".getBytes(encoding));
+        Path file = Files.write(folder.resolve("password"), "\ufeffpäss\r\n\r\n".getBytes(Charset.forName(encoding)));
 
         assertThat(new PasswordFile(file, ANY).read().reveal()).isEqualTo("päss");
     }
