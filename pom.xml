@@ -275,6 +275,8 @@
           <version>3.7.0</version>
           <configuration>
             <groups>${test.tags}</groups>
+            <!-- As in the launchers, for Netty and protobuf. -->
+            <argLine>${argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <!-- Java encodes file names by the locale, and some test VMs have names outside ASCII. -->

@@ -89,7 +89,8 @@ public record WatchdogMemory(Path folder, boolean hasMoved) {
         }
         try {
             byte[] bytes = SmallFiles.bytes(watchdogFolder.resolve(DEADLINES));
-            WatchdogPage page = new WatchdogPage(ByteBuffer.wrap(bytes));
+            WatchdogPage page =
+                    new WatchdogPage(ByteBuffer.allocateDirect(bytes.length).put(bytes));
             return bytes.length == WatchdogPage.BYTES
                     && page.boot() != 0
                     && page.read().isPresent();

@@ -138,7 +138,7 @@ class HypervConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             address: 'ftp://hv1'                                        | is not a WinRM address (expected: https://NAME:5986
             address: 'http://hv1'                                       | is not encrypted
             authentication: ntlm                                        | 'ntlm' is unknown

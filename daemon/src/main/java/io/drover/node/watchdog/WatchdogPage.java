@@ -83,10 +83,10 @@ public final class WatchdogPage {
 
     /** Creates an empty page in private memory. */
     public WatchdogPage() {
-        this(ByteBuffer.allocate(BYTES));
+        this(ByteBuffer.allocateDirect(BYTES));
     }
 
-    /** Wraps memory that may already hold data. */
+    /** Wraps memory that may already hold data. It must be direct, because Java has no atomic access to any other. */
     public WatchdogPage(ByteBuffer page) {
         this.page = page;
     }

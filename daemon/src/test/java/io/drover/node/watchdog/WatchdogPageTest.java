@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class WatchdogPageTest {
     private static final Deadlines DEADLINES = new Deadlines(1, 10, 11, 16);
 
-    private final ByteBuffer memory = ByteBuffer.allocate(WatchdogPage.BYTES).order(ByteOrder.nativeOrder());
+    private final ByteBuffer memory =
+            ByteBuffer.allocateDirect(WatchdogPage.BYTES).order(ByteOrder.nativeOrder());
     private final WatchdogPage page = new WatchdogPage(memory);
 
     @Test
