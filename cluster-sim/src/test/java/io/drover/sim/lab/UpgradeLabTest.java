@@ -3,6 +3,8 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.codec.PolicyCodec;
+import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.platform.backup.BackupFile;
 import io.drover.proto.v1.Backup;
@@ -114,13 +116,18 @@ class UpgradeLabTest {
         chosen.keySet().retainAll(List.of("failover.quarantineAfter", "migrationBandwidth", "lease.duration"));
         assertThat(now.getSettingsMap()).containsAllEntriesOf(chosen);
         assertThat(chosen).hasSize(3);
-        assertThat(now.getRulesList()).isEqualTo(stored.getRulesList());
+        assertThat(rulesOf(now)).isEqualTo(rulesOf(stored));
         assertThat(now.getStoppedVmsList()).containsExactly("spare");
         assertThat(now.getVmsList())
                 .zipSatisfy(
                         stored.getVmsList(),
                         (vm, before) -> assertThat(vm.toString().lines())
                                 .containsSubsequence(before.toString().lines().toList()));
+    }
+
+    /** Decoded, because 0.7.0 leaves out the default scope. */
+    private static List<AffinityRule> rulesOf(Backup backup) {
+        return backup.getRulesList().stream().map(PolicyCodec::fromProto).toList();
     }
 
     private void restartAll(Map<String, String> version) {
