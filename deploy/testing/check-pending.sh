@@ -54,7 +54,7 @@ for command in 'echo >>daemon/Main.java' 'echo >>daemon/golden.md' 'touch daemon
     expect_pending_after "$command" "$full $release"
 done
 for command in 'echo >>docs/maintenance.md' 'echo >>README.md'; do
-    expect_pending_after "$command" "usual search scripts procedures-hosts procedures-vms packages"
+    expect_pending_after "$command" "usual search scripts procedures-hosts procedures-vms packages windows-zip"
 done
 expect_pending_after 'mkdir target && touch target/built' ""
 
