@@ -6,7 +6,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.Charset;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -320,7 +319,7 @@ public final class Packager {
         Optional<ToolProvider> tool = ToolProvider.findFirst(name);
         require(tool.isPresent(), "this Java lacks " + name + " (expected: a full JDK)");
         StringWriter output = new StringWriter();
-        PrintWriter errors = new PrintWriter(System.err, true, Charset.defaultCharset());
+        PrintWriter errors = new PrintWriter(System.err, true, System.err.charset());
         int status = tool.get().run(new PrintWriter(output), errors, arguments.toArray(String[]::new));
         require(status == 0, name + " failed: " + output);
         return output.toString().strip();

@@ -10,7 +10,6 @@ import io.drover.shell.ProcessText;
 import io.drover.shell.Sizes;
 import io.drover.shell.Surroundings;
 import java.io.PrintWriter;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -49,9 +48,10 @@ public final class Drover {
         CommandLine root = new CommandLine(program);
         String[] args = CommandTree.withTodaysNames(root, typed);
         CommandLine commandLine = CommandTree.of(root, args);
-        Charset charset = Charset.defaultCharset();
-        commandLine.setOut(new PrintWriter(surroundings.out(), true, charset));
-        commandLine.setErr(new PrintWriter(surroundings.err(), true, charset));
+        commandLine.setOut(
+                new PrintWriter(surroundings.out(), true, surroundings.out().charset()));
+        commandLine.setErr(
+                new PrintWriter(surroundings.err(), true, surroundings.err().charset()));
         commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(program.colours() ? Ansi.ON : Ansi.OFF));
 
         commandLine.setExecutionStrategy(drover::execute);

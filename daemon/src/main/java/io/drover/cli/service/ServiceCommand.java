@@ -15,7 +15,6 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -132,7 +131,7 @@ public final class ServiceCommand {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
             process.getOutputStream().close();
-            String output = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset()).strip();
+            String output = process.inputReader().readAllAsString().strip();
             int code = process.onExit().join().exitValue();
             return code == 0
                     ? Optional.empty()

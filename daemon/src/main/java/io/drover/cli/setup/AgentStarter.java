@@ -6,7 +6,6 @@ import io.drover.shell.ExitCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -44,7 +43,7 @@ public final class AgentStarter {
                 .redirectErrorStream(true)
                 .start();
         process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset()).strip();
+        String output = process.inputReader().readAllAsString().strip();
         if (process.onExit().join().exitValue() != 0) {
             throw CommandException.of(
                     ExitCode.FAILED,
