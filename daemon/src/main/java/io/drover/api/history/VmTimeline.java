@@ -139,10 +139,20 @@ final class VmTimeline {
     }
 
     /** A guest on a host that wakes up runs until it is stopped for its lease. That does not make two outages of one. */
-    private static boolean isMomentOfOutage(GuestRun run, PeriodMap<DownReason> told) {
+    private boolean isMomentOfOutage(GuestRun run, PeriodMap<DownReason> told) {
         Instant since = Times.fromProto(run.getSince());
         Instant until = Times.fromProto(run.getUntil());
-        return until.isBefore(since.plus(UNREPORTED)) && told.covers(since.minus(UNREPORTED), until.plus(UNREPORTED));
+        return until.isBefore(since.plus(UNREPORTED))
+                && told.covers(since.minus(UNREPORTED), until.plus(UNREPORTED))
+                && !isOnlyLostFromSight(run);
+    }
+
+    /** An agent that ends just after a start leaves a short run too, but nobody has seen that guest or its host stop. */
+    private boolean isOnlyLostFromSight(GuestRun run) {
+        Instant after = Times.fromProto(run.getUntil()).plus(UNREPORTED);
+        return run.getEnd().equals(OutageCause.UNSEEN.label())
+                && down.at(after).filter(DownReason::isUnknown).isPresent()
+                && presumed.at(after).isEmpty();
     }
 
     /** A VM that came back has worked for a moment, even if it was never seen again. That keeps two outages apart. */

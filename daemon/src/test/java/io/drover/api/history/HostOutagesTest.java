@@ -108,6 +108,19 @@ class HostOutagesTest {
     }
 
     @Test
+    void anOutageEndsWithAStartAfterWhichTheAgentDies() {
+        Watch.Builder watch = Watch.newBuilder()
+                .addLapses(lapse("host_lost", 200, 210))
+                .addLapses(lapse("unseen", 210, 260).setBackOn("hv3"))
+                .addRuns(run("hv3", 209.99, 209.99).setEnd("unseen"))
+                .addRuns(run("hv3", 260, 880));
+
+        assertThat(outages(watch))
+                .extracting(Lapse::getUntil)
+                .containsExactly(lapse("host_lost", 200, 210).getUntil());
+    }
+
+    @Test
     void momentsOfWorkCountOnceTheyAddUp() {
         Watch.Builder watch = Watch.newBuilder()
                 .addLapses(lapse("paused", 200, 260).setBackOn("hv2"))
