@@ -179,7 +179,8 @@ needs_of() { # PART
             needs_to_build_releases
             needs_peers
             [[ $(uname -m) == x86_64 ]] || die "wine needs an x86-64 processor"
-            [[ -d ${XDG_CACHE_HOME:-$HOME/.cache}/drover/windows-jdk ]] || needs_micromamba "the JDK for Wine"
+            # shellcheck disable=SC2154 # parts.sh sets it
+            [[ -d $wine_jdk ]] || needs_micromamba "the JDK for Wine"
             needs_node
             needs_zip
             needs /usr/lib/wine/wine64 wine64

@@ -3,6 +3,9 @@
 
 source deploy/testing/releases.sh
 
+# deploy/check-wine fetches it.
+wine_jdk=${XDG_CACHE_HOME:-$HOME/.cache}/drover/windows-jdk
+
 is_ci() { [[ ${CI:-} == true ]]; }
 
 # Prints what the full tier adds to the default tier, whose part is called "usual". One part a line.
@@ -97,7 +100,7 @@ lacks_windows_jdk() { # PART
     local version offered
     case $1 in
         wine)
-            [[ ! -d ${XDG_CACHE_HOME:-$HOME/.cache}/drover/windows-jdk ]] || return 1
+            [[ ! -d $wine_jdk ]] || return 1
             version=25
             ;;
         windows-zip) version=$(jlink --version) ;;
@@ -202,7 +205,7 @@ run_wine() {
     timeout --foreground --verbose 16m deploy/check-wine &&
         timeout --foreground --verbose 8m deploy/check-wine --upgrade &&
         run_classes 'KerberosHostsTest#aWindowsJvm*' \
-            -Ddrover.windowsJava="${XDG_CACHE_HOME:-$HOME/.cache}/drover/windows-jdk/Library/lib/jvm/bin/java.exe"
+            -Ddrover.windowsJava="$wine_jdk/Library/lib/jvm/bin/java.exe"
 }
 
 run_checks() { # NAME...

@@ -15,7 +15,7 @@ releases() {
 # Prints the whole name of a commit. Fails in a clone that lacks it.
 find_commit() { git rev-parse --quiet --verify "$1^{commit}" 2>/dev/null; }
 
-# The releases up to 0.7.0 do not compile on today's JDK.
+# The releases up to 0.7.0 were written for JDK 17, and are built with it.
 jdk_of_releases() { echo "/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)"; }
 
 # Builds a commit unless it is in the cache, and prints a folder with its jars and launchers, laid out as in a checkout.

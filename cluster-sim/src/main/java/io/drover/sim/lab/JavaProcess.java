@@ -1,5 +1,6 @@
 package io.drover.sim.lab;
 
+import io.drover.platform.supervision.JavaCommand;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,15 +14,8 @@ import java.util.stream.Stream;
 /** Starts Drover in its own process, with the class archives of {@code drover-archive} if they exist. */
 final class JavaProcess {
     /** Chosen for a fast start, because many JVMs start at once here. */
-    static final List<String> FLAGS = List.of(
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-Xss512k",
-            "-XX:-UsePerfData",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-Xlog:cds=off",
-            "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false");
+    static final List<String> FLAGS =
+            JavaCommand.commonFlagsAnd("-Xlog:cds=off", "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false");
 
     /** The daemon's jar with its libraries beside it; empty if this process has the daemon from elsewhere. */
     private static final Optional<Path> JAR = packagedDaemon();

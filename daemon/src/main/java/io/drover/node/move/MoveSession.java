@@ -130,7 +130,12 @@ abstract class MoveSession {
                 case MigrationAction.Act act -> enqueue(act.act(), performing(act.act()));
                 case MigrationAction.Finish finish -> finish(finish.result());
                 case MigrationAction.CutStream cut -> endStream(Optional.of(cut.why()));
-                default -> carryOut(action);
+                case MigrationAction.Message _,
+                        MigrationAction.SendOffer _,
+                        MigrationAction.StartSending _,
+                        MigrationAction.CancelSending _,
+                        MigrationAction.RenewPromise _,
+                        MigrationAction.ReleasePromise _ -> carryOut(action);
             }
         }
     }

@@ -327,7 +327,7 @@ public final class Watchdog {
                         });
             case WatchdogRules.Act.Save _ ->
                 loop.when(restraint.save(vm), (done, failure) -> saved(vm, Optional.ofNullable(failure)));
-            default ->
+            case WatchdogRules.Act.ReadRequest _ ->
                 loop.when(
                         restraint.request(vm),
                         (token, failure) -> watch.requestRead(

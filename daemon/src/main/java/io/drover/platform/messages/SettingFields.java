@@ -82,10 +82,8 @@ public final class SettingFields {
                 field.getEnumType()
                         .findValueByName(prefix(field.getEnumType().getValues().get(0)) + constant.name());
             case ReadySign _, MaintenanceWindow _, IgnoredSignals _ -> value.toString();
-            default ->
-                value instanceof List<?> names
-                        ? names.stream().map(Object::toString).toList()
-                        : value;
+            case List<?> names -> names.stream().map(Object::toString).toList();
+            default -> value;
         };
     }
 
@@ -105,7 +103,8 @@ public final class SettingFields {
                         .<Object>map(name ->
                                 setting.type() == NodeId.class ? new NodeId((String) name) : new VmId((String) name))
                         .toList();
-            default -> value instanceof String text ? setting.parse(text) : value;
+            case String text -> setting.parse(text);
+            default -> value;
         };
     }
 

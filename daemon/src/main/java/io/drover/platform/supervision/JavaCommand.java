@@ -10,17 +10,18 @@ import java.util.stream.Stream;
 
 /** Builds the command line that runs another Java program of this installation in its own process. */
 public final class JavaCommand {
-    /** The launchers' main flags for services, for a process that no launcher has started. */
-    public static final List<String> SERVER_FLAGS = List.of(
+    /** The launchers' main flags for every process: a fast start, and no warnings about Netty and protobuf. */
+    private static final List<String> COMMON_FLAGS = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-Xss512k",
             "-XX:-UsePerfData",
             "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-Xms64m",
-            "-Xmx512m");
+            "--sun-misc-unsafe-memory-access=allow");
+
+    /** Those for services, for a process that no launcher has started. */
+    public static final List<String> SERVER_FLAGS =
+            commonFlagsAnd("-XX:+ExitOnOutOfMemoryError", "-Xms64m", "-Xmx512m");
 
     /**
      * Set by the launcher to the space-separated JVM flags for child services: the small-server flags and the class
@@ -34,6 +35,11 @@ public final class JavaCommand {
     private static final String ARCHIVE_FLAG = "-XX:SharedArchiveFile=";
 
     private JavaCommand() {}
+
+    /** Returns the flags of every process, followed by these. */
+    public static List<String> commonFlagsAnd(String... more) {
+        return Stream.concat(COMMON_FLAGS.stream(), Stream.of(more)).toList();
+    }
 
     /**
      * Returns the command for a small server.

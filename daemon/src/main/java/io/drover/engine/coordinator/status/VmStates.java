@@ -156,7 +156,7 @@ public final class VmStates {
                                 Cause.HOST_OUT_OF_CONTACT,
                                 () -> "waiting for " + assigned.owner()
                                         + ", which is unresponsive and is the only host that may have the VM");
-            default -> stopped(vm);
+            case Phase.Stopped _ -> stopped(vm);
         };
     }
 
