@@ -23,14 +23,18 @@ function ConvertTo-DroverObject {
     param([object[]] $Message, [string] $Type)
 
     $fields = [ordered] @{ PSTypeName = "Drover.$Type" }
-    foreach ($property in ($Message | ForEach-Object { $_.PSObject.Properties })) {
-        $value = $property.Value
-        if ($property.Name -cmatch '^(at|since|deadline)$|(At|Until)$') {
-            $value = ([datetime] $value).ToLocalTime()
-        } elseif ($value -is [string]) {
-            $value = ConvertTo-Harmless -Text $value
+    # This runs for each field of thousands of VMs, where a pipeline or a call costs more than the rest.
+    foreach ($part in $Message) {
+        foreach ($property in $part.PSObject.Properties) {
+            $name = $property.Name
+            $value = $property.Value
+            if ($name -cmatch '^(at|since|deadline)$|(At|Until)$') {
+                $value = ([datetime] $value).ToLocalTime()
+            } elseif ($value -is [string] -and $value -match '\p{Cc}') {
+                $value = ConvertTo-Harmless -Text $value
+            }
+            $fields[$name.Substring(0, 1).ToUpperInvariant() + $name.Substring(1)] = $value
         }
-        $fields[$property.Name.Substring(0, 1).ToUpperInvariant() + $property.Name.Substring(1)] = $value
     }
     [pscustomobject] $fields
 }
