@@ -58,6 +58,7 @@ public final class Obstacles {
         String owners = vm.possibleOwners().size() > Summaries.NAMES_LISTED
                 ? ""
                 : Stream.concat(vm.possibleOwners().stream(), Stream.of(host))
+                        .distinct()
                         .map(NodeId::value)
                         .collect(Collectors.joining(","));
         return of(
