@@ -121,11 +121,12 @@ final class PlannedFailoverSteps {
 
     private static OperationStep followStart(
             Round round, Operation operation, OperationStep step, VmRecord vm, PlannedFailover planned) {
-        // A guest may act on a shutdown request much later. Its agent starts it then, so a cancellation need not wait.
-        boolean runs = vm.phase() instanceof Phase.Placed placed
-                && (!vm.isShutdownPending() || operation.cancelRequested())
-                && Reports.isRunningOn(round.view(), vm.id(), placed.owner());
-        if (runs || vm.desired() == DesiredState.OFF || vm.isKeptSaved() || round.isStopped()) {
+        // A guest may act on a shutdown request much later. Its agent starts it then, so a cancelled step need not
+        // wait.
+        boolean runs =
+                vm.phase() instanceof Phase.Placed placed && Reports.isRunningOn(round.view(), vm.id(), placed.owner());
+        boolean awaitsShutdown = vm.isShutdownPending() && !operation.cancelRequested() && !step.cancelRequested();
+        if ((runs && !awaitsShutdown) || vm.desired() == DesiredState.OFF || vm.isKeptSaved() || round.isStopped()) {
             return ended(round, operation, step, planned);
         } else if (vm.failed()) {
             return step.ended(
@@ -145,7 +146,8 @@ final class PlannedFailoverSteps {
                         || StartOrder.stuckDependency(round, vm).isPresent())
                 .isPresent();
         String text = "it " + planned.text() + "; it is "
-                + wait.map(Starts.Answer.Waits::why).orElse("starting");
+                + wait.map(Starts.Answer.Waits::why)
+                        .orElse(runs ? "running, but may still act on the request to shut down" : "starting");
         return isHostLost(round, vm, planned)
                         || hasLasted(round, planned, isStuck ? WAIT_LIMIT : timeToStart(round, vm))
                 ? end(round, step, StepState.FAILED, text)
