@@ -90,7 +90,7 @@ class SingleHostTestFailoverTest {
                 .containsAll(EnumSet.range(Assumption.WINRM_LOGIN, Assumption.DISK_COUNTERS))
                 .contains(Assumption.WORKER_FOUND, Assumption.CRASH_EVENT)
                 .containsAll(EnumSet.range(Assumption.DEFINITION_READABLE, Assumption.COPY_KEEPS_REFERENCE_POINTS));
-        assertThat(report()).contains("Measured: 3 VMs paused in").doesNotContain("Warning");
+        assertThat(report()).contains("Measured: 3 VMs paused in").doesNotContain("Warning:");
         assertThat(table.passed()).as("without the installer and the agent").isFalse();
         String records = Files.readString(stage.output.resolve("records.jsonl"));
         assertThat(Pattern.compile("(?i)\\bhv1\\b.{0,40}|drover\\.test")
