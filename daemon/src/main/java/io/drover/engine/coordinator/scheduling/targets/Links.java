@@ -16,9 +16,7 @@ import io.drover.model.text.RateText;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -117,24 +115,18 @@ public final class Links {
 
     /** One sender more than fills an uplink covers the gaps. Any further ones would slow the node that ends last. */
     private boolean isFull(Rack rack) {
-        Map<NodeId, Long> senders = new HashMap<>();
-        int crossing = 0;
-        for (Flow flow : flows) {
-            if (crosses(flow, rack)) {
-                senders.merge(flow.source, 1L, Long::sum);
-                crossing++;
-            }
-        }
-        return crossing > 1
-                && senders.entrySet().stream()
-                                .mapToLong(each -> sent(each.getKey(), each.getValue()))
-                                .sum()
-                        > rack.uplink();
+        List<Flow> crossing = flows.stream().filter(flow -> crosses(flow, rack)).toList();
+        return crossing.size() > 1
+                && crossing.stream().mapToLong(flow -> sent(flow, crossing)).sum() > rack.uplink();
     }
 
-    private long sent(NodeId sender, long migrations) {
-        long link = policy.linkOf(sender);
-        return limit < link ? Math.min(link, limit * migrations) : link;
+    /** Migrations that share a target's link leave room on the uplink, as do those that share a source's. */
+    private long sent(Flow flow, List<Flow> all) {
+        long ofSource = policy.linkOf(flow.source)
+                / all.stream().filter(other -> other.source.equals(flow.source)).count();
+        long ofTarget = known(policy.linkOf(flow.target))
+                / all.stream().filter(other -> other.target.equals(flow.target)).count();
+        return Math.min(limit, Math.min(ofSource, ofTarget));
     }
 
     /** Returns why a migration may not converge even alone, or empty if nothing suggests that. */
