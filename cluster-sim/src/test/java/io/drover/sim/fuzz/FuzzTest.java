@@ -66,8 +66,12 @@ class FuzzTest {
         tally.add(play(Profile.REPLICAS, 1, 10));
         tally.add(play(Profile.PLANNED_FAILOVERS, 1, 5));
         tally.add(play(Profile.WINDOWS, 1, 30));
-        // Few random histories meet a refused pause, or keep a host cut off until its old copies start.
-        for (String rare : List.of("windows/refused-pause-is-repeated", "replicas/unprepared-copy-starts-later")) {
+        // Few random histories meet a refused pause, keep a host cut off until its old copies start, or get a bad patch
+        // past the first host.
+        for (String rare : List.of(
+                "windows/refused-pause-is-repeated",
+                "replicas/unprepared-copy-starts-later",
+                "bad-patches/one-failure-is-allowed")) {
             Path file = Path.of("src/test/resources/scenarios", rare + ".yaml");
             tally.add(Fuzz.play(ScenarioReader.read(Files.readString(file), file), Defects.NONE, 0)
                     .tally());
