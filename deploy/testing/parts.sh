@@ -95,11 +95,12 @@ has_history_for() { # PART
     esac
 }
 
-# Whether a part needs a JDK for Windows that conda-forge is known not to have. A search that fails proves nothing.
-lacks_windows_jdk() { # PART
+# Whether a part needs a JDK for Windows or a Wine that is known not to be on offer. A search that fails proves nothing.
+lacks_windows_tools() { # PART
     local version offered
     case $1 in
         wine)
+            [[ $(apt-cache policy wine64 2>/dev/null) != *'Candidate: '[0-9].* ]] || return 0
             [[ ! -d $wine_jdk ]] || return 1
             version=25
             ;;
