@@ -1,9 +1,11 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -54,7 +56,12 @@ class HypervHistoryTest {
                 .as("the first events of the old host and of the new one")
                 .hasSize(2));
         JsonNode after = json(cluster, "incident").path("incident");
-        assertThat(after.path("outages")).isEqualTo(incident.path("outages"));
+        assertThat(after.path("outages")).zipSatisfy(incident.path("outages"), (later, earlier) -> {
+            // The end is first the host's poll, and may then become the coordinator's note of the same poll.
+            assertThat(((ObjectNode) later).remove("length").asDouble())
+                    .isCloseTo(((ObjectNode) earlier).remove("length").asDouble(), within(0.1));
+            assertThat(later).isEqualTo(earlier);
+        });
         assertThat(after.path("events")).containsAll(incident.path("events")).doesNotHaveDuplicates();
     }
 
