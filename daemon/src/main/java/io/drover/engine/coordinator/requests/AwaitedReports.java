@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import java.util.Collection;
@@ -20,7 +21,9 @@ public final class AwaitedReports {
     /** Returns whether to defer a request briefly. */
     public static boolean isAwaited(ClusterView view, Request request) {
         ClusterView prepared = request.context().dryRun() ? asIfListed(view, request) : view;
-        return whereabouts(prepared, request).filter(Whereabouts::isPassing).isPresent()
+        return whereabouts(prepared, request)
+                        .filter(found -> found.isPassing() || isUnreported(request, found))
+                        .isPresent()
                 || (choosesHosts(request)
                         && view.nodes().values().stream().anyMatch(node -> NodeStates.isJoining(node, view)))
                 || (request instanceof Request.MigrateVm move
@@ -31,6 +34,14 @@ public final class AwaitedReports {
                         && view.vm(remove.vm())
                                 .flatMap(record -> VmRequests.unsettled(view, record))
                                 .isPresent());
+    }
+
+    /** A host's answer about a guest that has just started may overtake its report, and a monitored VM is never started. */
+    private static boolean isUnreported(Request request, Whereabouts found) {
+        return found instanceof Whereabouts.Off
+                && request instanceof Request.AddVm add
+                && add.spec().isWatched()
+                && add.desired() == DesiredState.RUNNING;
     }
 
     /** A migration ends with the target's write, which may overtake the target's report. */
