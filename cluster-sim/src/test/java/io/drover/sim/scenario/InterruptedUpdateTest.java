@@ -62,6 +62,7 @@ class InterruptedUpdateTest {
         "2, CLUSTER_STOP, 1, UPDATING",
         "2, GUEST_CRASH, 1, DRAINING",
         "2, FILE_SERVER_RESTART, 1, FAILING_BACK",
+        "2, BACKUP_THAT_SAVES, 2, BOOTED",
         "3, DISARM, 1, DRAINING",
         "3, MOVE_BY_HAND, 2, SHUTTING_DOWN",
         "3, HOST_DIES, 2, OFF",

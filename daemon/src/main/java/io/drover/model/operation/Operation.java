@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param target the requested target
  * @param failback which VMs a resume brings back
  * @param steps one per VM, in the order they are attempted
- * @param message the outcome in one sentence; empty while running
+ * @param message the outcome in one sentence; while running, empty or what it waits for besides its steps
  * @param requestId shared by retries of a request; empty if the request had none
  * @param stepPages how many {@link StepPage}s hold a stored record's steps; 0 once they are merged into it
  * @param policy what a drain or an evacuation does about the VMs that do not move live
@@ -166,6 +166,10 @@ public record Operation(
 
     public Operation withSteps(List<OperationStep> steps) {
         return OperationBuilder.builder(this).steps(steps).build();
+    }
+
+    public Operation withMessage(String message) {
+        return OperationBuilder.builder(this).message(message).build();
     }
 
     public Operation withRoles(List<RoleStep> roles) {

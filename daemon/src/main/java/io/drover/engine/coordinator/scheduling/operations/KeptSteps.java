@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
+import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
@@ -38,16 +39,36 @@ final class KeptSteps {
 
     private KeptSteps() {}
 
-    /** Keeps a rolling update's reboot from being taken for the reason why somebody has just saved or shut down a guest. */
-    static void settleOutsideActs(Round round, Operation drain) {
+    /**
+     * Keeps a rolling update's reboot from being taken for the reason why somebody has just saved or shut down a guest.
+     *
+     * @return a VM for which the drain has to wait instead
+     */
+    static Optional<VmId> settleOutsideActs(Round round, Operation drain) {
+        Optional<VmId> awaited = Optional.empty();
         for (VmRecord vm : round.vms().unsettled()) {
-            Optional<OutsideAct> recent = vm.outsideAct()
-                    .filter(act -> act.at().isPresent() && drain.node().equals(Optional.of(act.node())));
-            recent.ifPresent(act -> round.put(
-                    act.kind() == OutsideAct.Kind.SAVED
-                            ? vm.withOutsideAct(act.kind(), act.node())
-                            : vm.withoutOutsideAct()));
+            OutsideAct act = vm.outsideAct()
+                    .filter(found -> found.at().isPresent() && drain.node().equals(Optional.of(found.node())))
+                    .orElse(null);
+            if (act == null) {
+                continue;
+            } else if (act.kind() != OutsideAct.Kind.SAVED) {
+                round.put(vm.withoutOutsideAct());
+            } else if (awaitsBackup(round.view().now(), drain, act)) {
+                awaited = Optional.of(vm.id());
+            } else {
+                round.put(vm.withOutsideAct(act.kind(), act.node()));
+            }
         }
+        return awaited;
+    }
+
+    /** A backup saves a guest for a moment. A reboot would end the backup, and nobody would restore the guest. */
+    private static boolean awaitsBackup(Instant now, Operation drain, OutsideAct save) {
+        return now.isBefore(save.at().orElseThrow().plus(OutsideAct.RECENT))
+                && !drain.cancelRequested()
+                && !drain.isPastDeadline(now)
+                && drain.steps().stream().noneMatch(step -> step.state() == StepState.FAILED);
     }
 
     /** Asks the owner to save a guest that has been paused since the step's start time. */

@@ -93,10 +93,10 @@ public final class Operations {
         if (current.emptiesNode() && !current.cancelRequested()) {
             current = LeavingSteps.withLeavingVms(round, current);
         }
-        if (operation.purpose() == Purpose.ROLLING_UPDATE
-                && ShutdownRules.overriding(round, operation).isEmpty()) {
-            KeptSteps.settleOutsideActs(round, operation);
-        }
+        Optional<VmId> justSaved = operation.purpose() == Purpose.ROLLING_UPDATE
+                        && ShutdownRules.overriding(round, operation).isEmpty()
+                ? KeptSteps.settleOutsideActs(round, operation)
+                : Optional.empty();
         current = current.mapSteps(step -> settle(round, operation, SlowShutdowns.extend(round, operation, step)));
         current = RoleSteps.advance(round, current);
         if (current.isPastDeadline(round.view().now())) {
@@ -111,7 +111,11 @@ public final class Operations {
             }
             current = KeptSteps.begin(round, current);
         }
-        finish(round, current);
+        if (justSaved.isPresent()) {
+            round.put(current.withMessage("waiting for " + justSaved.get() + ", which a backup may have saved"));
+        } else {
+            finish(round, current.withMessage(""));
+        }
     }
 
     private static OperationStep settle(Round round, Operation operation, OperationStep step) {
