@@ -52,7 +52,8 @@ final class KeptSteps {
                     .orElse(null);
             if (act == null) {
                 continue;
-            } else if (act.kind() != OutsideAct.Kind.SAVED) {
+            }
+            if (act.kind() != OutsideAct.Kind.SAVED) {
                 round.put(vm.withoutOutsideAct());
             } else if (awaitsBackup(round.view().now(), drain, act)) {
                 awaited = Optional.of(vm.id());
