@@ -175,12 +175,15 @@ changed_classes() {
 }
 
 run_usual() {
-    local changed
+    local changed others
     changed=$(changed_classes | paste -sd '|' -)
     if lints_everything; then
         run_tests -Plint
     elif [[ -n $changed ]]; then
-        run_tests -Plint "-Derrorprone.excluded=(?!.*/($changed)[.]java).*" "-DspotlessFiles=.*/($changed)[.]java"
+        # Error Prone's regular expressions cannot say "all but these".
+        others=$(git ls-files '*.java' | class_names | sort -u | grep -vxE "$changed" | paste -sd '|' -)
+        run_tests -Plint "-Derrorprone.excluded=.*/(generated-(test-)?sources/.*|($others)[.]java)" \
+            "-DspotlessFiles=.*/($changed)[.]java"
     else
         run_tests
     fi
