@@ -63,6 +63,8 @@ class InterruptedUpdateTest {
         "2, GUEST_CRASH, 1, DRAINING",
         "2, FILE_SERVER_RESTART, 1, FAILING_BACK",
         "2, BACKUP_THAT_SAVES, 2, BOOTED",
+        "2, BACKUP_THAT_SAVES, 1, DRAINING",
+        "3, BACKUP_THAT_SAVES, 1, DRAINING",
         "3, DISARM, 1, DRAINING",
         "3, MOVE_BY_HAND, 2, SHUTTING_DOWN",
         "3, HOST_DIES, 2, OFF",

@@ -15,6 +15,8 @@ import io.drover.model.problem.Obstacles;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.update.Immovable;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.VmRecord;
@@ -97,11 +99,22 @@ public final class LeavingSteps {
     /** Whether a VM on the node had left it, or was passed over while it was saved or only watched. */
     private static boolean hasComeBack(ClusterView view, Operation operation, OperationStep step, VmRecord vm) {
         if (step.state() == StepState.CANCELLED && operation.kind() == OperationKind.DRAIN) {
+            NodeId node = operation.node().orElseThrow();
             return !vm.spec().isWatched()
                     && !vm.isParked()
-                    && Reports.isRunningOn(view, vm.id(), operation.node().orElseThrow());
+                    && (Reports.isRunningOn(view, vm.id(), node)
+                            || (operation.purpose() == Purpose.ROLLING_UPDATE && isJustRestored(view, vm, node)));
         }
         return step.state() == StepState.DONE && !step.isKept();
+    }
+
+    /** An update waits for a saved guest. The owner's write that it is no longer saved may overtake its report. */
+    private static boolean isJustRestored(ClusterView view, VmRecord vm, NodeId node) {
+        return vm.desired() == DesiredState.RUNNING
+                && !vm.isKeptSaved()
+                && Reports.guest(view, vm.id(), node)
+                        .filter(guest -> guest.state() == GuestState.SAVED)
+                        .isPresent();
     }
 
     /** Returns the first step for a VM that must leave the node. */
