@@ -24,6 +24,11 @@ public record OutsideAct(Kind kind, NodeId node, Optional<Instant> at, boolean w
         this(kind, node, at, false);
     }
 
+    /** Returns whether the act has a time, and that is less than {@link #RECENT} ago. */
+    public boolean isRecent(Instant now) {
+        return at.filter(time -> now.isBefore(time.plus(RECENT))).isPresent();
+    }
+
     /** The act, or how far the cluster has got with following it. */
     public enum Kind {
         /** Written by the owner: the guest was saved, and stays so. */

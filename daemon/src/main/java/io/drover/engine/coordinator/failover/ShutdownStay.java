@@ -5,7 +5,6 @@ import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.settings.ShutdownPolicy;
-import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.VmRecord;
 
 /** Decides which VMs wait for their node while its host is away. */
@@ -35,9 +34,6 @@ final class ShutdownStay {
     /** A backup saves a guest for a moment. If a host in service dies just then, the guest is wanted again. */
     private static boolean wasBeingBackedUp(ClusterView view, NodeRecord node, VmRecord vm) {
         return node.mode() == NodeMode.ACTIVE
-                && vm.outsideAct()
-                        .flatMap(OutsideAct::at)
-                        .filter(at -> view.now().isBefore(at.plus(OutsideAct.RECENT)))
-                        .isPresent();
+                && vm.outsideAct().filter(act -> act.isRecent(view.now())).isPresent();
     }
 }

@@ -66,7 +66,7 @@ final class KeptSteps {
 
     /** A backup saves a guest for a moment. A reboot would end the backup, and nobody would restore the guest. */
     private static boolean awaitsBackup(Instant now, Operation drain, OutsideAct save) {
-        return now.isBefore(save.at().orElseThrow().plus(OutsideAct.RECENT))
+        return save.isRecent(now)
                 && !drain.cancelRequested()
                 && !drain.isPastDeadline(now)
                 && drain.steps().stream().noneMatch(step -> step.state() == StepState.FAILED);
