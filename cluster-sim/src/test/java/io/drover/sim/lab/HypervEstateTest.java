@@ -70,7 +70,7 @@ class HypervEstateTest {
     }
 
     private void vmsOutsideTheClusterAreShownAndStandInTheWayOfAReboot() {
-        cluster.awaitStatus("unclustered +on node2: .*dda");
+        cluster.awaitStatus("(?m)^(unclustered)? +on node2: dda, own-key, plain-1 and 18 more$");
 
         Command.Result run = cluster.tryRun("maintenance run --nodes node2 --command false");
 
