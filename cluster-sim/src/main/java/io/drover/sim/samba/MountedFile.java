@@ -7,6 +7,8 @@ import com.hierynomus.mssmb2.SMB2ShareAccess;
 import com.hierynomus.smbj.share.DiskShare;
 import com.hierynomus.smbj.share.File;
 import io.drover.sim.samba.LockRegions.Range;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -26,14 +28,17 @@ final class MountedFile {
     private final HostConnection connection;
     private final LockRegions regions;
     private final boolean isWritable;
+    private final long openingThread;
     private final ReentrantLock mutex = new ReentrantLock();
     private final List<HeldLock> locks = new CopyOnWriteArrayList<>();
     private @Nullable File handle;
 
-    MountedFile(HostConnection connection, LockRegions regions, boolean isWritable) {
+    /** @param openingThread the kernel's ID of the thread that opens the file */
+    MountedFile(HostConnection connection, LockRegions regions, boolean isWritable, long openingThread) {
         this.connection = connection;
         this.regions = regions;
         this.isWritable = isWritable;
+        this.openingThread = openingThread;
     }
 
     void open(String path, SMB2CreateDisposition disposition) {
@@ -107,11 +112,18 @@ final class MountedFile {
                         && (held.range().isExclusive() || range.isExclusive()));
     }
 
+    /** Notes that a thread has closed a descriptor. A child process closes those it has inherited, which ends no use. */
+    void flush(long thread) {
+        if (Files.exists(Path.of("/proc/" + thread + "/task/" + openingThread))) {
+            closeIfIdle();
+        }
+    }
+
     /**
      * Closes the SMB handle unless it is in use. FUSE reports the last close asynchronously, so waiting for that would let
      * the handle conflict with the same program's next open.
      */
-    void closeIfIdle() {
+    private void closeIfIdle() {
         if (connection.isUsable() && mutex.tryLock()) {
             try {
                 if (locks.isEmpty()) {

@@ -182,8 +182,8 @@ final class ShareMount extends FuseStubFS {
     }
 
     private int openAs(String path, FuseFileInfo info, SMB2CreateDisposition disposition) {
-        MountedFile file =
-                new MountedFile(connection, regions, has(info, OpenFlags.O_WRONLY) || has(info, OpenFlags.O_RDWR));
+        boolean isWritable = has(info, OpenFlags.O_WRONLY) || has(info, OpenFlags.O_RDWR);
+        MountedFile file = new MountedFile(connection, regions, isWritable, callingThread());
         int status = status(() -> file.open(smbPath(path), disposition));
         // POSIX programs expect a conflict from the lock, not from the open. It is reported when the file is used.
         if (status != 0 && status != -ErrorCodes.EBUSY()) {
@@ -224,7 +224,7 @@ final class ShareMount extends FuseStubFS {
 
     @Override
     public int flush(String path, FuseFileInfo info) {
-        return status(() -> file(info).closeIfIdle());
+        return status(() -> file(info).flush(callingThread()));
     }
 
     @Override
@@ -254,6 +254,10 @@ final class ShareMount extends FuseStubFS {
             return 0;
         }
         return status;
+    }
+
+    private long callingThread() {
+        return getContext().pid.longValue();
     }
 
     private MountedFile file(FuseFileInfo info) {

@@ -108,6 +108,18 @@ class SambaServerTest {
     }
 
     @Test
+    void aFileStaysOpenWhileItsProgramStartsAnother() throws IOException {
+        start(SambaSettings.DEFAULT);
+
+        try (var _ = FileChannel.open(first.mount().resolve("disk"), StandardOpenOption.WRITE)) {
+            Shell.run("true");
+            assertThat(openFiles(SambaServer.ADMIN)).contains("HV1$", "disk");
+        }
+
+        assertThat(openFiles(SambaServer.ADMIN)).doesNotContain("disk");
+    }
+
+    @Test
     void anOpenFreesTheLeasedFileOfADeadHost() throws IOException {
         start(SambaSettings.DEFAULT);
         assertThat(first.hold("disk", OpenMode.EXCLUSIVE).hasHandleLease()).isTrue();
