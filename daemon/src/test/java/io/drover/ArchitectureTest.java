@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -375,6 +376,20 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(Poll.class)
+                .check(PRODUCTION);
+    }
+
+    @Test
+    void backgroundWorkNamesItsExecutor() {
+        noClasses()
+                .should()
+                .callMethodWhere(describe(
+                        "a stage that runs in the common pool",
+                        call -> call.getTargetOwner().isAssignableTo(CompletionStage.class)
+                                && call.getName().endsWith("Async")
+                                && call.getTarget().getRawParameterTypes().stream()
+                                        .noneMatch(type -> type.isEquivalentTo(Executor.class))))
+                .because("the end of a process and the answer of a fencing device would wait for it")
                 .check(PRODUCTION);
     }
 

@@ -25,9 +25,11 @@ public final class Turns {
     /** Starts answering the current call on another thread once its turn has come. */
     public <T> CompletionStage<T> next(Supplier<CompletionStage<T>> answer) {
         Context call = Context.current();
-        return enter().thenComposeAsync(nothing -> call.isCancelled()
-                        ? CompletableFuture.<T>failedStage(Status.CANCELLED.asRuntimeException())
-                        : answer.get())
+        return enter().thenComposeAsync(
+                        nothing -> call.isCancelled()
+                                ? CompletableFuture.<T>failedStage(Status.CANCELLED.asRuntimeException())
+                                : answer.get(),
+                        AnswerThreads::start)
                 .whenComplete((value, failure) -> leave());
     }
 

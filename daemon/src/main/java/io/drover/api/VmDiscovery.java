@@ -56,7 +56,7 @@ final class VmDiscovery {
         // The running survey may be older than the VM. The next starts on another thread, so no caller can cancel it.
         return recentWith(vm)
                 .orElseGet(() -> survey.handle((found, failure) -> recentWith(vm))
-                        .thenComposeAsync(recent -> recent.orElseGet(this::sharedSurvey)));
+                        .thenComposeAsync(recent -> recent.orElseGet(this::sharedSurvey), AnswerThreads::start));
     }
 
     private Optional<CompletionStage<Discovery>> recentWith(String vm) {

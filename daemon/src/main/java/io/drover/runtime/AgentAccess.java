@@ -1,5 +1,6 @@
 package io.drover.runtime;
 
+import io.drover.api.AnswerThreads;
 import io.drover.api.CapacityResponses;
 import io.drover.api.ClusterAccess;
 import io.drover.api.ConfigResponses;
@@ -170,7 +171,8 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<GetStatusResponse> status(Predicate<VmId> isListed) {
-        return partialStatuses.next(() -> orLastRound(view()).thenApplyAsync(view -> picture(view, isListed)));
+        return partialStatuses.next(
+                () -> orLastRound(view()).thenApplyAsync(view -> picture(view, isListed), AnswerThreads::start));
     }
 
     /**
@@ -195,7 +197,7 @@ final class AgentAccess implements ClusterAccess {
     }
 
     private CompletionStage<GetStatusResponse> buildStatus() {
-        return orLastRound(view()).thenApplyAsync(view -> picture(view, vm -> true));
+        return orLastRound(view()).thenApplyAsync(view -> picture(view, vm -> true), AnswerThreads::start);
     }
 
     /** Falls back on the view of this node's last round if the fresh view is late and that round is recent. */
@@ -230,7 +232,7 @@ final class AgentAccess implements ClusterAccess {
 
     /** Builds the answer off the loop, because it is slow for a large cluster and would delay decisions. */
     private <T> CompletionStage<T> here(Function<ClusterView, T> answer) {
-        return view().thenApplyAsync(answer);
+        return view().thenApplyAsync(answer, AnswerThreads::start);
     }
 
     private CompletionStage<ClusterView> view() {
@@ -260,7 +262,9 @@ final class AgentAccess implements ClusterAccess {
     @Override
     public CompletionStage<ClusterView> lastKnownView() {
         return view().exceptionallyCompose(resigned -> survivor.refresh()
-                .thenApplyAsync(_ -> survivor.view().orElseThrow(() -> new RequestException(noCoordinator()))));
+                .thenApplyAsync(
+                        _ -> survivor.view().orElseThrow(() -> new RequestException(noCoordinator())),
+                        AnswerThreads::start));
     }
 
     @Override

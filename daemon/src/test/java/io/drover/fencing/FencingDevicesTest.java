@@ -247,7 +247,8 @@ class FencingDevicesTest {
             ordered.complete(true);
             return before;
         };
-        CompletableFuture<PowerReading> answer = CompletableFuture.supplyAsync(() -> fencing.powerOff(NODE));
+        CompletableFuture<PowerReading> answer =
+                CompletableFuture.supplyAsync(() -> fencing.powerOff(NODE), Thread::startVirtualThread);
         ordered.get(10, TimeUnit.SECONDS);
 
         fencing.close();

@@ -117,7 +117,7 @@ class AgentIdentityTest {
         awaitIncarnation("w1", 1);
         Agent second = start("w1", "other");
 
-        assertThat(CompletableFuture.supplyAsync(() -> end(second)))
+        assertThat(CompletableFuture.supplyAsync(() -> end(second), Thread::startVirtualThread))
                 .failsWithin(LIMIT)
                 .withThrowableThat()
                 .havingRootCause()

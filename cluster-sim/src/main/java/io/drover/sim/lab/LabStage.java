@@ -131,7 +131,7 @@ final class LabStage implements AutoCloseable {
                                     lab.restartAgent(node);
                                 }
                             },
-                            CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS));
+                            CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Thread::startVirtualThread));
         }
     }
 

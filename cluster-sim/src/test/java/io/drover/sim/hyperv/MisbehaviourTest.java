@@ -109,7 +109,8 @@ class MisbehaviourTest extends HostsFixture {
     @Test
     void slowProviderDoesTheWorkAndAnswersWithATimeout() {
         misbehave(Misbehaviour.SLOW_PROVIDER);
-        CompletableFuture<Caller.Answer> answer = CompletableFuture.supplyAsync(() -> hv1.requestState(VM, 9));
+        CompletableFuture<Caller.Answer> answer =
+                CompletableFuture.supplyAsync(() -> hv1.requestState(VM, 9), Thread::startVirtualThread);
         Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> {
             hosts.advance(Duration.ofSeconds(20));
             return answer.isDone();
@@ -188,7 +189,8 @@ class MisbehaviourTest extends HostsFixture {
         assertThat(hosts.truth().lastAt(VM).orElseThrow()).isBefore(hosts.now().minusSeconds(29));
         hosts.powerOn("HV1");
         assertThat(hv1.enabledState(VM)).contains("3");
-        assertThat(CompletableFuture.supplyAsync(() -> hv1.requestState(VM, 2).returnValue())
+        assertThat(CompletableFuture.supplyAsync(
+                                () -> hv1.requestState(VM, 2).returnValue(), Thread::startVirtualThread)
                         .get(20, TimeUnit.SECONDS))
                 .isEqualTo(4096);
     }

@@ -133,7 +133,7 @@ class MisbehavingCallsTest {
     @Test
     void changeThatTheHostBeginsOnlyAfterItsAnswerWasLostIsWaitedFor() {
         running();
-        Executor later = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+        Executor later = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread);
         List<CompletableFuture<Void>> changes = new ArrayList<>();
         session.around(
                 "RequestStateChange",

@@ -204,7 +204,8 @@ class RegistrationMoveTest {
                 },
                 () -> {});
         try (Hypervisor two = TwoHosts.over(there, "HV2")) {
-            CompletableFuture<Void> start = CompletableFuture.runAsync(() -> two.start(spec()));
+            CompletableFuture<Void> start =
+                    CompletableFuture.runAsync(() -> two.start(spec()), Thread::startVirtualThread);
             assertThat(isDown(inImport)).isTrue();
             fails(Kind.STORAGE_LOCKED, () -> two.migration().expect(spec()));
             goOn.countDown();

@@ -175,10 +175,12 @@ class ClosedClusterLabTest {
         Path identity = new TlsFolder(root.resolve("node1/tls")).identity();
         String serial = CertificateLedger.serialOf(CertifiedKey.read(identity).certificate());
         assertThat(run("certs", "revoke", serial).err()).contains("would lose its lease");
-        CompletableFuture<Void> renewal = CompletableFuture.runAsync(() -> {
-            admin("certs", "renew");
-            admin("certs", "revoke", serial);
-        });
+        CompletableFuture<Void> renewal = CompletableFuture.runAsync(
+                () -> {
+                    admin("certs", "renew");
+                    admin("certs", "revoke", serial);
+                },
+                Thread::startVirtualThread);
         do {
             admin("vm", "migrate", "vm1", "--to", "node2", "--wait");
             admin("vm", "migrate", "vm1", "--to", "node1", "--wait");

@@ -176,7 +176,7 @@ class FailedMigrationLabTest {
     private record Followed(OperationRecord end, Set<String> messages) {}
 
     private static CompletableFuture<Followed> followed(String operation) {
-        return CompletableFuture.supplyAsync(() -> follow(operation));
+        return CompletableFuture.supplyAsync(() -> follow(operation), Thread::startVirtualThread);
     }
 
     private static Followed follow(String operation) {

@@ -1,5 +1,6 @@
 package io.drover.api.history;
 
+import io.drover.api.AnswerThreads;
 import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
 import io.drover.api.Turns;
@@ -182,10 +183,12 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     @Override
     public void getGuestLog(GetGuestLogRequest request, StreamObserver<GetGuestLogResponse> out) {
         Observers.answer(
-                CompletableFuture.supplyAsync(() -> GetGuestLogResponse.newBuilder()
-                        .addAllRuns(guests.runs())
-                        .setNow(Times.toProto(clock.instant()))
-                        .build()),
+                CompletableFuture.supplyAsync(
+                        () -> GetGuestLogResponse.newBuilder()
+                                .addAllRuns(guests.runs())
+                                .setNow(Times.toProto(clock.instant()))
+                                .build(),
+                        AnswerThreads::start),
                 out);
     }
 

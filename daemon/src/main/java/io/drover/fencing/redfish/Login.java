@@ -115,14 +115,15 @@ final class Login {
     }
 
     private void endWhenIdle(String token, long inNanos) {
-        CompletableFuture.delayedExecutor(inNanos, TimeUnit.NANOSECONDS).execute(() -> {
-            long left = usedAt + IDLE.toNanos() - System.nanoTime();
-            if (left > 0 && granted(token).isPresent()) {
-                endWhenIdle(token, left);
-            } else {
-                end(token);
-            }
-        });
+        CompletableFuture.delayedExecutor(inNanos, TimeUnit.NANOSECONDS, Thread::startVirtualThread)
+                .execute(() -> {
+                    long left = usedAt + IDLE.toNanos() - System.nanoTime();
+                    if (left > 0 && granted(token).isPresent()) {
+                        endWhenIdle(token, left);
+                    } else {
+                        end(token);
+                    }
+                });
     }
 
     private Optional<Granted> granted(String token) {

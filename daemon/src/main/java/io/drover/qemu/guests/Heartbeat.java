@@ -92,14 +92,17 @@ final class Heartbeat {
                 ? qemu.send("query-blockstats", QmpConnection.arguments())
                 : CompletableFuture.completedFuture(MissingNode.getInstance());
         // Not on the connection's thread, which must never wait for this object.
-        var _ = CompletableFuture.allOf(ports, disks).whenCompleteAsync((all, failure) -> {
-            synchronized (this) {
-                isAsking = false;
-                if (failure == null) {
-                    answered(agentPort(ports.join()), disks.join(), isMissed);
-                }
-            }
-        });
+        var _ = CompletableFuture.allOf(ports, disks)
+                .whenCompleteAsync(
+                        (all, failure) -> {
+                            synchronized (this) {
+                                isAsking = false;
+                                if (failure == null) {
+                                    answered(agentPort(ports.join()), disks.join(), isMissed);
+                                }
+                            }
+                        },
+                        Thread::startVirtualThread);
     }
 
     private static JsonNode agentPort(JsonNode ports) {

@@ -20,7 +20,8 @@ class DomainControllersTest {
         try (DatagramSocket server = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout(30_000);
             CompletableFuture<List<String>> found = CompletableFuture.supplyAsync(
-                    () -> DomainControllers.of("corp.example", "dns://127.0.0.1:" + server.getLocalPort()));
+                    () -> DomainControllers.of("corp.example", "dns://127.0.0.1:" + server.getLocalPort()),
+                    Thread::startVirtualThread);
             DatagramPacket question = new DatagramPacket(new byte[512], 512);
             server.receive(question);
             assertThat(new String(question.getData(), StandardCharsets.US_ASCII))

@@ -188,8 +188,8 @@ class QemuMachineTest {
         hosts.host("a").start(basic);
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         GuestConsole console = GuestConsole.of(hosts.config("a"), VM).orElseThrow();
-        CompletableFuture<Boolean> isStillHere =
-                CompletableFuture.supplyAsync(() -> console.attach(InputStream.nullInputStream(), shown, false));
+        CompletableFuture<Boolean> isStillHere = CompletableFuture.supplyAsync(
+                () -> console.attach(InputStream.nullInputStream(), shown, false), Thread::startVirtualThread);
 
         await().atMost(TIMEOUT).until(() -> shown.size() > 100);
         hosts.host("a").stop(VM, Duration.ZERO);

@@ -171,7 +171,8 @@ class PortRestraintTest {
         PortRestraint port = new PortRestraint(host, identifier -> false, () -> List.of("one"));
         assertThat(port.guests(IDENTIFIED)).isEmpty();
 
-        CompletableFuture<?> listing = CompletableFuture.runAsync(() -> port.guests(IDENTIFIED));
+        CompletableFuture<?> listing =
+                CompletableFuture.runAsync(() -> port.guests(IDENTIFIED), Thread::startVirtualThread);
         try {
             await().untilAsserted(() -> assertThat(port.foundByProcess()).containsExactly(RUNS));
         } finally {
