@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class TotalOutageLabTest {
     private static final double TOLERANCE_SECONDS = 10;
 
     @Test
-    void aLostQuorumAndAPowerCutOfAllHostsAreUnplannedDowntime(Clusters clusters) {
+    void aLostQuorumAndAPowerCutOfAllHostsAreUnplannedDowntime(Clusters clusters) throws IOException {
         Lab lab = clusters.lab(1024, 1024, 1024);
         lab.setLease(Lab.LONG_LEASE);
         lab.awaitVoters();
@@ -32,12 +33,14 @@ class TotalOutageLabTest {
         double reported = awaitUnplanned(lab, paused);
 
         lab.nodes().forEach(LabNode::crash);
+        for (LabNode node : lab.nodes()) {
+            WorkedHosts.forgetBoot(node.dataFolder());
+        }
         double off = restart(lab, lab.nodes(), awaitLastTick(lab));
         awaitUnplanned(lab, reported + off);
 
-        // The nodes share a kernel, whose boot id does not change. So the power cut is attributed to a crash.
         assertThat(lab.drover("uptime", "--csv", "outages").out())
-                .contains(",unplanned,paused," + host, ",unplanned,crashed,");
+                .contains(",unplanned,paused," + host, ",unplanned,host-lost," + host);
         assertThat(lab.drover("incident").out()).contains("1 VM stopped");
     }
 
