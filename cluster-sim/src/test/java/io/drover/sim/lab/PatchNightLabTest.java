@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -46,6 +47,14 @@ class PatchNightLabTest {
         awaitAnswers();
     }
 
+    /** A rolling update begins with the hosts that have VMs, so their places decide its order. */
+    @BeforeEach
+    void theSharedGuestIsOnTheFirstHost() {
+        if (!homes().get(0).equals("node1")) {
+            lab.move("node1", Optional.empty());
+        }
+    }
+
     @AfterEach
     void noWriteIsLost() throws Exception {
         awaitAnswers();
@@ -74,9 +83,6 @@ class PatchNightLabTest {
     @Test
     @Tag("release")
     void theRunWaitsForAHostThatDiesAndOnlyItsVmRestarts() throws Exception {
-        if (!homes().get(0).equals("node1")) {
-            lab.move("node1", Optional.empty());
-        }
         int broken = ofShared.tally().connectionsBroken();
         WorkedHosts hosts = start("node3");
 
