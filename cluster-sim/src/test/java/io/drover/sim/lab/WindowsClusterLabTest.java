@@ -158,7 +158,8 @@ class WindowsClusterLabTest {
         cluster.run("vm remove dc2");
 
         cluster.awaitStatus("role +dc2 +online");
-        assertThat(cluster.touches("dc2")).isEmpty();
+        // The third change gives the VM its automatic actions back, which Drover may do only while it is no role.
+        assertThat(cluster.touches("dc2")).isSubsetOf("CALLER ModifySystemSettings 3");
         assertThat(cluster.truth("dc2")).isEqualTo("restarts 0 hosts HV3");
     }
 
