@@ -74,8 +74,8 @@ class LabRunTest {
 
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err())
-                .contains(cut + ":7: network: links are cut between network namespaces")
-                .contains(cut + ":8: network: ");
+                .contains(cut + ":6: network: links are cut between network namespaces")
+                .contains(cut + ":7: network: ");
         assertThat(folder).isEmptyDirectory();
     }
 
