@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.model.VmId;
+import io.drover.model.text.DurationText;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetIncidentRequest;
 import io.drover.proto.v1.Incident;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class FailingLabTest {
     private static final Duration NAMED_WITHIN = Duration.ofSeconds(30);
+    private static final Duration EMPTY_AFTER = Duration.ofSeconds(10);
     private static final Duration BOOT = Duration.ofMinutes(3);
 
     private final Map<String, SharePath> paths = new TreeMap<>();
@@ -56,8 +58,9 @@ class FailingLabTest {
         assumeTrue(
                 Files.exists(Path.of("/dev/fuse")) && Shell.succeeds("sh", "-c", "command -v bindfs"),
                 "it needs bindfs");
+        String emptyAfter = DurationText.format(EMPTY_AFTER);
         lab = clusters.database(
-                false, Map.of("lease.duration", "15s", "health.storageWait", "20s", "health.emptyAfter", "10s"));
+                false, Map.of("lease.duration", "15s", "health.storageWait", "20s", "health.emptyAfter", emptyAfter));
         for (String node : lab.cluster().nodes()) {
             paths.put(
                     node,
@@ -159,7 +162,8 @@ class FailingLabTest {
     void aHostWithSlowStorageIsEmptiedLive() throws Exception {
         paths.get(host).slow();
 
-        awaitNamed("times slower than on other hosts");
+        // Slow storage is named only once it has lasted for 15 s, or for health.emptyAfter if that is shorter.
+        awaitNamed("times slower than on other hosts", NAMED_WITHIN.plus(EMPTY_AFTER));
         awaitElsewhere();
         assertThat(client.tally().connectionsBroken()).isEqualTo(broken);
     }
@@ -189,13 +193,17 @@ class FailingLabTest {
     }
 
     private void awaitNamed(String words) {
+        awaitNamed(words, NAMED_WITHIN);
+    }
+
+    private void awaitNamed(String words, Duration limit) {
         lab.cluster()
                 .awaitStatus(
                         "the status says: " + words,
                         status -> (status.getProblemsList() + " " + status.getNewsList()).contains(words));
         Duration taken = Duration.ofNanos(System.nanoTime() - failedAt);
         System.out.println("named after " + taken.toSeconds() + " s: " + words);
-        assertThat(taken).isLessThan(NAMED_WITHIN);
+        assertThat(taken).isLessThan(limit);
     }
 
     private void awaitElsewhere() {
