@@ -2,6 +2,7 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.model.settings.LeaseTerms;
 import io.drover.sim.hyperv.EmulatedHosts;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +36,7 @@ enum SoakStep {
     }
 
     /** Outlasts the lease and the ZooKeeper session, but not the time after which a hung agent is ended. */
-    private static final Duration STALL = Duration.ofSeconds(15);
+    private static final Duration STALL = LeaseTerms.HYPERV.duration().plusSeconds(3);
 
     final Effect effect;
 
