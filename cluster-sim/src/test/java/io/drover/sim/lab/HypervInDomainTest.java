@@ -126,7 +126,7 @@ class HypervInDomainTest {
         CompletableFuture<Instant> workerEnd = startWorker().onExit().thenApply(_ -> Instant.now());
         kdc.setSilent(true);
         restartWatchdogWithoutATicket(owner);
-        HOSTS.forEach(node -> cluster.awaitStatus(node + ".*" + NO_KDC));
+        HOSTS.forEach(node -> awaitProblem(node + ".*" + NO_KDC));
         awaitTick();
         assertThat(workerEnd).as("expired tickets alone stop no VM").isNotDone();
 
@@ -144,7 +144,7 @@ class HypervInDomainTest {
             Signals.send("CONT", voters);
         }
         cluster.until(() -> assertThat(cluster.tryRun("node list").out()).containsPattern(owner + " +Down"));
-        cluster.awaitStatus(other + ".*" + NO_KDC);
+        awaitProblem(other + ".*" + NO_KDC);
 
         domain.issueTicketsFor(LONG_TICKETS);
         kdc.setSilent(false);
@@ -182,7 +182,7 @@ class HypervInDomainTest {
         kdc.setSilent(true);
         cluster.crash(owner);
         awaitRestartOn(otherThan(owner));
-        cluster.awaitStatus(otherThan(owner) + " .*the Kerberos ticket cannot be renewed");
+        awaitProblem(otherThan(owner) + " .*the Kerberos ticket cannot be renewed");
 
         kdc.setSilent(false);
         cluster.revive(owner);
@@ -245,6 +245,11 @@ class HypervInDomainTest {
                 Long.parseLong(Files.readAllLines(folder.resolve("server.pid")).get(0));
         ProcessHandle.of(pid).orElseThrow().destroyForcibly();
         cluster.until(() -> assertThat(Files.readString(log).substring(logged)).contains(NO_KDC));
+    }
+
+    /** Of many problems, the short status tells only the most severe, and a host's warning may not be among them. */
+    private void awaitProblem(String pattern) {
+        cluster.until(() -> assertThat(cluster.tryRun("status --all").out()).containsPattern(pattern));
     }
 
     private Instant lastTick() {
