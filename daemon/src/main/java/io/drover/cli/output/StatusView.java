@@ -151,11 +151,15 @@ public final class StatusView {
 
     /** Returns the nodes whose message is the text of a problem that the verdict tells in full. */
     private Set<String> toldAbove() {
-        return FaultGroup.of(FaultMessages.problems(status).toList()).stream()
+        return shortlist(problems(), FEW, group -> true).shown().stream()
                 .map(FaultGroup::lead)
                 .filter(lead -> OF_A_NODE.contains(lead.kind()))
                 .map(Fault::subject)
                 .collect(Collectors.toSet());
+    }
+
+    private List<FaultGroup> problems() {
+        return FaultGroup.of(FaultMessages.problems(status).toList());
     }
 
     private List<String> verdict() {
@@ -205,7 +209,7 @@ public final class StatusView {
                 .filter(OperationRecord::hasFinishedAt)
                 .max(Comparator.comparing(operation -> Quantities.instant(operation.getFinishedAt())))
                 .ifPresent(last -> lines.add(line("last", ended(last))));
-        List<FaultGroup> groups = FaultGroup.of(FaultMessages.problems(status).toList());
+        List<FaultGroup> groups = problems();
         lines.addAll(few(groups.size() == 1 ? "problem" : "problems", groups, "problem", this::problem));
         lines.addAll(few("lately", FaultMessages.news(status).toList(), "event", this::news));
         lines.addAll(few("advice", status.getAdviceList(), "hint", List::of));
@@ -280,7 +284,7 @@ public final class StatusView {
 
     private String health() {
         ClusterHealth health = status.getHealth();
-        String quorum = (status.getQuorate() ? ", quorate" : ", no quorum") + suspended();
+        String quorum = (status.getQuorate() ? ", quorate" : ", no quorum") + forced() + suspended();
         return switch (health) {
             case CLUSTER_HEALTH_HEALTHY -> Colour.GREEN.paint("Healthy", colours) + quorum;
             case CLUSTER_HEALTH_DEGRADED -> Colour.YELLOW.paint("Degraded", colours) + quorum;
@@ -288,6 +292,13 @@ public final class StatusView {
                 Colour.RED.paint("NoCoordinator", colours) + quorum + "; " + age(status);
             case CLUSTER_HEALTH_UNSPECIFIED, UNRECOGNIZED -> "unknown" + quorum;
         };
+    }
+
+    /** The problems of the lost hosts come first, and can leave no room for this one. */
+    private String forced() {
+        return FaultMessages.problems(status).anyMatch(problem -> problem.kind() == FaultKind.QUORUM_FORCED)
+                ? ", " + Colour.YELLOW.paint("the quorum is forced", colours)
+                : "";
     }
 
     private String suspended() {

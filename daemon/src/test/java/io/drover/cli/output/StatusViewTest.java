@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
 import io.drover.model.node.NodeState;
+import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.platform.messages.FaultMessages;
@@ -12,6 +13,7 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.VmState;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +31,25 @@ class StatusViewTest {
 
         assertThat(String.join("\n", view.lines())).containsOnlyOnce(MESSAGE);
         assertThat(String.join("\n", view.nodes())).containsOnlyOnce(MESSAGE);
+    }
+
+    @Test
+    void problemsThatFindNoRoomAreStillTold() {
+        GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
+        List<Fault> problems = new ArrayList<>();
+        for (String node : List.of("hv1", "hv2", "hv3", "hv4")) {
+            status.addNodes(NodeStatus.newBuilder().setName(node).setMessage(node + " is silent"));
+            problems.add(
+                    FaultCatalog.ofNode(FaultKind.NODE_DOWN, new NodeId(node), NodeState.DOWN, node + " is silent"));
+        }
+        problems.add(Fault.of(FaultKind.QUORUM_FORCED, "", "the quorum is forced to continue"));
+        FaultMessages.setProblems(status, problems);
+
+        List<String> lines = new StatusView(status.build(), false).lines();
+
+        assertThat(lines.getFirst()).endsWith("the quorum is forced");
+        assertThat(lines).anyMatch(line -> line.matches("hv3 .*see above"));
+        assertThat(lines).anyMatch(line -> line.matches("hv4 .*hv4 is silent"));
     }
 
     @Test
