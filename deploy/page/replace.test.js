@@ -123,8 +123,10 @@ test("the dead host is replaced once its power-off is confirmed", async () => {
   await inspect("replace");
   await screenshot("replace-host");
   assert.ok(await page.getByRole("region", { name: "Remaining VMs" }).evaluate((list) => list.clientHeight >= list.scrollHeight));
+  const removal = page.waitForRequest("**/RemoveNode");
   await button("Replace").click();
   token = await field("Join token").inputValue();
+  assert.equal((await removal).postDataJSON().force, true, "the plan's option for unclustered VMs");
   await inspect("replaced");
   await button("Close").click();
   await shows("main", `The cluster has no host named ${dead}`);

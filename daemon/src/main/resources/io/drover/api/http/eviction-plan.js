@@ -36,15 +36,13 @@ const METHODS = { confirm_dead: "ConfirmNodeDead", remove_voter: "RemoveVoter", 
 
 /** @type {(host: Host) => Promise<Plan>} */
 export async function planEviction({ name: node }) {
-  const { answer, problem } = await send("PlanEviction", { node, poweredOff: true });
+  const { answer: plan, problem } = await call("PlanEviction", { node, poweredOff: true });
   if (problem) return refused(problem);
-  /** @type {{steps: {text: string, action: {kind: string, options: object}}[], certificates: string[], notes: string[]}} */
-  const plan = answer;
   /** @type {Step[]} */
   const steps = plan.steps.map(({ text, action }) => ({
     text: sentence(text),
-    method: METHODS[action.kind],
-    request: "force" in action.options ? { node, force: true } : { node },
+    method: METHODS[action?.kind ?? ""],
+    request: action?.options.some(({ key }) => key === "force") ? { node, force: true } : { node },
   }));
   const revocations = plan.certificates.map((certificate) => ({
     text: `Revoke the certificates of ${certificate}`,
