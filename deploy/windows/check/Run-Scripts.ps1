@@ -417,6 +417,13 @@ Test-Case 'the uninstaller gives VMs their actions back, but not a registration 
     Assert-Equal (Read-Change) 'set VM id=A recovery=3 start=4; set VM id=a notes=mine'
 }
 
+Test-Case 'the uninstaller leaves the start of a role to its Windows cluster' {
+    $notes = 'Drover: the automatic start action was 4 (always start).'
+    $machine.Vms = @(@{ Id = 'a'; Name = 'web'; State = 'Off'; IsClustered = $true; Notes = $notes; ConfigurationLocation = New-VmFolder web })
+    Assert-Like (Uninstall) "VM 'web' was not changed*it is a role*"
+    Assert-Equal (Read-Change) ''
+}
+
 # Takes "STATE MODE REPLICATION-STATE", and the last two again for the other copy if its host answers.
 function Uninstall-WithReplica([string] $Copies) {
     $state, $mode, $replication, $other = -split $Copies

@@ -458,7 +458,7 @@ function Get-VM {
     if ($Id) { return $Id -eq $machine.VmId ? 'the VM' : (Write-Error "There is no VM $Id.") }
     $env:EMULATED_HOSTS ? (Get-EmulatedVm $env:COMPUTERNAME) : $machine.Vms | ForEach-Object {
         $vm = [pscustomobject] $_
-        $defaults = @{ ReplicationMode = 'None'; Path = '\\fs\vms' }
+        $defaults = @{ IsClustered = $false; ReplicationMode = 'None'; Path = '\\fs\vms' }
         $defaults.Keys | Where-Object { -not $vm.PSObject.Properties[$_] } | ForEach-Object { $vm | Add-Member $_ $defaults[$_] }
         $vm
     }

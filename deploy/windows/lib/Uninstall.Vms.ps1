@@ -86,6 +86,9 @@ function Restore-AutomaticAction {
         if ("$($vm.State)" -like '*Critical') {
             Write-Warning "VM '$($vm.Name)' was not changed, because this host cannot read its files."
             continue
+        } elseif ($vm.IsClustered) {
+            Write-Warning "VM '$($vm.Name)' was not changed, because it is a role, which its Windows cluster starts."
+            continue
         }
         $id = "$($vm.Id)".ToUpperInvariant()
         try {

@@ -69,7 +69,7 @@ public interface HostManagement {
     /**
      * Gives a guest of the last poll its former settings back.
      *
-     * @throws HypervisorException also for a stale registration, which has to stay off
+     * @throws HypervisorException also for a stale registration or a role, which Hyper-V must not start
      */
     void undo(VmId vm, BootChange change);
 

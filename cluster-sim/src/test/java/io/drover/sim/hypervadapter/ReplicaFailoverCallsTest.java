@@ -93,6 +93,19 @@ class ReplicaFailoverCallsTest extends ReplicaFixture {
     }
 
     @Test
+    void aVmThatHasJustBecomeARoleDoesNotGetItsStartBack() {
+        HostManagement host = EstateFixture.management(site.one);
+        VmId vm = EstateFixture.polled(site.one).vm();
+        site.one.replicas().orElseThrow().disableAutomaticStart(GUID);
+        site.hosts.site().cluster().join(hv1);
+        site.hosts.site().cluster().addRole("web", hv1, hv1.vm(GUID).orElseThrow(), RolePolicy.USUAL);
+
+        assertFails(Kind.REFUSED, "it is a role", () -> host.undo(vm, BootChange.ACTIONS));
+
+        assertThat(host.survey(false).bootChanges()).containsEntry(GUID, Set.of(BootChange.ACTIONS));
+    }
+
+    @Test
     void theReplicaStartsFromItsLastCopyAndThePreparedPrimaryStaysOff() throws IOException {
         site.one.replicas().orElseThrow().disableAutomaticStart(GUID);
         Instant begun = site.hosts.now();

@@ -154,12 +154,18 @@ class WindowsClusterLabTest {
 
         cluster.run("rules remove apart-Domain-Controllers");
         cluster.run("vm set dc2 protection=monitor-only");
+        // The third change gives the VM its automatic actions back.
+        cluster.until(() -> assertThat(cluster.touches("dc2")).containsExactly("CALLER ModifySystemSettings 3"));
         cluster.control("cluster/role?vm=dc2");
         cluster.run("vm remove dc2");
 
         cluster.awaitStatus("role +dc2 +online");
-        // The third change gives the VM its automatic actions back, which Drover may do only while it is no role.
-        assertThat(cluster.touches("dc2")).isSubsetOf("CALLER ModifySystemSettings 3");
+        assertThat(cluster.touches("dc2")).containsExactly("CALLER ModifySystemSettings 3");
+
+        cluster.control("cluster/role?vm=dc1");
+        cluster.awaitField("dc1", "care", "Watched");
+        cluster.run("vm remove dc1");
+        cluster.awaitStatus("role +dc1 +online");
         assertThat(cluster.truth("dc2")).isEqualTo("restarts 0 hosts HV3");
     }
 

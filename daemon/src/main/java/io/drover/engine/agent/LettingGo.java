@@ -17,7 +17,7 @@ import java.util.Set;
 
 /**
  * Gives Hyper-V back the start of a VM that Drover no longer starts. That needs evidence that the guest is the VM itself:
- * an old copy or a stale registration has to stay off.
+ * an old copy or a stale registration has to stay off, and only its Windows cluster may start a role.
  */
 final class LettingGo {
     private final CoreState core;
@@ -48,7 +48,7 @@ final class LettingGo {
     private Optional<Duty> due(TrackedVm vm) {
         GuestStatus guest = vm.guest();
         Set<BootChange> changes = guest == null ? Set.of() : surveys.bootChanges(guest);
-        if (guest == null || changes.isEmpty() || !isSettled(vm)) {
+        if (guest == null || changes.isEmpty() || vm.isRole() || !isSettled(vm)) {
             return Optional.empty();
         } else if (changes.contains(BootChange.ACTIONS) && isOver(BootChange.ACTIONS, vm, guest)) {
             return Optional.of(GuestCall.of(GuestCall.Kind.RESTORE_ACTIONS));

@@ -219,9 +219,12 @@ final class TrackedVm {
 
     /** Returns whether a Windows failover cluster manages the guest, or may do so because no survey has described it yet. */
     boolean mayBeRole(boolean hostHasRegistrations) {
-        return definition == null
-                ? hostHasRegistrations
-                : definition.traits().mobilityLimits().contains(MobilityLimit.ROLE);
+        return definition == null ? hostHasRegistrations : isRole();
+    }
+
+    /** Returns whether the last survey has found that a Windows failover cluster manages the guest. */
+    boolean isRole() {
+        return definition != null && definition.traits().mobilityLimits().contains(MobilityLimit.ROLE);
     }
 
     /** Returns whether the VM no longer needs tracking. */

@@ -15,6 +15,7 @@ import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.host.DiskCounters;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HostManagement;
+import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.VmId;
 import io.drover.model.node.QuorumEra;
@@ -237,6 +238,10 @@ public final class HypervManagement implements HostManagement {
         for (SystemFacts here : lastPoll.get()) {
             if (here.vm().equals(vm)) {
                 failovers.requireCurrent(here);
+                if (cluster.roles().containsKey(here.guid())) {
+                    throw new HypervisorException(
+                            HypervisorException.Kind.REFUSED, "it is a role, which its Windows cluster starts", "");
+                }
                 BootSettings.undo(calls, here, change);
             }
         }

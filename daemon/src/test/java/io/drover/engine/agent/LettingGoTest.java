@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.VmId;
 import io.drover.model.report.HostAbilities;
+import io.drover.model.report.HostedVm;
 import io.drover.model.report.Survey;
 import io.drover.model.vm.BootChange;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.VmTraits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +46,19 @@ class LettingGoTest {
 
         world.removed(VM);
         assertThat(isRestoredSoon()).isTrue();
+    }
+
+    @Test
+    void aRoleIsLeftToItsWindowsCluster() {
+        GuestStatus guest = new GuestStatus(VM, GuestState.RUNNING, 1, false, "", "id", "vm.vmcx", false);
+        HostedVm role =
+                HostedVm.of(guest).withTraits(new VmTraits("HV1", 1, List.of(MobilityLimit.ROLE), List.of(), 0));
+        world.surveyed = Optional.of(
+                new Survey(List.of(role), HostAbilities.UNKNOWN, false, Map.of("id", Set.of(BootChange.ACTIONS))));
+        world.guests.put(VM, GuestState.RUNNING);
+        world.started();
+
+        assertThat(isRestoredSoon()).isFalse();
     }
 
     @Test
