@@ -115,8 +115,10 @@ class FailedMigrationLabTest {
             assertThat(drain.end().getState())
                     .as(drain.end()::toString)
                     .isEqualTo(OperationState.OPERATION_STATE_COMPLETED);
-            assertThat(drain.messages())
-                    .anySatisfy(message -> assertThat(message).contains("node2"));
+            // A new coordinator may begin the next attempt at once, so the step need never show the reason.
+            assertThat(lab.events())
+                    .filteredOn(event -> event.getOperation().equals(drain.end().getId()))
+                    .anySatisfy(event -> assertThat(event.getText()).contains("did not move from node1 to node2: "));
             assertThat(Statuses.vm(lab.status(), VM).getNode()).isEqualTo("node3");
             Guests.assertCounting(lab, List.of(VM));
             TickObservation.Guest seen = watch.finish().guest(VM).orElseThrow();
