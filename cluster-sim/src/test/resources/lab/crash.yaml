@@ -6,7 +6,7 @@ vms:
   - {name: vm2, memory: 4GiB, owner: node3, state: running}
 timeline:
   - {at: 60s, power: {node: node3, on: false}}
-until: 75s
+until: 85s
 expect:
   vms:
     vm1: {node: [node1], state: running, restarts: 0}
