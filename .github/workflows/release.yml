@@ -29,9 +29,9 @@ jobs:
         part: ${{ fromJSON(needs.parts.outputs.names) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 360
-    # The parts need Debian's packages, and root for network namespaces, mounts and containers.
+    # The parts need Debian's packages, and root for network namespaces, mounts and containers. Debian 12's Wine is too old.
     container:
-      image: debian:12
+      image: debian:${{ matrix.part == 'wine' && '13' || '12' }}
       options: --privileged --init
     steps:
       - run: apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates curl git maven procps python3
@@ -39,6 +39,12 @@ jobs:
         # The upgrades build earlier releases.
         with: {persist-credentials: false, fetch-depth: 0}
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # Debian 13 lacks the JDK that builds the earlier releases, and its Wine needs this folder.
+      - if: matrix.part == 'wine'
+        uses: actions/setup-java@v5
+        with: {distribution: zulu, java-version: '17'}
+      - if: matrix.part == 'wine'
+        run: mkdir -p /run/user/0 /usr/lib/jvm && ln -s "$JAVA_HOME" /usr/lib/jvm/java-17-openjdk-amd64
       - uses: ./.github/actions/tools
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
