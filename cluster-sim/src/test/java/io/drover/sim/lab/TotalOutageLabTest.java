@@ -40,7 +40,7 @@ class TotalOutageLabTest {
         awaitUnplanned(lab, reported + off);
 
         assertThat(lab.drover("uptime", "--csv", "outages").out())
-                .contains(",unplanned,paused," + host, ",unplanned,host-lost," + host);
+                .contains(",unplanned,paused," + host, ",unplanned,host_lost," + host);
         assertThat(lab.drover("incident").out()).contains("1 VM stopped");
     }
 
