@@ -238,6 +238,9 @@ public final class Stage {
                                         : 0),
                         () -> {});
         switch (act) {
+            // A witness has no hypervisor.
+            case Act.MoveByHand move when cluster.isWitness(move.to()) -> {}
+            case Act.Copy copy when cluster.isWitness(copy.node()) -> {}
             case Act.Press press -> outsider.press(act.vm(), press.button());
             case Act.MoveByHand move -> outsider.move(act.vm(), move.to());
             case Act.Resize resize -> outsider.resize(act.vm(), resize.memory());

@@ -284,7 +284,7 @@ public final class SimCluster {
         return voters.contains(node);
     }
 
-    boolean isWitness(NodeId node) {
+    public boolean isWitness(NodeId node) {
         return witnesses.contains(node);
     }
 
