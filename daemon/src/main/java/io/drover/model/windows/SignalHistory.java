@@ -3,12 +3,13 @@ package io.drover.model.windows;
 import io.drover.model.settings.Signal;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumMap;
-import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Follows one host's readings of one signal. All times are those at which readings began. Not thread-safe. */
 public final class SignalHistory {
@@ -24,8 +25,8 @@ public final class SignalHistory {
     public static final Duration UNREADABLE_AFTER = Duration.ofMinutes(10);
     public static final Duration STALLED_AFTER = Duration.ofHours(1);
 
-    private final Map<PartState, Instant> seenSince = new EnumMap<>(PartState.class);
-    private final Set<PartState> lasting = EnumSet.noneOf(PartState.class);
+    private final Map<Finding, Instant> seenSince = new HashMap<>();
+    private final Set<Finding> lasting = new HashSet<>();
     private Optional<Instant> unknownSince = Optional.empty();
     private Optional<Whole> whole = Optional.empty();
     private Optional<Damage> damage = Optional.empty();
@@ -46,6 +47,13 @@ public final class SignalHistory {
         }
     }
 
+    /** A state that an absent node also causes is followed for each part, so that its parts inherit no other's fault. */
+    private record Finding(PartState state, String part) {
+        static Finding of(ObservedPart part) {
+            return new Finding(part.state(), part.state().comesWithAbsentNode() ? part.name() : "");
+        }
+    }
+
     private record Whole(Instant since, String occasion) {}
 
     /** The storage lacks redundancy. The bytes are those that its repairs had processed when that last changed. */
@@ -58,7 +66,8 @@ public final class SignalHistory {
         }
         followStates(reading, begunAt, isRecent(absences.awayAt(), begunAt));
         unknownSince = reading.isComplete() ? Optional.empty() : unknownSince.or(() -> Optional.of(begunAt));
-        return new SignalReport(reading, occasion, lasting, course(begunAt));
+        Set<PartState> states = lasting.stream().map(Finding::state).collect(Collectors.toSet());
+        return new SignalReport(reading, occasion, states, course(begunAt));
     }
 
     /** Returns what a host would report if this reading, and these states of the nodes, had lasted for some minutes. */
@@ -77,21 +86,20 @@ public final class SignalHistory {
     }
 
     private void followStates(SignalReading reading, Instant now, boolean isNodeAway) {
-        Set<PartState> states = EnumSet.noneOf(PartState.class);
-        reading.parts().forEach(part -> states.add(part.state()));
+        Set<Finding> findings = reading.parts().stream().map(Finding::of).collect(Collectors.toSet());
         // A failed query does not show that a fault has passed.
         if (reading.isComplete()) {
-            seenSince.keySet().retainAll(states);
-            lasting.retainAll(states);
+            seenSince.keySet().retainAll(findings);
+            lasting.retainAll(findings);
         }
-        for (PartState state : states) {
-            if (isNodeAway && state.comesWithAbsentNode()) {
-                seenSince.remove(state);
+        for (Finding finding : findings) {
+            if (isNodeAway && finding.state().comesWithAbsentNode()) {
+                seenSince.remove(finding);
                 continue;
             }
-            Instant since = seenSince.computeIfAbsent(state, _ -> now);
-            if (now.isAfter(since.plus(patience(state)))) {
-                lasting.add(state);
+            Instant since = seenSince.computeIfAbsent(finding, _ -> now);
+            if (now.isAfter(since.plus(patience(finding.state())))) {
+                lasting.add(finding);
             }
         }
     }
@@ -115,7 +123,7 @@ public final class SignalHistory {
             long bytes = damaged.stream().mapToLong(ObservedPart::usedBytes).sum();
             Damage before = damage.orElse(new Damage(isNodePaused, bytes, now));
             // The first reading may be ahead of the poll that shows the pause.
-            boolean wasConfirmed = lasting.stream().anyMatch(PartState::lacksRedundancy);
+            boolean wasConfirmed = lasting.stream().map(Finding::state).anyMatch(PartState::lacksRedundancy);
             boolean isAfterPause = before.isAfterPause() || (isNodePaused && !wasConfirmed);
             Instant advancedAt = before.bytes() == bytes ? before.advancedAt() : now;
             damage = Optional.of(new Damage(isAfterPause, bytes, advancedAt));

@@ -67,6 +67,21 @@ class SignalHistoryTest {
     }
 
     @Test
+    void theDiskOfAnAbsentNodeDoesNotInheritTheFaultOfAnother() {
+        ObservedPart broken = ObservedPart.of(POOL_DISK_LOST, "broken");
+        ObservedPart absent = ObservedPart.of(POOL_DISK_LOST, "absent");
+        read(0, SignalReading.of(Signal.POOL, List.of(broken)));
+        read(40, SignalReading.of(Signal.POOL, List.of(broken)));
+        see(50, WindowsNodeState.DOWN);
+
+        assertThat(read(50, SignalReading.of(Signal.POOL, List.of(broken, absent)))
+                        .lasting())
+                .containsExactly(POOL_DISK_LOST);
+        assertThat(read(60, SignalReading.of(Signal.POOL, List.of(absent))).lasting())
+                .isEmpty();
+    }
+
+    @Test
     void aDiskIsNotBlamedBeforeWindowsCanHaveMissedItsNode() {
         read(0, POOL_DISK_LOST);
 
