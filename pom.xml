@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.drover</groupId>
   <artifactId>drover</artifactId>
-  <version>0.8.0-SNAPSHOT</version>
+  <version>0.9.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Drover</name>
   <description>High availability for the virtual machines of a cluster of Hyper-V hosts</description>

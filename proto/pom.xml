@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.drover</groupId>
     <artifactId>drover</artifactId>
-    <version>0.8.0-SNAPSHOT</version>
+    <version>0.9.0-SNAPSHOT</version>
   </parent>
   <artifactId>drover-proto</artifactId>
   <name>Drover wire and stored records</name>

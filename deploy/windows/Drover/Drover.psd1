@@ -1,6 +1,6 @@
 @{
     RootModule           = 'Drover.psm1'
-    ModuleVersion        = '0.8.0'
+    ModuleVersion        = '0.9.0'
     GUID                 = 'a0ce0d91-3339-4172-b11c-51b48c2909a0'
     Author               = 'The Drover project'
     Description          = 'Shows and operates a Drover cluster through the HTTP API of its agents.'
