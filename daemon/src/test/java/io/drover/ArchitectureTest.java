@@ -171,6 +171,8 @@ class ArchitectureTest {
                         "codec..",
                         "platform.messages",
                         "engine.coordinator..",
+                        "engine.placement",
+                        "engine.windows",
                         "engine.update",
                         "metrics..",
                         "model..",

@@ -1,14 +1,16 @@
 package io.drover.api;
 
+import io.drover.engine.windows.Clearance;
+import io.drover.engine.windows.RoleFit;
+import io.drover.engine.windows.WindowsPicture;
+import io.drover.model.Grade;
 import io.drover.model.settings.Signal;
 import io.drover.model.text.Words;
-import io.drover.model.windows.Clearance;
 import io.drover.model.windows.Concern;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
-import io.drover.model.windows.RoleFit;
+import io.drover.model.windows.Ruling;
 import io.drover.model.windows.WindowsCluster;
-import io.drover.model.windows.WindowsPicture;
 import io.drover.proto.v1.WindowsClusterPart;
 import io.drover.proto.v1.WindowsNodeLoss;
 import io.drover.proto.v1.WindowsRuling;
@@ -51,11 +53,11 @@ final class SignalResponses {
                 shown.addOthers(WindowsClusterPart.newBuilder()
                         .setKind("signal")
                         .setName(Words.of(signal))
-                        .setState(isIgnored ? "ignored" : Clearance.Grade.NOT_CHECKED.text()));
+                        .setState(isIgnored ? "ignored" : Grade.NOT_CHECKED.text()));
             }
         }
         shown.addAllNotices(notices);
-        Map<String, Clearance.Ruling> failovers = new HashMap<>();
+        Map<String, Ruling> failovers = new HashMap<>();
         for (WindowsCluster.Node node : picture.cluster().nodes()) {
             Clearance clearance = Clearance.of(picture, node.name());
             clearance.roles().forEach(fit -> failovers.put(fit.role().group(), clearance.failsOver(fit)));
@@ -74,7 +76,7 @@ final class SignalResponses {
                                 && other.name().equals(part.name()));
     }
 
-    static WindowsRuling toProto(Clearance.Ruling ruling) {
+    static WindowsRuling toProto(Ruling ruling) {
         return WindowsRuling.newBuilder()
                 .setAnswer(ruling.grade().text())
                 .addAllReasons(ruling.reasons().stream().map(Concern::why).toList())

@@ -2,9 +2,9 @@ package io.drover.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.windows.PictureDraft;
 import io.drover.model.settings.IgnoredSignals;
 import io.drover.model.settings.Signal;
-import io.drover.model.windows.PictureDraft;
 import io.drover.model.windows.ReadingOrder;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.SignalReport;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("release")
 class PlantedWindowsMistakesTest {
     private static final String KINDS = "model.windows.ConcernKind";
-    private static final String STORAGE = "model.windows.StorageConcerns";
+    private static final String STORAGE = "engine.windows.StorageConcerns";
     private static final String TURN = "engine.coordinator.view.WindowsTurn";
     private static final String TRUTH = "broken promise";
 

@@ -3,6 +3,7 @@ package io.drover.api.http;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.model.Grade;
 import io.drover.model.NodeId;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
@@ -13,7 +14,6 @@ import io.drover.model.remedy.Remedy;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.Protection;
-import io.drover.model.windows.Clearance;
 import io.drover.platform.json.ProtoJson;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.RemedyMessages;
@@ -74,7 +74,7 @@ final class Headline {
                         "guardedRoles",
                         status.getWindowsClustersList().stream()
                                 .flatMap(cluster -> cluster.getRolesList().stream())
-                                .filter(role -> role.getFailOver().getAnswer().equals(Clearance.Grade.YES.text()))
+                                .filter(role -> role.getFailOver().getAnswer().equals(Grade.YES.text()))
                                 .count())
                 .put("problems", groups.size());
         status.getNodesList().stream()

@@ -1,7 +1,7 @@
 package io.drover.cli.output;
 
+import io.drover.model.Grade;
 import io.drover.model.text.Summaries;
-import io.drover.model.windows.Clearance;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsNodeState;
@@ -109,7 +109,7 @@ public final class WindowsView {
     }
 
     public static Table.Cell answer(WindowsRuling ruling) {
-        Colour colour = switch (WindowsState.parse(ruling.getAnswer(), Clearance.Grade.NOT_CHECKED)) {
+        Colour colour = switch (Grade.parse(ruling.getAnswer())) {
             case YES -> Colour.GREEN;
             case NOT_CHECKED -> Colour.YELLOW;
             case NO -> Colour.RED;

@@ -1,10 +1,11 @@
 package io.drover.model.problem;
 
+import io.drover.model.Grade;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Summaries;
-import io.drover.model.windows.Clearance;
 import io.drover.model.windows.Concern;
+import io.drover.model.windows.Ruling;
 import java.util.stream.Collectors;
 
 /** Words what a Windows failover cluster has against a drain or a failover. Pure. */
@@ -12,14 +13,14 @@ public final class WindowsObstacles {
     private WindowsObstacles() {}
 
     /** Takes a ruling that is no yes. */
-    public static Obstacle of(Clearance.Ruling ruling) {
+    public static Obstacle of(Ruling ruling) {
         String why = ruling.reasons().stream()
                 .limit(Summaries.NAMES_LISTED)
                 .map(Concern::why)
                 .collect(Collectors.joining("; "));
         int more = ruling.reasons().size() - Summaries.NAMES_LISTED;
         return Obstacles.of(
-                ruling.grade() == Clearance.Grade.NO ? ObstacleKind.CLUSTER_ROLE : ObstacleKind.NOT_KNOWN,
+                ruling.grade() == Grade.NO ? ObstacleKind.CLUSTER_ROLE : ObstacleKind.NOT_KNOWN,
                 "",
                 more > 0 ? why + "; and " + more + " more" : why,
                 Remedy.of(ActionKind.SHOW_STATUS));

@@ -15,11 +15,11 @@ public record Concern(ConcernKind kind, String part, String why, boolean isLasti
         why = Printable.line(why);
     }
 
-    Concern(ConcernKind kind, String part, String why, boolean isLasting) {
+    public Concern(ConcernKind kind, String part, String why, boolean isLasting) {
         this(kind, part, why, isLasting, "");
     }
 
-    Concern exempting(String node) {
+    public Concern exempting(String node) {
         return new Concern(kind, part, why, isLasting, node);
     }
 }

@@ -19,47 +19,47 @@ public final class PartLabels {
         return "volume " + name;
     }
 
-    static String spaceOf(String volume) {
+    public static String spaceOf(String volume) {
         return "space of " + volume(volume);
     }
 
-    static String of(Signal signal) {
+    public static String of(Signal signal) {
         return "signal " + Words.of(signal);
     }
 
-    static String of(ObservedPart part) {
+    public static String of(ObservedPart part) {
         return part.state().part() + " " + part.name();
     }
 
-    static String storage() {
+    public static String storage() {
         return "storage";
     }
 
-    static String virtualDisks() {
+    public static String virtualDisks() {
         return "virtual disks";
     }
 
-    static String maintenanceMode() {
+    public static String maintenanceMode() {
         return "maintenance mode";
     }
 
-    static String pool() {
+    public static String pool() {
         return "pool";
     }
 
-    static String poolDisks() {
+    public static String poolDisks() {
         return "pool disks";
     }
 
-    static String poolHealth() {
+    public static String poolHealth() {
         return "pool health";
     }
 
-    static String witness() {
+    public static String witness() {
         return "witness";
     }
 
-    static String quorum() {
+    public static String quorum() {
         return "quorum";
     }
 

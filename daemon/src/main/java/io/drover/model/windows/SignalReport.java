@@ -31,7 +31,7 @@ public record SignalReport(SignalReading reading, String occasion, Set<PartState
     }
 
     /** Returns it as it counts at an occasion. One from before is incomplete, because anything may have happened since. */
-    SignalReport at(String current) {
+    public SignalReport at(String current) {
         if (occasion.equals(current) || !reading.isComplete()) {
             return this;
         }

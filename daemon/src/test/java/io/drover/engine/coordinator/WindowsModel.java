@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import io.drover.api.StatusResponses;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
+import io.drover.engine.windows.PictureDraft;
 import io.drover.model.NodeId;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
@@ -9,7 +10,6 @@ import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmTraits;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
-import io.drover.model.windows.PictureDraft;
 import io.drover.model.windows.RoleAnswer;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;

@@ -4,17 +4,18 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.engine.windows.Clearance;
+import io.drover.engine.windows.RoleFit;
+import io.drover.model.Grade;
 import io.drover.model.NodeId;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.HostReading;
 import io.drover.model.report.HostReading.Part;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
-import io.drover.model.windows.Clearance;
-import io.drover.model.windows.Clearance.Grade;
 import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
-import io.drover.model.windows.RoleFit;
+import io.drover.model.windows.Ruling;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import java.time.Instant;
@@ -50,7 +51,7 @@ public final class Inspection {
     public record Answer(Grade grade, List<String> reasons) {
         private static final Answer YES = new Answer(Grade.YES, List.of());
 
-        private static Answer of(Clearance.Ruling ruling) {
+        private static Answer of(Ruling ruling) {
             return new Answer(
                     ruling.grade(),
                     ruling.reasons().stream().map(InspectionFindings::why).toList());

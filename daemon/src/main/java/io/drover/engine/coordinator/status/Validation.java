@@ -19,6 +19,7 @@ import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.StartRounds;
 import io.drover.engine.placement.WhatIf;
+import io.drover.engine.windows.Clearance;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Doubt;
@@ -33,7 +34,7 @@ import io.drover.model.vm.Priority;
 import io.drover.model.vm.Protection;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
-import io.drover.model.windows.Clearance;
+import io.drover.model.windows.Ruling;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -213,7 +214,7 @@ public record Validation(
                 .orElseGet(() -> Outlook.not(Finding.NOT_KNOWN, WindowsObstacles.unanswered()));
     }
 
-    private static Optional<Outlook> objection(Clearance.Ruling ruling) {
+    private static Optional<Outlook> objection(Ruling ruling) {
         return switch (ruling.grade()) {
             case YES -> Optional.empty();
             case NOT_CHECKED -> Optional.of(Outlook.not(Finding.NOT_KNOWN, WindowsObstacles.of(ruling)));

@@ -1,9 +1,10 @@
 package io.drover.engine.coordinator.view;
 
+import io.drover.engine.windows.Clearance;
+import io.drover.engine.windows.WindowsPicture;
 import io.drover.model.VmId;
 import io.drover.model.report.NodeReport;
 import io.drover.model.text.NameOrder;
-import io.drover.model.windows.Clearance;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
@@ -12,7 +13,6 @@ import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsNotes;
 import io.drover.model.windows.WindowsNotes.NotedRole;
-import io.drover.model.windows.WindowsPicture;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,11 +1,13 @@
 package io.drover.engine.coordinator.view;
 
+import io.drover.engine.windows.Clearance;
+import io.drover.engine.windows.WindowsPicture;
+import io.drover.model.Grade;
 import io.drover.model.settings.Signal;
 import io.drover.model.update.RollingUpdate;
-import io.drover.model.windows.Clearance;
 import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
-import io.drover.model.windows.WindowsPicture;
+import io.drover.model.windows.Ruling;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,22 +52,22 @@ public final class WindowsTurn {
     }
 
     private Optional<String> refusal() {
-        return host.absence().or(() -> whyNotDown(Clearance.Grade.NO));
+        return host.absence().or(() -> whyNotDown(Grade.NO));
     }
 
     private Optional<String> awaitedReading() {
         return picture.filter(known ->
                         stage.isPresent() && !DECISIVE.stream().allMatch(signal -> known.isRead(signal, occasion)))
                 .map(known -> "its Windows cluster is being read again")
-                .or(() -> whyNotDown(Clearance.Grade.NOT_CHECKED))
+                .or(() -> whyNotDown(Grade.NOT_CHECKED))
                 .or(() -> unsettled().filter(_ -> stage.equals(Optional.of(RollingUpdate.Stage.WAITING))));
     }
 
-    private Optional<String> whyNotDown(Clearance.Grade grade) {
+    private Optional<String> whyNotDown(Grade grade) {
         return clearance
                 .map(Clearance::mayGoDown)
                 .filter(ruling -> ruling.grade() == grade)
-                .flatMap(Clearance.Ruling::why);
+                .flatMap(Ruling::why);
     }
 
     /** Returns why the storage is not known to be whole again after the host's resume. */

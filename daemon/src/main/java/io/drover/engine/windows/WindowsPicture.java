@@ -1,7 +1,11 @@
-package io.drover.model.windows;
+package io.drover.engine.windows;
 
 import io.drover.model.settings.IgnoredSignals;
 import io.drover.model.settings.Signal;
+import io.drover.model.windows.ObservedPart;
+import io.drover.model.windows.PartState;
+import io.drover.model.windows.SignalReport;
+import io.drover.model.windows.WindowsCluster;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

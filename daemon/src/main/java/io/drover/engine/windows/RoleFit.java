@@ -1,8 +1,14 @@
-package io.drover.model.windows;
+package io.drover.engine.windows;
 
 import io.drover.model.settings.Signal;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Summaries;
+import io.drover.model.windows.Concern;
+import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.ObservedPart;
+import io.drover.model.windows.PartLabels;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsNodeState;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

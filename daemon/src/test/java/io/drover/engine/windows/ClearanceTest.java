@@ -1,14 +1,20 @@
-package io.drover.model.windows;
+package io.drover.engine.windows;
 
-import static io.drover.model.windows.Clearance.Grade.NO;
-import static io.drover.model.windows.Clearance.Grade.NOT_CHECKED;
-import static io.drover.model.windows.Clearance.Grade.YES;
+import static io.drover.model.Grade.NO;
+import static io.drover.model.Grade.NOT_CHECKED;
+import static io.drover.model.Grade.YES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.drover.model.Grade;
 import io.drover.model.settings.Signal;
 import io.drover.model.text.SizeText;
+import io.drover.model.windows.Concern;
+import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.ObservedPart;
+import io.drover.model.windows.PartState;
 import io.drover.model.windows.SignalReport.Course;
+import io.drover.model.windows.WindowsNodeState;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,8 +60,7 @@ class ClearanceTest {
         "ROUTINE_JOB, YES, YES, YES",
         "VIRTUAL_DISK_OFFLINE, YES, YES, YES"
     })
-    void eachStateHasItsEffectOnTwoNodes(
-            PartState state, Clearance.Grade emptied, Clearance.Grade down, Clearance.Grade failover) {
+    void eachStateHasItsEffectOnTwoNodes(PartState state, Grade emptied, Grade down, Grade failover) {
         draft.role("web", "hv1", GIB, "hv1", "hv2")
                 .with(PartState.SPACES_DIRECT, "")
                 .with(state, "part");
@@ -123,7 +128,7 @@ class ClearanceTest {
 
     @ParameterizedTest
     @CsvSource({"STORAGE, NOT_CHECKED", "POOL, NOT_CHECKED", "WITNESS, NOT_CHECKED", "NETWORKS, YES", "GROUPS, YES"})
-    void anUnknownSignalIsNamedAndCanBeIgnored(Signal signal, Clearance.Grade grade) {
+    void anUnknownSignalIsNamedAndCanBeIgnored(Signal signal, Grade grade) {
         draft.unreadable(signal, "access denied");
         assertThat(hv1().mayGoDown().grade()).isEqualTo(grade);
         assertThat(hv1().concerns())

@@ -1,7 +1,10 @@
-package io.drover.model.windows;
+package io.drover.engine.windows;
 
+import io.drover.model.Grade;
+import io.drover.model.windows.Concern;
+import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.Ruling;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -15,25 +18,6 @@ import java.util.stream.Stream;
  * @param roles the node's own
  */
 public record Clearance(List<Concern> concerns, List<RoleFit> roles) {
-
-    /** An answer, from the best to the worst. */
-    public enum Grade implements WindowsState {
-        YES,
-        NOT_CHECKED,
-        NO
-    }
-
-    /** An answer with its reasons, which are empty for a yes. */
-    public record Ruling(Grade grade, List<Concern> reasons) {
-        public Ruling {
-            reasons = List.copyOf(reasons);
-        }
-
-        /** Returns the first reason, worded to follow "because"; empty for a yes. */
-        public Optional<String> why() {
-            return reasons.stream().map(Concern::why).findFirst();
-        }
-    }
 
     public Clearance {
         concerns = List.copyOf(concerns);

@@ -1,8 +1,16 @@
-package io.drover.model.windows;
+package io.drover.engine.windows;
 
 import io.drover.model.settings.Signal;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;
+import io.drover.model.windows.Concern;
+import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.ObservedPart;
+import io.drover.model.windows.PartLabels;
+import io.drover.model.windows.PartState;
+import io.drover.model.windows.SignalReport;
+import io.drover.model.windows.VolumeState;
+import io.drover.model.windows.WindowsCluster;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
