@@ -1,6 +1,7 @@
 package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
@@ -15,9 +16,12 @@ import io.drover.sim.shell.SimCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,6 +47,7 @@ final class SimulatedFailoverBench extends Bench {
     private static final Duration STEP = Duration.ofMillis(250);
     private static final int CUTS = 5;
     private static final NodeId HOST = new NodeId("node1");
+    private static final VmId BYSTANDER = new VmId("bystander");
 
     @Option(names = "--runs", defaultValue = "200", description = "Crashes of each kind. Default: 200.")
     private int runs;
@@ -54,6 +59,13 @@ final class SimulatedFailoverBench extends Bench {
             names = "--hyperv",
             description = "Use the lease of a new Hyper-V cluster, which has more time to pause VMs.")
     private boolean isHyperv;
+
+    @Option(
+            names = "--callers",
+            defaultValue = "0",
+            description =
+                    "Callers that change a setting of another VM without a pause during the failover. Default: 0.")
+    private int callers;
 
     /** Event times, in nanoseconds of virtual time since the crash. */
     private static final class Moments {
@@ -67,6 +79,7 @@ final class SimulatedFailoverBench extends Bench {
     void measure(Path folder, RawFile figures) throws IOException {
         require(runs > 0, "--runs", runs, "> 0");
         require(vms > 0 && vms <= 200, "--vms", vms, "1 to 200");
+        require(callers >= 0 && callers <= 100, "--callers", callers, "0 to 100");
         out().printf(
                         "%-12s %-7s %6s %10s %10s %10s %12s %12s %12s%n",
                         "VICTIM",
@@ -136,7 +149,8 @@ final class SimulatedFailoverBench extends Bench {
             ObjectNode line = figures.line(ofCoordinator ? "coordinator" : "other")
                     .put("seed", seed)
                     .put("fencing", hasDevices)
-                    .put("vms", vms);
+                    .put("vms", vms)
+                    .put("callers", callers);
             figures.write(line.put("detection_ms", suspected)
                     .put("proof_ms", fenced - suspected)
                     .put("start_ms", begun - fenced)
@@ -189,11 +203,22 @@ final class SimulatedFailoverBench extends Bench {
                     }
                 }));
         cluster.machine(HOST).powerOff("it loses its power");
+        IntStream.range(0, callers).forEach(caller -> keepCalling(cluster, caller));
         cluster.runUntil(LIMIT, () -> isOver(cluster, moments, at));
         if (!checks.violations().isEmpty() || moments.first.isEmpty() || moments.last == 0) {
             throw new IOException("seed " + seed + ": " + checks.violations() + ", or not all VMs run again");
         }
         return Optional.of(moments);
+    }
+
+    /** Sends a change, and the next as soon as that is answered. No two calls in a row have the same value. */
+    private void keepCalling(SimCluster cluster, int call) {
+        Request change = new Request.SetVm(
+                new Request.Context("bench", "", false, ""),
+                BYSTANDER,
+                new TreeMap<>(Map.of("readyAfter", call % 1_000 + "s")));
+        cluster.console()
+                .submit(change, _ -> cluster.world().kernel().after(1, () -> keepCalling(cluster, call + callers)));
     }
 
     private boolean isOver(SimCluster cluster, Moments moments, long at) {
@@ -218,8 +243,11 @@ final class SimulatedFailoverBench extends Bench {
                 .mapToObj(number -> new ClusterPlan.Node(
                         new NodeId("node" + number), (vms + 4L) * MEMORY, 8, true, hasDevices, false, 0))
                 .toList();
-        List<ClusterPlan.Vm> all = names().map(vm -> new ClusterPlan.Vm(VmSpec.of(vm, MEMORY), Optional.of(HOST), true))
-                .toList();
+        List<ClusterPlan.Vm> all = new ArrayList<>();
+        names().forEach(vm -> all.add(new ClusterPlan.Vm(VmSpec.of(vm, MEMORY), Optional.of(HOST), true)));
+        if (callers > 0) {
+            all.add(new ClusterPlan.Vm(VmSpec.of(BYSTANDER, MEMORY), Optional.empty(), false));
+        }
         return new ClusterPlan(nodes, all, settings(), 3, DRIFT_PPM, false);
     }
 

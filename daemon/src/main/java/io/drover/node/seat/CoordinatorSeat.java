@@ -25,6 +25,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OldCopies;
 import io.drover.engine.coordinator.view.ReadingOrders;
 import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
@@ -42,6 +43,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -65,6 +67,9 @@ public final class CoordinatorSeat implements Election.Listener {
 
     /** The interval used while a node is silent, when every extra tick is downtime for its VMs. */
     private static final Duration WATCHFUL_TICK = Duration.ofMillis(100);
+
+    /** How long requests may keep the engine from its round. A failover takes several rounds, and waits for each. */
+    private static final Duration REQUESTS_TURN = Duration.ofMillis(100);
 
     /** How long a node that cannot decide stays out of the election. */
     private static final Duration STAND_BACK = Duration.ofSeconds(30);
@@ -99,6 +104,11 @@ public final class CoordinatorSeat implements Election.Listener {
 
     private long nextLookAt;
     private boolean isLookPlanned;
+
+    /** When the engine goes before the waiting requests; empty until one is decided after the engine's last round. */
+    private OptionalLong engineDueAt = OptionalLong.empty();
+
+    private Duration lastRoundTook = Duration.ZERO;
 
     /**
      * Creates an empty seat.
@@ -396,17 +406,32 @@ public final class CoordinatorSeat implements Election.Listener {
         List.copyOf(listeners).forEach(Runnable::run);
     }
 
+    /** Lets requests and the engine take turns, so that neither can keep the other waiting. */
     private void round() {
-        Optional<WaitingRequests.Waiting> request = requests.next();
-        if (request.isPresent()) {
-            WaitingRequests.Waiting waiting = request.get();
-            requests.decide(waiting, view().orElseThrow(), loop.instant(), this::handOver)
-                    .ifPresentOrElse(
-                            accepted -> store(
-                                    accepted.proposal(), outcome -> requests.conclude(waiting, accepted, outcome)),
-                            this::changed);
-            return;
+        boolean isEngineDue = engineDueAt.isPresent() && loop.nanos() - engineDueAt.getAsLong() >= 0;
+        if (isEngineDue || !requests.hasNext()) {
+            runEngine();
         }
+        if (isSeated() && storing == 0) {
+            requests.next().ifPresent(this::decide);
+        }
+    }
+
+    private void decide(WaitingRequests.Waiting waiting) {
+        if (engineDueAt.isEmpty()) {
+            // Where rounds are long, requests still get half of the time.
+            engineDueAt = OptionalLong.of(loop.nanos()
+                    + TimeOrder.longer(REQUESTS_TURN, lastRoundTook).toNanos());
+        }
+        requests.decide(waiting, view().orElseThrow(), loop.instant(), this::handOver)
+                .ifPresentOrElse(
+                        accepted ->
+                                store(accepted.proposal(), outcome -> requests.conclude(waiting, accepted, outcome)),
+                        this::changed);
+    }
+
+    private void runEngine() {
+        engineDueAt = OptionalLong.empty();
         long begun = loop.nanos();
         ClusterView view = view().orElseThrow();
         Optional<Proposal> lost = fencing.lostVoters(view);
@@ -418,7 +443,8 @@ public final class CoordinatorSeat implements Election.Listener {
         if (proposals.isEmpty()) {
             observer.skipped(view);
         }
-        observer.decided(view, Duration.ofNanos(loop.nanos() - begun));
+        lastRoundTook = Duration.ofNanos(loop.nanos() - begun);
+        observer.decided(view, lastRoundTook);
         fencing.perform(view);
         proposals.orElse(List.of()).forEach(proposal -> store(proposal, this::tellTooLarge));
     }

@@ -59,6 +59,11 @@ final class WaitingRequests {
         return true;
     }
 
+    /** Returns whether a request can be decided now. */
+    boolean hasNext() {
+        return !queue.isEmpty();
+    }
+
     /** Removes and returns the next request. */
     Optional<Waiting> next() {
         return Optional.ofNullable(queue.poll());

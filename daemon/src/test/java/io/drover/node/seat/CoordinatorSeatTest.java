@@ -46,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -280,6 +281,24 @@ class CoordinatorSeatTest {
         assertThat(second).isCompleted();
         assertThat(vm().spec().priority()).isEqualTo(Priority.HIGH);
         assertThat(vm().spec().maxRestarts()).isEqualTo(7);
+    }
+
+    @Test
+    void theEngineAndAQueueOfRequestsTakeTurns() {
+        elect();
+        List<CompletableFuture<AcceptedRequest>> answers = IntStream.rangeClosed(1, 50)
+                .mapToObj(seconds -> ask("readyAfter", seconds + "s"))
+                .toList();
+        int before = views.size();
+
+        for (CompletableFuture<AcceptedRequest> answer : answers.subList(0, 40)) {
+            loop.pass(Duration.ofMillis(25));
+            store.storeNext();
+            assertThat(answer).isCompleted();
+        }
+
+        assertThat(answers.getLast()).isNotDone();
+        assertThat(views.size() - before).as("rounds within a second").isEqualTo(10);
     }
 
     @Test
