@@ -7,6 +7,7 @@ import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.Equipment;
 import io.drover.sim.hyperv.host.Fitting;
 import io.drover.sim.hyperv.host.OtherHands;
+import io.drover.sim.hyperv.host.Refit;
 import io.drover.sim.hyperv.host.ReplicaServer;
 import io.drover.sim.hyperv.host.RolePolicy;
 import io.drover.sim.hyperv.host.Vm;
@@ -64,6 +65,8 @@ final class EstateControls {
         all.put("/vm/memory", query -> hands(query).setMemory(Long.parseLong(query.text("mib"))));
         all.put("/vm/report", query -> hands(query).report(query.text("item"), query.text("data")));
         all.put("/vm/branch", query -> hands(query).branchDisks(query.text("folder")));
+        all.put("/vm/image", query -> hands(query).mountImage(query.text("path")));
+        all.put("/vm/disk", query -> hands(query).addDisk(query.text("path")));
         all.put("/vm/checkpoint", this::checkpoint);
         all.put("/vm/copy", this::copy);
         all.put("/vm/replication", this::replicate);
@@ -86,6 +89,11 @@ final class EstateControls {
                 .map(year -> ControlQuery.choice("release", "server-" + year, Equipment.Release.values()))
                 .ifPresent(equipment::install);
         query.find("processor").ifPresent(equipment::setProcessorMaker);
+        Refit refit = new Refit(host(query));
+        query.number("features").ifPresent(refit::setFeatures);
+        query.find("logical-processors").map(Integer::valueOf).ifPresent(refit::setLogicalProcessors);
+        query.number("mib").ifPresent(refit::setMemory);
+        query.find("switches").ifPresent(_ -> refit.setSwitches(query.list("switches")));
         query.number("disk-health").ifPresent(host(query).healthRecords()::setDiskHealth);
         query.flag("disk-in-pool").ifPresent(host(query).healthRecords()::setDiskInPool);
         query.flag("gpu").ifPresent(equipment::setGpu);
@@ -119,9 +127,9 @@ final class EstateControls {
                 usual.id(),
                 usual.name(),
                 query.number("mib").orElse(usual.memoryMib()),
-                usual.processors(),
+                query.find("processors").map(Integer::valueOf).orElse(usual.processors()),
                 query.find("folder").orElse(usual.folder()),
-                usual.switchName(),
+                query.find("switch").orElse(usual.switchName()),
                 true);
         List<Fitting> fittings = query.list("with").stream()
                 .map(word -> ControlQuery.choice("fitting", word, Fitting.values()))

@@ -39,6 +39,9 @@ final class ClusterRole {
 
     Optional<Job> move = Optional.empty();
 
+    /** The nodes to which the present drain has failed to move it. */
+    final List<EmulatedHost> refusedBy = new ArrayList<>();
+
     /** The node whose drain has moved it away, until that node is resumed. */
     Optional<EmulatedHost> drainedFrom = Optional.empty();
 
@@ -51,6 +54,11 @@ final class ClusterRole {
 
     Optional<Vm> vm() {
         return owner.vm(vmId);
+    }
+
+    void arriveAt(EmulatedHost host) {
+        owner = host;
+        refusedBy.clear();
     }
 
     State state() {

@@ -71,6 +71,8 @@ final class Copies {
                     target.shape().switches().contains(name)
                             ? List.of(WmiPath.format(target.hostName(), Switches.ref(target.hostName(), name)))
                             : List.of());
+        } else if (Fittings.isLun(resource)) {
+            copy.with("HostResource", List.of(Fittings.lun(target)));
         }
         return copy;
     }

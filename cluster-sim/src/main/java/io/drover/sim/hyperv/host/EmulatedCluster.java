@@ -159,6 +159,9 @@ public final class EmulatedCluster {
             ClusterRole added = new ClusterRole(name, vm.id(), policy, host);
             added.isOnline = vm.state.isInMemory();
             roles.add(added);
+            if (vm.resources.stream().anyMatch(Fittings::isLun)) {
+                addDisk(name, "Cluster Disk of " + name);
+            }
             vm.isMarkedClustered = true;
             host.save(vm);
         }
@@ -182,6 +185,7 @@ public final class EmulatedCluster {
             pauseRefusal(host, drains).ifPresent(refusal -> {
                 throw new IllegalStateException(refusal.fault().getMessage());
             });
+            roles.stream().filter(role -> role.owner == host).forEach(role -> role.refusedBy.clear());
             node.isPaused = true;
             node.drain = drains ? ClusterNode.Drain.UNDER_WAY : node.drain;
         }

@@ -28,7 +28,7 @@ import java.util.Optional;
  */
 public final class EmulatedHost implements Repository, Methods {
     private final Site site;
-    private final HostShape shape;
+    private volatile HostShape shape;
     private final Misbehaviours misbehaviours = new Misbehaviours();
     private final NextFailures nextFailures = new NextFailures();
     private final HealthRecords healthRecords = new HealthRecords(this);
@@ -78,6 +78,10 @@ public final class EmulatedHost implements Repository, Methods {
 
     public HostShape shape() {
         return shape;
+    }
+
+    void reshape(HostShape changed) {
+        shape = changed;
     }
 
     public Misbehaviours misbehaviours() {

@@ -1,5 +1,6 @@
 package io.drover.sim.hyperv.host;
 
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -14,12 +15,17 @@ final class EmulatedRoleMoves {
         this.cluster = cluster;
     }
 
-    /** Queues the moves of a node that is being drained, and ends the drain when none is left. */
+    /**
+     * Queues the moves of a node that is being drained, and ends the drain when none is left. A role whose move has
+     * failed tries its other possible owners.
+     */
     void drain(ClusterNode node) {
         List<ClusterRole> left = on(node.host);
         for (ClusterRole role : left) {
             if (role.target.isEmpty()) {
-                role.target = best(role).filter(host -> host != node.host);
+                role.target = ranked(role).stream()
+                        .filter(host -> host != node.host && !role.refusedBy.contains(host))
+                        .findFirst();
                 role.drainedFrom = Optional.of(node.host);
             }
         }
@@ -50,13 +56,37 @@ final class EmulatedRoleMoves {
         boolean isDone = true;
         for (ClusterRole role : on(node.host)) {
             boolean isStarted = role.vm().filter(vm -> vm.state.isInMemory()).isPresent();
-            Optional<EmulatedHost> target = node.takesRoles() ? Optional.of(node.host) : best(role);
             if (!isStarted && role.vm().isPresent()) {
-                target.ifPresent(host -> restart(role, role.vm().orElseThrow(), host));
-                isDone &= target.isPresent();
+                isDone &= restartOnOneOf(node.takesRoles() ? List.of(node.host) : ranked(role), role);
             }
         }
         return isDone;
+    }
+
+    /**
+     * Tries hosts in turn until a role runs. A role that starts nowhere is left failed on the last host that could load
+     * its configuration. Returns false if there is no such host.
+     */
+    private static boolean restartOnOneOf(List<EmulatedHost> hosts, ClusterRole role) {
+        List<EmulatedHost> able =
+                hosts.stream().filter(host -> canLoad(host, role)).toList();
+        for (EmulatedHost host : able) {
+            restart(role, role.vm().orElseThrow(), host);
+            if (!role.hasFailed || !role.isOnline) {
+                break;
+            }
+        }
+        role.hasFailed |= able.isEmpty() && !hosts.isEmpty();
+        return !able.isEmpty();
+    }
+
+    /** Returns whether the resource of a role's configuration comes online on a host. */
+    private static boolean canLoad(EmulatedHost host, ClusterRole role) {
+        Vm vm = role.vm().orElseThrow();
+        return host == role.owner
+                || (!host.has(Misbehaviour.STORAGE_GONE)
+                        && host.file(vm.configuration()).equals(role.owner.file(vm.configuration()))
+                        && Fittings.versionProblem(host, vm).isEmpty());
     }
 
     /** The cluster does not wait for the file server, because its opens close the dead host's handles. */
@@ -68,7 +98,7 @@ final class EmulatedRoleMoves {
         Vm vm = Copies.planned(old, target);
         vm.isPlanned = false;
         target.register(vm);
-        role.owner = target;
+        role.arriveAt(target);
         role.target = Optional.empty();
         role.move = Optional.empty();
         source.site().touches().note(vm, Touches.Hand.CLUSTER, "failover");
@@ -118,7 +148,7 @@ final class EmulatedRoleMoves {
         if (role.move.filter(Job::isOver).isPresent()) {
             boolean hasFailed = role.destination() != role.owner;
             if (hasFailed && node.drain == ClusterNode.Drain.UNDER_WAY) {
-                node.drain = ClusterNode.Drain.FAILED;
+                role.refusedBy.add(role.destination());
             }
             role.move = Optional.empty();
             role.target = Optional.empty();
@@ -137,18 +167,26 @@ final class EmulatedRoleMoves {
         return Migration.active(host) < host.settings.migration.number("MaximumActiveVirtualSystemMigration");
     }
 
-    /** Prefers a node without a role of the same class, then a preferred owner, and then the emptiest. */
     private Optional<EmulatedHost> best(ClusterRole role) {
+        return ranked(role).stream().findFirst();
+    }
+
+    /**
+     * Returns the nodes that may take a role: first those without a role of the same class, then the preferred owners,
+     * and then those with the most free memory.
+     */
+    private List<EmulatedHost> ranked(ClusterRole role) {
         List<String> preferred = role.policy.preferred();
         return cluster.nodes().stream()
                 .filter(ClusterNode::takesRoles)
                 .map(node -> node.host)
                 .filter(host -> role.policy.allows(host) && !(cluster.enforcesAntiAffinity() && hasRival(role, host)))
-                .min(Comparator.<EmulatedHost, Boolean>comparing(host -> hasRival(role, host))
+                .sorted(Comparator.<EmulatedHost, Boolean>comparing(host -> hasRival(role, host))
                         .thenComparingInt(host -> preferred.contains(host.hostName())
                                 ? preferred.indexOf(host.hostName())
                                 : preferred.size())
-                        .thenComparingLong(this::load));
+                        .thenComparingLong(host -> load(host) - host.shape().memoryMib()))
+                .toList();
     }
 
     private boolean hasRival(ClusterRole role, EmulatedHost host) {
@@ -171,7 +209,11 @@ final class EmulatedRoleMoves {
         return role.vm().filter(vm -> vm.state.isInMemory()).map(Vm::memory).orElse(0L);
     }
 
+    /** Returns the roles of a host, those of the highest priority first. */
     private List<ClusterRole> on(EmulatedHost host) {
-        return cluster.roles().stream().filter(role -> role.owner == host).toList();
+        return cluster.roles().stream()
+                .filter(role -> role.owner == host)
+                .sorted(Comparator.comparingLong(role -> -role.policy.priority()))
+                .toList();
     }
 }

@@ -7,7 +7,12 @@ public enum Fitting {
     STOP_ACTION_SHUT_DOWN,
     /** Its key protector names the guardian of the host on which it is made. */
     TPM,
+    /** The guest sees only the features that all processors of its host's maker have. */
+    PROCESSOR_COMPATIBILITY,
+    /** A physical disk that only its host has. */
     PASS_THROUGH_DISK,
+    /** A pass-through disk on a LUN that all hosts see. The disk joins the group of the VM's role. */
+    PASS_THROUGH_LUN,
     /** A PCI Express device of its host. */
     DDA,
     GPU_PARTITION,

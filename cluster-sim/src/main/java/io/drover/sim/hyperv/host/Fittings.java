@@ -16,6 +16,7 @@ final class Fittings {
     static final String FIBRE_CHANNEL = "Msvm_SyntheticFcPortSettingData";
 
     private static final String PHYSICAL_DISK = "Microsoft:Hyper-V:Physical Disk Drive";
+    private static final String LUN = ",DeviceID=\"Microsoft:Lun\"";
     private static final long MEMORY_MIB_MAX = 1 << 20;
     private static final long NOT_SUPPORTED = 0x80070032L;
     private static final long NO_DEVICE = 0x8007048FL;
@@ -36,6 +37,11 @@ final class Fittings {
             case PASS_THROUGH_DISK ->
                 device(host, vm, "Msvm_ResourceAllocationSettingData", 17, PHYSICAL_DISK)
                         .with("HostResource", List.of(ownPart(host, "Msvm_DiskDrive")));
+            case PASS_THROUGH_LUN ->
+                device(host, vm, "Msvm_ResourceAllocationSettingData", 17, PHYSICAL_DISK)
+                        .with("HostResource", List.of(lun(host)));
+            case PROCESSOR_COMPATIBILITY ->
+                vm.resources("Msvm_ProcessorSettingData").forEach(each -> each.with("LimitProcessorFeatures", true));
             case DDA ->
                 device(host, vm, PCI, 32769, "Microsoft:Hyper-V:Virtual Pci Express Device")
                         .with("HostResource", List.of(ownPart(host, "Msvm_PciExpress")));
@@ -66,11 +72,42 @@ final class Fittings {
                 + "\"";
     }
 
-    /** Returns the VM's pass-through disks and assigned devices. */
+    /** Returns the path under which a host knows the LUN. */
+    static String lun(EmulatedHost host) {
+        return ownPart(host, "Msvm_DiskDrive") + LUN;
+    }
+
+    static boolean isLun(CimObject resource) {
+        return resource.texts("HostResource").stream().anyMatch(path -> path.endsWith(LUN));
+    }
+
+    /** Mounts an image in a new DVD drive of a VM, and makes the file if it is missing. */
+    static void mountImage(EmulatedHost host, Vm vm, String path) {
+        if (!host.storage().exists(host.file(path))) {
+            host.storage().write(host.file(path), "emulated iso\n");
+        }
+        attach(host, vm, 16, "Microsoft:Hyper-V:Synthetic DVD Drive", Vm.ISO, path);
+    }
+
+    /** Gives a VM a further, empty disk. */
+    static void addDisk(EmulatedHost host, Vm vm, String path) {
+        host.chains.create(path, Optional.empty());
+        attach(host, vm, 17, "Microsoft:Hyper-V:Synthetic Disk Drive", Vm.DISK, path);
+    }
+
+    private static void attach(EmulatedHost host, Vm vm, int driveType, String driveKind, String kind, String path) {
+        CimObject drive = device(host, vm, "Msvm_ResourceAllocationSettingData", driveType, driveKind);
+        device(host, vm, "Msvm_StorageAllocationSettingData", Vm.RESOURCE_DISK, kind)
+                .with("HostResource", List.of(path))
+                .with("Parent", host.forms.path(drive))
+                .with("PersistentReservationsSupported", false);
+    }
+
+    /** Returns the VM's pass-through disks and assigned devices that no other host has. */
     private static List<CimObject> partsOfHost(Vm vm) {
         return vm.resources.stream()
                 .filter(each -> each.type().name().equals(PCI)
-                        || each.text("ResourceSubType").equals(PHYSICAL_DISK))
+                        || (each.text("ResourceSubType").equals(PHYSICAL_DISK) && !isLun(each)))
                 .toList();
     }
 
@@ -116,13 +153,20 @@ final class Fittings {
                 : Optional.empty();
     }
 
-    /** Returns why a VM's devices or version keep it from migrating. */
+    /**
+     * Returns why a VM's devices or version keep it from migrating. Only a Windows cluster hands a LUN or a shared
+     * virtual disk over to another host.
+     */
     static Optional<MsvmError> migrationProblem(EmulatedHost source, EmulatedHost target, Vm vm) {
         boolean isGpuBound = !vm.resources(GPU).isEmpty()
                 && Stream.of(source, target)
                         .anyMatch(host -> host.equipment().release() != Equipment.Release.SERVER_2025);
         boolean hasSharedDisk = vm.resources.stream().anyMatch(Vm::isShared);
-        if (!partsOfHost(vm).isEmpty() || (vm.state.isInMemory() && (isGpuBound || hasSharedDisk))) {
+        boolean needsCluster =
+                vm.resources.stream().anyMatch(Fittings::isLun) || (vm.state.isInMemory() && hasSharedDisk);
+        if (!partsOfHost(vm).isEmpty()
+                || (vm.state.isInMemory() && isGpuBound)
+                || (needsCluster && source.site().cluster().role(source, vm).isEmpty())) {
             return Optional.of(
                     MsvmError.of("", NOT_SUPPORTED, "A device of '" + vm.name() + "' does not support migration"));
         }

@@ -1,5 +1,6 @@
 package io.drover.sim.hyperv.host;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
@@ -14,6 +15,7 @@ import java.util.List;
  * @param migrationAddress the address of the migration listener
  * @param switches the names of the virtual switches
  */
+@RecordBuilder
 public record HostShape(
         String name,
         String domain,

@@ -162,8 +162,8 @@ final class ImportMethods {
         return MethodResult.started(job);
     }
 
-    /** Returns the problems that keep a planned VM from being realised here. */
-    static List<MsvmError> problems(EmulatedHost host, Vm vm) {
+    /** Returns an error for each switch that a VM is connected to, and that the host lacks. */
+    static List<MsvmError> missingSwitches(EmulatedHost host, Vm vm) {
         List<MsvmError> all = new ArrayList<>();
         for (CimObject each : vm.configurableResources().toList()) {
             if (each.type().name().equals(Vm.CONNECTION)
@@ -174,6 +174,12 @@ final class ImportMethods {
                         "33012", 0, "Could not find Ethernet switch '" + each.text("LastKnownSwitchName") + "'."));
             }
         }
+        return all;
+    }
+
+    /** Returns the problems that keep a planned VM from being realised here. */
+    static List<MsvmError> problems(EmulatedHost host, Vm vm) {
+        List<MsvmError> all = new ArrayList<>(missingSwitches(host, vm));
         for (String disk : vm.diskPaths()) {
             if (!host.storage().exists(host.file(disk))) {
                 all.add(MsvmError.of("40010", 0x80070002L, "Could not find the virtual hard disk '" + disk + "'"));

@@ -293,7 +293,7 @@ final class Migration {
             release();
             files.deleteOriginals();
         }
-        source.site().cluster().role(source, vm).ifPresent(role -> role.owner = target);
+        source.site().cluster().role(source, vm).ifPresent(role -> role.arriveAt(target));
         target.add(arrived);
         target.save(arrived);
         target.ledger().own(target, arrived);

@@ -32,7 +32,7 @@ final class MigrationChecks {
     }
 
     private List<MsvmError> problems() {
-        if (source.misbehaviours().has(Misbehaviour.STORAGE_GONE)) {
+        if (VmObjects.isCutOff(source, request.vm())) {
             add(MsvmError.PATH_NOT_FOUND, "the storage of the virtual machine is out of reach");
         }
         if (request.vm().isBroken) {
@@ -81,7 +81,7 @@ final class MigrationChecks {
         boolean isAuthenticated = source.misbehaviours().has(Misbehaviour.WORKGROUP)
                 ? Stream.of(source, target)
                         .allMatch(each -> each.misbehaviours().has(Misbehaviour.CLUSTER_SERVICE))
-                : source.settings.migration.number("AuthenticationType") == 1
+                : Stream.of(source, target).allMatch(each -> each.settings.migration.number("AuthenticationType") == 1)
                         && !source.has(Misbehaviour.DELEGATION_MISSING);
         if (!isAuthenticated) {
             add(MsvmError.NO_CREDENTIALS, "no credentials are available in the security package");
@@ -102,7 +102,7 @@ final class MigrationChecks {
         if (target == source || target.vm(vm.id()).isPresent()) {
             add(0x80070050L, "the virtual machine is on '" + target.hostName() + "' already");
         }
-        if (vm.state.isInMemory() && !target.hasRoom(vm.memory(), target.freeMemory())) {
+        if (vm.state.isInMemory() && !target.hasRoom(vm.memory(), target.freeMemory() - reserved(target))) {
             add(MsvmError.NOT_ENOUGH_MEMORY, "there is not enough memory on '" + target.hostName() + "'");
         }
         boolean isSameMaker =
@@ -113,6 +113,7 @@ final class MigrationChecks {
             problems.add(Compatibility.problem(target));
         }
         checkParents(target);
+        checkReach(target);
         Fittings.migrationProblem(source, target, vm).ifPresent(problems::add);
         Fittings.keyProblem(target, vm).filter(_ -> triesKeys).ifPresent(problems::add);
         if (request.type() == MigrationRequest.STAGED) {
@@ -125,9 +126,28 @@ final class MigrationChecks {
             return;
         }
         Vm there = planned.orElseGet(() -> Copies.planned(vm, target));
-        problems.addAll(ImportMethods.problems(target, there).stream()
-                .filter(each -> each.messageId().equals("33012"))
-                .toList());
+        problems.addAll(ImportMethods.missingSwitches(target, there));
+    }
+
+    /** Returns the MiB that a host has set aside for the guests that are migrating to it. */
+    private long reserved(EmulatedHost target) {
+        return source.site().hosts().stream()
+                .flatMap(host -> host.vms.values().stream())
+                .filter(vm -> vm != request.vm() && vm.operation == Migration.MIGRATING && vm.state.isInMemory())
+                .filter(vm -> target.planned(vm.id()).isPresent())
+                .mapToLong(Vm::memory)
+                .sum();
+    }
+
+    /** The files that stay where they are must be the same files for the target. */
+    private void checkReach(EmulatedHost target) {
+        Stream.concat(Stream.of(request.vm().configuration()), request.vm().diskPaths().stream())
+                .filter(path -> request.type() == MigrationRequest.VM_ONLY && SharedStorage.isShared(path))
+                .filter(path -> target.has(Misbehaviour.STORAGE_GONE)
+                        || !target.file(path).equals(source.file(path)))
+                .findFirst()
+                .ifPresent(path ->
+                        add(MsvmError.PATH_NOT_FOUND, "'" + target.hostName() + "' cannot reach '" + path + "'"));
     }
 
     /** Only the disks of the VM and its checkpoints can move with it. */

@@ -111,6 +111,24 @@ public final class OtherHands {
         }
     }
 
+    /** Mounts an ISO file, which is made if it is missing. */
+    public void mountImage(String path) {
+        synchronized (host.site().lock()) {
+            Fittings.mountImage(host, vm, path);
+            host.save(vm);
+        }
+    }
+
+    /** Attaches a new virtual hard disk. */
+    public void addDisk(String path) {
+        synchronized (host.site().lock()) {
+            require(!host.storage().exists(host.file(path)), "cannot have '" + path + "', which exists");
+            Fittings.addDisk(host, vm, path);
+            host.disks.update(vm);
+            host.save(vm);
+        }
+    }
+
     /** Puts the VM on differencing disks in a folder, whose parents stay where they are. */
     public void branchDisks(String folder) {
         synchronized (host.site().lock()) {

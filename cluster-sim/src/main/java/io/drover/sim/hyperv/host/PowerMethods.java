@@ -145,7 +145,8 @@ final class PowerMethods {
     Optional<MsvmError> startProblem(Vm vm) {
         Optional<MsvmError> told = host.nextFailure(NextFailures.Work.START, vm.name())
                 .or(() -> Fittings.keyProblem(host, vm))
-                .or(() -> Fittings.deviceProblem(host, vm));
+                .or(() -> Fittings.deviceProblem(host, vm))
+                .or(() -> ImportMethods.missingSwitches(host, vm).stream().findFirst());
         if (told.isPresent()) {
             return told;
         }
