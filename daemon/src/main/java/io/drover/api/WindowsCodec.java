@@ -22,6 +22,7 @@ final class WindowsCodec {
         io.drover.proto.v1.WindowsMembership.Builder message = io.drover.proto.v1.WindowsMembership.newBuilder()
                 .setNode(membership.cluster().self())
                 .setCluster(toProto(membership.cluster()))
+                .setKeepsOnlyRoles(membership.cluster().keepsOnlyRoles())
                 .setRefusal(membership.refusal());
         membership.cluster().otherRoles().forEach(role -> message.addOtherRoles(toProto(role)));
         membership.signals().forEach(signal -> message.addSignals(SignalCodec.toProto(signal)));
@@ -48,7 +49,8 @@ final class WindowsCodec {
                         cluster.getVolumesList().stream()
                                 .map(WindowsCodec::volume)
                                 .toList(),
-                        cluster.getTrouble()),
+                        cluster.getTrouble(),
+                        message.getKeepsOnlyRoles()),
                 fromProto(message.getObeyed()),
                 message.getRefusal(),
                 message.getSignalsList().stream()

@@ -229,6 +229,9 @@ public final class VmCodec {
         if (!spec.plannedFailover()) {
             message.clearPlannedFailover();
         }
+        if (!spec.stopForMaintenance()) {
+            message.clearStopForMaintenance();
+        }
         if (spec.isProtectionLevelProvisional()) {
             message.setCareProvisional(true);
         }

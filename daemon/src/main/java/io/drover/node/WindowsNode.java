@@ -5,6 +5,7 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.windows.RoleOrder;
+import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsOrder;
@@ -167,10 +168,14 @@ final class WindowsNode {
         });
     }
 
-    /** Lists a role that has left once more, so that the next poll does not take its guest for nobody's. */
+    /** Lists a role that has left once more, as moving, so that the next poll does not take its guest for nobody's. */
     private WindowsCluster withLeaving(WindowsCluster now) {
         Map<String, WindowsCluster.Role> roles = new TreeMap<>();
-        Stream.concat(lastRoles.stream(), now.roles().stream()).forEach(role -> roles.put(role.name(), role));
+        Stream<WindowsCluster.Role> leaving = lastRoles.stream()
+                .map(role -> role.state().isMovable()
+                        ? new WindowsCluster.Role(role.name(), role.group(), role.owner(), RoleState.PENDING)
+                        : role);
+        Stream.concat(leaving, now.roles().stream()).forEach(role -> roles.put(role.name(), role));
         return now.withRoles(List.copyOf(roles.values()));
     }
 }

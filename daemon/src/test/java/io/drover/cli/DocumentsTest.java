@@ -243,7 +243,7 @@ class DocumentsTest {
                 .contains("'quorum' = '--agents", " add-voter force remove-voter show'")
                 .contains(
                         " separate together'",
-                        " priority= protection= readyAfter= readyWhen= resetAfter= restartAfterShutdown= startAfter='");
+                        " priority= protection= readyAfter= readyWhen= resetAfter= restartAfterShutdown= startAfter= stopForMaintenance='");
         assertThat(new Run(home).drover("completion", "fish").exit()).isEqualTo(2);
     }
 

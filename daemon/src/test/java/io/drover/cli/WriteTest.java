@@ -249,6 +249,7 @@ class WriteTest {
                         .setMaxRelocates(1)
                         .setPrepareReplica(false)
                         .setPlannedFailover(false)
+                        .setStopForMaintenance(false)
                         .setReadyAfter(com.google.protobuf.Duration.newBuilder().setSeconds(30))
                         .build());
     }

@@ -148,6 +148,7 @@ final class Samples {
                 ProtectionLevel.MOVED,
                 true,
                 true,
+                true,
                 new VmTraits(
                         "HV1",
                         1L << 30,

@@ -185,15 +185,16 @@ public final class SimWindowsCluster {
             return WindowsCluster.unknown(computer(self), "the cluster service is not running");
         }
         return WindowsCluster.seenBy(
-                computer(self),
-                NAME,
-                nodes().stream()
-                        .map(node -> new WindowsCluster.Node(computer(node), state(node)))
-                        .toList(),
-                roles.all().stream().map(vm -> described(vm, self)).toList(),
-                List.of(
-                        new WindowsCluster.Volume("Volume1", VolumeState.ONLINE),
-                        new WindowsCluster.Volume("Volume2", parts.volume())));
+                        computer(self),
+                        NAME,
+                        nodes().stream()
+                                .map(node -> new WindowsCluster.Node(computer(node), state(node)))
+                                .toList(),
+                        roles.all().stream().map(vm -> described(vm, self)).toList(),
+                        List.of(
+                                new WindowsCluster.Volume("Volume1", VolumeState.ONLINE),
+                                new WindowsCluster.Volume("Volume2", parts.volume())))
+                .withKeepsOnlyRoles(state(self) == WindowsNodeState.DRAIN_FAILED);
     }
 
     private WindowsCluster.Role described(VmId vm, NodeId self) {

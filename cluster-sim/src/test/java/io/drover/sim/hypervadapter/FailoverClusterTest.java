@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.model.OperationId;
+import io.drover.model.VmId;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.HostAspect;
 import io.drover.model.node.HostFinding;
@@ -250,6 +251,19 @@ class FailoverClusterTest extends EstateFixture {
 
         awaitState(WindowsNodeState.DRAIN_FAILED);
         assertThat(poll().isEmptied()).isFalse();
+    }
+
+    @Test
+    void aRoleThatIsOffMayStayUnlessAnotherGroupHasStayedToo() {
+        role(new RolePolicy(2000, List.of(), List.of("hv1"), List.of(), false));
+        site.one.stop(new VmId("web"), Duration.ZERO);
+
+        management(site.one).obey(DRAIN);
+
+        awaitState(WindowsNodeState.DRAIN_FAILED);
+        assertThat(poll().isEmptied()).isTrue();
+        cluster().pause(hv2, false);
+        assertThat(poll().isEmptied()).as("with the core group").isFalse();
     }
 
     @Test

@@ -42,6 +42,7 @@ public final class FailoverCluster {
             List.of(Priority.NO_AUTO_START, Priority.LOW, Priority.MEDIUM, Priority.HIGH);
 
     private static final int DRAIN = 1;
+    private static final int VM_GROUP = 111;
     /** DestroyGroup's other option also deletes the VM. */
     private static final int KEEP_VM = 1;
 
@@ -113,7 +114,18 @@ public final class FailoverCluster {
         List<WindowsCluster.Node> nodes = windows.list(NODES).stream()
                 .map(node -> new WindowsCluster.Node(name(node), nodeState(node)))
                 .toList();
-        return WindowsCluster.seenBy(self(), name, nodes, roles, volumes());
+        WindowsCluster seen = WindowsCluster.seenBy(self(), name, nodes, roles, volumes());
+        return seen.withKeepsOnlyRoles(seen.ownState() == WindowsNodeState.DRAIN_FAILED && runsOnlyVms());
+    }
+
+    /** Returns whether each group of this node is a VM or is at rest. A file server can fail a drain too. */
+    private boolean runsOnlyVms() {
+        return windows
+                .list("SELECT Name,GroupType,State FROM MSCluster_ResourceGroup WHERE OwnerNode = "
+                        + CimQuery.quoted(self()))
+                .stream()
+                .allMatch(group -> group.sint64("GroupType").orElse(0) == VM_GROUP
+                        || ClusterCodes.role(ClusterCodes.of(group, "State")).isAtRest());
     }
 
     /** Nodes and roles matter even if the volumes cannot be read. Those that were last listed are unknown then. */

@@ -143,6 +143,13 @@ public record VmSpec(
                         + " without losing data")
         boolean plannedFailover,
 
+        @Setting(
+                label = "Stop for maintenance",
+                byDefault = "false",
+                help = "whether a drain or an update may stop a role of a Windows cluster that cannot leave its host,"
+                        + " in the way that it is told for immovable VMs")
+        boolean stopForMaintenance,
+
         VmTraits traits,
         boolean isProtectionLevelProvisional,
         boolean isUnleased,

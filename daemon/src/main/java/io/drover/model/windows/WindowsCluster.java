@@ -5,6 +5,7 @@ import io.drover.model.text.Printable;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  *     No agent may be left to report them.
  * @param volumes its Cluster Shared Volumes
  * @param trouble why it does not answer; empty if it does
+ * @param keepsOnlyRoles whether that host's drain has failed, and it is known to run no group that is not a VM
  */
 @RecordBuilder
 public record WindowsCluster(
@@ -26,7 +28,8 @@ public record WindowsCluster(
         List<Role> roles,
         List<Role> otherRoles,
         List<Volume> volumes,
-        String trouble)
+        String trouble,
+        boolean keepsOnlyRoles)
         implements WindowsClusterBuilder.With {
 
     /** A node, by its computer name, in which case does not matter. */
@@ -55,6 +58,18 @@ public record WindowsCluster(
         otherRoles = List.copyOf(otherRoles);
         volumes = List.copyOf(volumes);
         trouble = Printable.line(trouble);
+    }
+
+    /** Describes a cluster whose other groups have not been read. */
+    public WindowsCluster(
+            String self,
+            String name,
+            List<Node> nodes,
+            List<Role> roles,
+            List<Role> otherRoles,
+            List<Volume> volumes,
+            String trouble) {
+        this(self, name, nodes, roles, otherRoles, volumes, trouble, false);
     }
 
     /** Describes a cluster that the host may be in, but that does not answer. */
@@ -88,10 +103,19 @@ public record WindowsCluster(
         return stateOf(self);
     }
 
-    /** Whether the host has no roles and is given none. */
+    /** Returns whether the host runs no role and is given none. A role that is off may stay. */
     public boolean isEmptied() {
-        return roles.isEmpty()
-                && List.of(WindowsNodeState.DRAINED, WindowsNodeState.PAUSED, WindowsNodeState.DOWN)
-                        .contains(ownState());
+        return isEmptiedExceptFor(_ -> false);
+    }
+
+    /** Like {@link #isEmptied}, but these roles may stay too. Windows calls its drain failed if any role stays. */
+    public boolean isEmptiedExceptFor(Predicate<Role> mayStay) {
+        boolean isClosed = switch (ownState()) {
+            case DRAINED, PAUSED -> true;
+            case DRAIN_FAILED -> keepsOnlyRoles && !roles.isEmpty();
+            case DOWN -> roles.isEmpty();
+            case UP, DRAINING, JOINING, ISOLATED, QUARANTINED, UNKNOWN -> false;
+        };
+        return isClosed && roles.stream().allMatch(role -> role.state().isAtRest() || mayStay.test(role));
     }
 }

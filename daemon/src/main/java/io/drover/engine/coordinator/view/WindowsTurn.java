@@ -91,9 +91,11 @@ public final class WindowsTurn {
     /** Returns why a drain could never complete. The memory of the other nodes is Windows' to judge, by trying. */
     public Optional<String> futility() {
         return clearance.stream()
-                .flatMap(known -> known.canBeEmptied().reasons().stream())
-                .filter(concern -> concern.kind() == ConcernKind.ROLE_PINNED)
-                .map(Concern::why)
+                .flatMap(known -> known.roles().stream())
+                .filter(fit -> !fit.role().state().isAtRest())
+                .flatMap(fit -> fit.concern().stream()
+                        .filter(concern -> concern.kind() == ConcernKind.ROLE_PINNED)
+                        .map(concern -> "role " + fit.role().name() + " would stay: " + concern.why()))
                 .findFirst();
     }
 }

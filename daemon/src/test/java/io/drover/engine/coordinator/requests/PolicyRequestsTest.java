@@ -111,7 +111,7 @@ class PolicyRequestsTest {
                 "possibleOwners | hv1,hv1   | possibleOwners: 'hv1,hv1' names a node twice (expected: nodes, separated by commas)",
                 "preferredOwners| hv 1      | preferredOwners: node name: 'hv 1' (expected: 1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit)",
                 "memory         | 4096      | memory: '4096' is out of range (expected: at least 1MiB)",
-                "memroy         | 4GiB      | setting 'memroy': unknown, did you mean 'memory'? (expected: one of cpus, failback, liveMigratable, maxRelocates, maxRestarts, memory, plannedFailover, possibleOwners, preferredOwners, prepareReplica, priority, protection, readyAfter, readyWhen, resetAfter, restartAfterShutdown, startAfter)",
+                "memroy         | 4GiB      | setting 'memroy': unknown, did you mean 'memory'? (expected: one of cpus, failback, liveMigratable, maxRelocates, maxRestarts, memory, plannedFailover, possibleOwners, preferredOwners, prepareReplica, priority, protection, readyAfter, readyWhen, resetAfter, restartAfterShutdown, startAfter, stopForMaintenance)",
             })
     void aSettingThatMakesNoSenseIsNamedAndChangesNothing(String name, String value, String why) {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4);

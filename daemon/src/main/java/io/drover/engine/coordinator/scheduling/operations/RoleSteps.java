@@ -24,6 +24,7 @@ import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.RoleObstacles;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.windows.RoleAnswer;
+import io.drover.model.windows.WindowsCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -158,16 +159,15 @@ final class RoleSteps {
                 || (operation.purpose() == Purpose.ROLLING_UPDATE
                         && HostHealth.isCritical(view.node(node).orElseThrow(), view));
         Optional<String> refusal = WindowsDrains.refusal(view, node);
-        if (progress instanceof Progress.Emptied emptied && !emptied.isPaused()) {
-            mapWaiting(step -> isOnItsSource(step)
-                    ? step.ended(StepState.CANCELLED, now, Optional.empty(), "it does not run, and stays", Remedy.NONE)
-                    : step);
+        if (progress instanceof Progress.Emptied) {
+            leaveResting();
         } else if (refusal.isPresent() && isUrgent) {
             boolean isBlocked = !ask();
             if (isBlocked && progress instanceof Progress.Failed) {
                 failWaiting();
             }
         } else if (progress instanceof Progress.Failed failed && failed.hasTried()) {
+            leaveResting();
             failStaying();
         } else if (progress instanceof Progress.Failed || progress instanceof Progress.Done) {
             endOpen(
@@ -181,10 +181,21 @@ final class RoleSteps {
         }
     }
 
+    /** Ends the steps of the roles that are off, which fail no drain. */
+    private void leaveResting() {
+        mapWaiting(step -> onItsSource(step).anyMatch(role -> role.state().isAtRest())
+                ? step.ended(StepState.CANCELLED, now, Optional.empty(), "it does not run, and stays", Remedy.NONE)
+                : step);
+    }
+
     private boolean isOnItsSource(RoleStep step) {
+        return onItsSource(step).findAny().isPresent();
+    }
+
+    private Stream<WindowsCluster.Role> onItsSource(RoleStep step) {
         return view.node(step.source()).stream()
                 .flatMap(host -> windows.rolesOn(host).stream())
-                .anyMatch(role -> role.group().equals(step.group()));
+                .filter(role -> role.group().equals(step.group()));
     }
 
     /** Waits for the roles that are still leaving, and for the errors of the others. */

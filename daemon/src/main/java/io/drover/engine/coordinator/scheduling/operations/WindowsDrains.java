@@ -19,6 +19,7 @@ import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
@@ -203,7 +204,10 @@ public final class WindowsDrains {
             return silent(view, operation, cluster.trouble());
         }
         Optional<WindowsOrder> obeyed = standingObeyed(view, node, windows);
-        boolean hasFailed = operation.emptiesNode() && cluster.ownState() == WindowsNodeState.DRAIN_FAILED;
+        // Windows reports a drain as failed while other roles are still leaving.
+        boolean hasFailed = operation.emptiesNode()
+                && cluster.ownState() == WindowsNodeState.DRAIN_FAILED
+                && cluster.roles().stream().noneMatch(role -> role.state() == RoleState.PENDING);
         if (obeyed.isEmpty() || (windows.refusal().isEmpty() && !hasFailed)) {
             return new Progress.Pending();
         }
