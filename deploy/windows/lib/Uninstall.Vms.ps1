@@ -79,7 +79,7 @@ function Restore-AutomaticAction {
     [CmdletBinding(SupportsShouldProcess, ConfirmImpact = 'High')]
     param()
 
-    $note = '(?m)^Drover: the automatic (start action|recovery action|start delay) was (\d{1,4}) .*\n?'
+    $note = '(?m)^Drover: the automatic (start action|recovery action|start delay) was (\d{1,9}) .*\n?'
     $properties = @{ 'start action' = 'AutomaticStartupAction'; 'recovery action' = 'AutomaticRecoveryAction' }
     foreach ($vm in @(Get-VM | Where-Object { $_.Notes -match $note })) {
         # Its definition is gone, so it may be what a failover has left behind.
@@ -110,7 +110,7 @@ function Restore-AutomaticAction {
         $values = [regex]::Matches($vm.Notes, $note) | ForEach-Object {
             $setting, $value = $_.Groups[1].Value, $_.Groups[2].Value
             if ($setting -eq 'start delay') {
-                $interval = '00000000{0:hhmmss}.000000:000' -f [timespan]::FromSeconds([int] $value)
+                $interval = '{0:ddddddddhhmmss}.000000:000' -f [timespan]::FromSeconds([int] $value)
                 "<PROPERTY NAME=""AutomaticStartupActionDelay"" TYPE=""datetime""><VALUE>$interval</VALUE></PROPERTY>"
             } else {
                 "<PROPERTY NAME=""$($properties[$setting])"" TYPE=""uint16""><VALUE>$value</VALUE></PROPERTY>"

@@ -16,6 +16,7 @@ import io.drover.model.vm.ReplicationState;
 import io.drover.model.vm.StartAction;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ReplicationReport;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -136,22 +137,30 @@ public final class ReplicationCodec {
     }
 
     public static io.drover.proto.v1.ReplicaOrder toProto(ReplicaOrder order) {
-        return io.drover.proto.v1.ReplicaOrder.newBuilder()
+        var message = io.drover.proto.v1.ReplicaOrder.newBuilder()
                 .setKind(order.kind().label())
                 .setVm(order.vm().value())
                 .setHypervisorId(order.hypervisorId())
                 .setOperation(order.operation().map(OperationId::value).orElse(""))
-                .setAttempt(order.attempt())
-                .build();
+                .setAttempt(order.attempt());
+        order.ownDelay().map(Times::toProto).ifPresent(message::setOwnDelay);
+        return message.build();
     }
 
     /** Returns empty for an order that only a newer release knows. */
     public static Optional<ReplicaOrder> fromProto(io.drover.proto.v1.ReplicaOrder message) {
         Optional<OperationId> operation =
                 Optional.of(message.getOperation()).filter(id -> !id.isEmpty()).map(OperationId::new);
+        Optional<Duration> ownDelay =
+                message.hasOwnDelay() ? Optional.of(Times.fromProto(message.getOwnDelay())) : Optional.empty();
         return Labelled.find(ReplicaOrder.Kind.class, message.getKind())
                 .map(kind -> new ReplicaOrder(
-                        kind, new VmId(message.getVm()), message.getHypervisorId(), operation, message.getAttempt()));
+                        kind,
+                        new VmId(message.getVm()),
+                        message.getHypervisorId(),
+                        operation,
+                        message.getAttempt(),
+                        ownDelay));
     }
 
     static io.drover.proto.v1.ReplicaResult toProto(ReplicaResult result) {

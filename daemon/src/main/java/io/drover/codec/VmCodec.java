@@ -4,11 +4,13 @@ import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.operation.MoveProgress;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GiveUp;
 import io.drover.model.vm.MigrationResult;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.OwnSettings;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.ReplicaRecord;
@@ -27,6 +29,7 @@ import io.drover.proto.v1.MigratingPhase;
 import io.drover.proto.v1.PlacedPhase;
 import io.drover.proto.v1.Provenance;
 import io.drover.proto.v1.StoppedPhase;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
@@ -73,6 +76,9 @@ public final class VmCodec {
         if (!vm.savedState().equals(SavedState.UNKNOWN)) {
             message.setSavedState(toProto(vm.savedState(), vm.revision()));
         }
+        if (!vm.own().equals(OwnSettings.UNKNOWN)) {
+            message.setOwnSettings(toProto(vm.own()));
+        }
         return message.build();
     }
 
@@ -99,7 +105,24 @@ public final class VmCodec {
                 message.hasForcedStop() ? Optional.of(new OperationId(message.getForcedStop())) : Optional.empty(),
                 message.getShutdownPending(),
                 ReplicationCodec.fromProto(message.getReplica()),
-                Set.copyOf(message.getReopenedByList()));
+                Set.copyOf(message.getReopenedByList()),
+                fromProto(message.getOwnSettings()));
+    }
+
+    private static io.drover.proto.v1.OwnSettings.Builder toProto(OwnSettings own) {
+        var message = io.drover.proto.v1.OwnSettings.newBuilder()
+                .setStartAction(own.former().startAction())
+                .setRecoveryAction(own.former().recoveryAction())
+                .setForbidsSave(own.forbidsSave());
+        own.former().delay().map(Times::toProto).ifPresent(message::setStartDelay);
+        return message;
+    }
+
+    private static OwnSettings fromProto(io.drover.proto.v1.OwnSettings message) {
+        Optional<Duration> delay =
+                message.hasStartDelay() ? Optional.of(Times.fromProto(message.getStartDelay())) : Optional.empty();
+        return new OwnSettings(
+                new BootValues(message.getStartAction(), message.getRecoveryAction(), delay), message.getForbidsSave());
     }
 
     private static io.drover.proto.v1.OtherCopy toProto(OtherCopy copy) {

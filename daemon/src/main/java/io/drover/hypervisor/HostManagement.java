@@ -9,6 +9,7 @@ import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.Signal;
 import io.drover.model.vm.BootChange;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.RoleRemoval;
@@ -72,6 +73,9 @@ public interface HostManagement {
      * @throws HypervisorException also for a stale registration or a role, which Hyper-V must not start
      */
     void undo(VmId vm, BootChange change);
+
+    /** Puts former settings back into the notes of a guest of the last poll. Fails as {@link #undo} does. */
+    void noteAgain(VmId vm, BootValues former);
 
     /**
      * Notes an era beside a VM on a share, unless a later one is there.

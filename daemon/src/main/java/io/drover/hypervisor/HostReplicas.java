@@ -1,5 +1,8 @@
 package io.drover.hypervisor;
 
+import java.time.Duration;
+import java.util.Optional;
+
 /**
  * A host's calls for Hyper-V Replica. Each continues from the state that it finds, so it may be repeated after a lost answer
  * or a crash. None commits, reverts or reverses a failover. VMs are named by their upper-case GUIDs. Otherwise the rules of
@@ -9,8 +12,12 @@ public interface HostReplicas {
     /** Sets the automatic start action of this host's copy to nothing, and notes the former value for the uninstaller. */
     void disableAutomaticStart(String guid);
 
-    /** Has Hyper-V wait for at least {@link io.drover.model.vm.BootChange#START_DELAY} after a boot, and notes the former delay. */
-    void delayAutomaticStart(String guid);
+    /**
+     * Adds {@link io.drover.model.vm.BootChange#START_DELAY} to the VM's own start delay, and notes that delay.
+     *
+     * @param ownDelay as the VM's record has it
+     */
+    void delayAutomaticStart(String guid, Optional<Duration> ownDelay);
 
     /**
      * Fails over to the replica's latest recovery point, and leaves it off. Does nothing if that has been done.

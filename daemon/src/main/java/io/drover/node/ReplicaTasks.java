@@ -61,18 +61,26 @@ final class ReplicaTasks {
         tests.orderIs(orders.stream()
                 .filter(order -> order.kind() == ReplicaOrder.Kind.TEST)
                 .findFirst());
-        begin(orders, ReplicaOrder.Kind.SAVE_OLD_COPY, host::saveOldCopy, RETRY_FAILOVER);
-        begin(orders, ReplicaOrder.Kind.FAIL_OVER, host::failOver, RETRY_FAILOVER);
-        begin(orders, ReplicaOrder.Kind.CONFIRM_OFF, host::confirmOff, RETRY_FAILOVER);
-        begin(orders, ReplicaOrder.Kind.PREPARE, host::disableAutomaticStart, RETRY_PREPARATION);
-        begin(orders, ReplicaOrder.Kind.DELAY_START, host::delayAutomaticStart, RETRY_PREPARATION);
+        begin(orders, ReplicaOrder.Kind.SAVE_OLD_COPY, order -> host.saveOldCopy(order.hypervisorId()), RETRY_FAILOVER);
+        begin(orders, ReplicaOrder.Kind.FAIL_OVER, order -> host.failOver(order.hypervisorId()), RETRY_FAILOVER);
+        begin(orders, ReplicaOrder.Kind.CONFIRM_OFF, order -> host.confirmOff(order.hypervisorId()), RETRY_FAILOVER);
+        begin(
+                orders,
+                ReplicaOrder.Kind.PREPARE,
+                order -> host.disableAutomaticStart(order.hypervisorId()),
+                RETRY_PREPARATION);
+        begin(
+                orders,
+                ReplicaOrder.Kind.DELAY_START,
+                order -> host.delayAutomaticStart(order.hypervisorId(), order.ownDelay()),
+                RETRY_PREPARATION);
     }
 
     /** The order that has waited longest goes first, so that those which keep failing do not hold up the others. */
     private void begin(
             List<ReplicaOrder> orders,
             ReplicaOrder.Kind kind,
-            Function<String, CompletionStage<Void>> call,
+            Function<ReplicaOrder, CompletionStage<Void>> call,
             Duration retryAfter) {
         List<ReplicaOrder> due = orders.stream()
                 .filter(order -> order.kind() == kind
@@ -83,7 +91,7 @@ final class ReplicaTasks {
                 .toList();
         for (ReplicaOrder order : due) {
             running.add(order);
-            loop.when(call.apply(order.hypervisorId()), (done, failure) -> {
+            loop.when(call.apply(order), (done, failure) -> {
                 running.remove(order);
                 ReplicaResult result =
                         failure == null ? ReplicaResult.success(order) : ReplicaFailures.result(order, failure);

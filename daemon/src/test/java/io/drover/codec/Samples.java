@@ -64,6 +64,7 @@ import io.drover.model.update.UpdateHistory;
 import io.drover.model.update.UpdateList;
 import io.drover.model.update.UpdateQuestion;
 import io.drover.model.vm.Assignments;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GiveUp;
@@ -74,6 +75,7 @@ import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Need;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.OwnSettings;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.Priority;
@@ -200,7 +202,8 @@ final class Samples {
                                 OptionalLong.of(4))),
                         true,
                         List.of("D:\\logs.vhdx")),
-                Set.of("HV2", "HV3"));
+                Set.of("HV2", "HV3"),
+                new OwnSettings(new BootValues(3, 4, Optional.of(Duration.ofMinutes(2))), true));
     }
 
     static VmRecord givenUpVm() {

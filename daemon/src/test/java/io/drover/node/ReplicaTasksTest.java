@@ -19,6 +19,7 @@ import io.drover.node.port.ReplicaCalls;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,7 +46,7 @@ class ReplicaTasksTest {
         }
 
         @Override
-        public CompletionStage<Void> delayAutomaticStart(String guid) {
+        public CompletionStage<Void> delayAutomaticStart(String guid, Optional<Duration> ownDelay) {
             throw new AssertionError();
         }
 

@@ -15,6 +15,7 @@ import io.drover.model.report.Survey;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.Signal;
 import io.drover.model.vm.BootChange;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.RoleState;
@@ -69,6 +70,11 @@ class WindowsNodeTest {
 
         @Override
         public CompletionStage<Void> undo(VmId vm, BootChange change) {
+            throw new AssertionError();
+        }
+
+        @Override
+        public CompletionStage<Void> noteAgain(VmId vm, BootValues former) {
             throw new AssertionError();
         }
 

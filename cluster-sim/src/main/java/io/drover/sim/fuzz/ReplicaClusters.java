@@ -8,6 +8,7 @@ import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.shell.ClusterPlan;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +71,8 @@ final class ReplicaClusters {
                     Optional.of(new ClusterPlan.Replica(
                             hosts.get(replica),
                             START_ACTIONS.get(dice.below(START_ACTIONS.size())),
-                            dice.chance(0.4)))));
+                            dice.chance(0.4),
+                            Duration.ZERO))));
         }
         if (hasThirdVoter && dice.chance(0.15)) {
             // For a highly available VM, the cluster powers hosts off and on by itself.

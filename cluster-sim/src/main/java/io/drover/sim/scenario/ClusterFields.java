@@ -17,6 +17,7 @@ import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.world.SimShares;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -105,7 +106,8 @@ final class ClusterFields {
                                 new StartAction[] {StartAction.NOTHING, StartAction.START_IF_RUNNING, StartAction.START
                                 }),
                         StartAction.START_IF_RUNNING),
-                Field.flag("samePath"));
+                Field.flag("samePath"),
+                Field.optional("startDelay", ScenarioValues.MOMENT, Duration.ZERO));
         return new Field<>(
                 section -> section.has("replica") ? Optional.of(replica.read(section)) : Optional.empty(),
                 (value, out) -> value.ifPresent(present -> replica.write(present, out)));

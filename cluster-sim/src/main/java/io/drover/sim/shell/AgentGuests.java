@@ -18,6 +18,7 @@ import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.Signal;
 import io.drover.model.vm.BootChange;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestControl;
@@ -281,7 +282,7 @@ final class AgentGuests implements Guests, GuestMoves {
 
     private final class Replicated implements ReplicaCalls {
         @Override
-        public CompletionStage<Void> delayAutomaticStart(String guid) {
+        public CompletionStage<Void> delayAutomaticStart(String guid, Optional<Duration> ownDelay) {
             return call(done -> hypervisor.replicas().delayAutomaticStart(program, guid, done));
         }
 
@@ -375,6 +376,11 @@ final class AgentGuests implements Guests, GuestMoves {
         @Override
         public CompletionStage<Void> undo(VmId vm, BootChange change) {
             return call(done -> hypervisor.replicas().undo(program, vm, change, done));
+        }
+
+        @Override
+        public CompletionStage<Void> noteAgain(VmId vm, BootValues former) {
+            return call(done -> hypervisor.replicas().noteAgain(program, vm, former, done));
         }
 
         @Override

@@ -155,8 +155,9 @@ public record ClusterPlan(
      * A VM's Hyper-V replica. Both copies are on their hosts' own disks, and begin with the same start action.
      *
      * @param hasSamePath whether both hosts use the same folder name
+     * @param startDelay the automatic start delay that the VM's administrator has set
      */
-    public record Replica(NodeId host, StartAction startAction, boolean hasSamePath) {}
+    public record Replica(NodeId host, StartAction startAction, boolean hasSamePath, Duration startDelay) {}
 
     /**
      * A Windows failover cluster on some of the hosts.

@@ -110,8 +110,14 @@ final class InitialState {
 
     private ClusterPlan.Vm replicated(ClusterPlan.Vm vm, ClusterPlan.Replica replica) {
         NodeId owner = vm.owner().orElseThrow();
-        VmSpec local =
-                world.replication().add(vm.spec(), owner, replica.host(), replica.startAction(), replica.hasSamePath());
+        VmSpec local = world.replication()
+                .add(
+                        vm.spec(),
+                        owner,
+                        replica.host(),
+                        replica.startAction(),
+                        replica.hasSamePath(),
+                        replica.startDelay());
         return new ClusterPlan.Vm(
                 cluster.machine(owner).hypervisor().definitions().described(local),
                 vm.owner(),

@@ -1,10 +1,10 @@
 package io.drover.sim.world;
 
 import io.drover.model.VmId;
-import io.drover.model.vm.BootChange;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.StartAction;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -87,23 +87,20 @@ public final class AutomaticActions {
                 .filter(vm -> mayStart(vm) && (startAction(vm) == StartAction.START || wereRunning.contains(vm)))
                 .toList();
         for (VmId vm : own) {
-            if (host.world
+            host.world
                     .replication()
                     .side(vm, host.self)
-                    .filter(ReplicaSide::isDelayed)
-                    .isPresent()) {
-                startLater(vm);
-            } else {
-                start(vm);
-            }
+                    .map(ReplicaSide::startDelay)
+                    .filter(Duration::isPositive)
+                    .ifPresentOrElse(delay -> startLater(vm, delay), () -> start(vm));
         }
         wereRunning.clear();
     }
 
-    private void startLater(VmId vm) {
+    private void startLater(VmId vm, Duration delay) {
         int boot = host.machine.powerCycles();
         delayed.add(vm);
-        host.kernel.after(BootChange.START_DELAY.toNanos(), () -> {
+        host.kernel.after(delay.toNanos(), () -> {
             if (host.machine.powerCycles() == boot && delayed.remove(vm) && mayStart(vm)) {
                 start(vm);
             }

@@ -1,7 +1,9 @@
 package io.drover.sim.world;
 
 import io.drover.model.NodeId;
+import io.drover.model.report.AutomaticSettings;
 import io.drover.model.vm.BootChange;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Replication;
@@ -11,11 +13,10 @@ import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** One of the two copies of a replicated VM, on its host's own disk. Times are virtual, in nanoseconds. */
 public final class ReplicaSide {
@@ -29,6 +30,9 @@ public final class ReplicaSide {
 
     /** The action that Drover has replaced. */
     Optional<StartAction> formerAction = Optional.empty();
+
+    /** The start delay that its administrator has set. */
+    Duration ownDelay = Duration.ZERO;
 
     boolean isDelayed;
     boolean isFailingOver;
@@ -83,13 +87,34 @@ public final class ReplicaSide {
         }
     }
 
-    Set<BootChange> bootChanges() {
-        Set<BootChange> changes = EnumSet.noneOf(BootChange.class);
-        formerAction.ifPresent(former -> changes.add(BootChange.ACTIONS));
-        if (isDelayed) {
-            changes.add(BootChange.DELAY);
-        }
-        return changes;
+    Duration startDelay() {
+        return isDelayed ? ownDelay.plus(BootChange.START_DELAY) : ownDelay;
+    }
+
+    /** Notes a start action that the VM had before Drover cleared it. */
+    void noteAgain(BootValues former) {
+        int missing = automatic().unnoted(former).startAction();
+        Stream.of(StartAction.START, StartAction.START_IF_RUNNING)
+                .filter(action -> numberOf(action) == missing)
+                .forEach(action -> formerAction = Optional.of(action));
+    }
+
+    AutomaticSettings automatic() {
+        return new AutomaticSettings(
+                new BootValues(numberOf(startAction), BootValues.NOTHING, Optional.of(startDelay())),
+                new BootValues(
+                        formerAction.map(ReplicaSide::numberOf).orElse(0),
+                        0,
+                        Optional.of(ownDelay).filter(_ -> isDelayed)),
+                false);
+    }
+
+    private static int numberOf(StartAction action) {
+        return switch (action) {
+            case NOTHING -> BootValues.NOTHING;
+            case START -> 4;
+            default -> 3;
+        };
     }
 
     public boolean isRunning() {

@@ -116,7 +116,7 @@ public final class SimDefinitions {
                         .withHasTestedPlannedFailover(host.world.replication().isUsed())
                         .withReplications(host.replicas().describe()),
                 false,
-                host.replicas().bootChanges());
+                host.replicas().automatic());
     }
 
     private HostedVm hosted(Guest guest) {

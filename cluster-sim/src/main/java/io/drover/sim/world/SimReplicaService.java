@@ -5,7 +5,9 @@ import static io.drover.sim.world.SimHypervisor.failure;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.VmId;
+import io.drover.model.report.AutomaticSettings;
 import io.drover.model.vm.BootChange;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Replication;
@@ -17,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A host's calls for Hyper-V Replica, with the promises of {@link io.drover.hypervisor.HostReplicas}. Times are in nanoseconds. */
@@ -65,11 +66,16 @@ public final class SimReplicaService {
         });
     }
 
-    Map<String, Set<BootChange>> bootChanges() {
+    public void noteAgain(Program caller, VmId vm, BootValues former, Done done) {
+        calls.call(caller, calls.quickTime(), unreliable(done), () -> {
+            host.world.replication().side(vm, host.self).ifPresent(side -> side.noteAgain(former));
+            return Optional.empty();
+        });
+    }
+
+    Map<String, AutomaticSettings> automatic() {
         return sides().stream()
-                .filter(side -> !side.bootChanges().isEmpty())
-                .collect(Collectors.toMap(
-                        side -> SimDefinitions.identifierOf(side.spec.id()), ReplicaSide::bootChanges));
+                .collect(Collectors.toMap(side -> SimDefinitions.identifierOf(side.spec.id()), ReplicaSide::automatic));
     }
 
     public void saveOldCopy(Program caller, String guid, Done done) {

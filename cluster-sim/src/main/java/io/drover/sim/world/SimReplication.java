@@ -8,6 +8,7 @@ import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,13 @@ public final class SimReplication {
     }
 
     /** Registers a VM that is off, and its replica. Returns the VM with its local files. */
-    public VmSpec add(VmSpec vm, NodeId primaryHost, NodeId replicaHost, StartAction action, boolean hasSamePath) {
+    public VmSpec add(
+            VmSpec vm,
+            NodeId primaryHost,
+            NodeId replicaHost,
+            StartAction action,
+            boolean hasSamePath,
+            Duration startDelay) {
         if (sides.isEmpty()) {
             world.ensemble().writes().observe((writer, epoch, changed) -> changed.forEach(this::follow));
         }
@@ -59,6 +66,8 @@ public final class SimReplication {
                 new ReplicaSide(world.machine(primaryHost).hypervisor(), vm, "VMs", ReplicationRole.PRIMARY, action);
         ReplicaSide replica =
                 new ReplicaSide(world.machine(replicaHost).hypervisor(), vm, folder, ReplicationRole.STANDBY, action);
+        primary.ownDelay = startDelay;
+        replica.ownDelay = startDelay;
         sides.put(vm.id(), List.of(primary, replica));
         primary.becomeGuest();
         replica.becomeCopy();

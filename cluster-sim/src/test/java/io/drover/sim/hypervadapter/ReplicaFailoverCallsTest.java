@@ -7,7 +7,9 @@ import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.HostReplicas;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.VmId;
+import io.drover.model.report.AutomaticSettings;
 import io.drover.model.vm.BootChange;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
@@ -27,6 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +60,7 @@ class ReplicaFailoverCallsTest extends ReplicaFixture {
     @ValueSource(booleans = {true, false})
     void aDelayedPrimaryStartsLateUnlessThatIsCalledOff(boolean isCalledOff) throws IOException {
         HostReplicas primary = site.one.replicas().orElseThrow();
-        primary.delayAutomaticStart(GUID);
+        primary.delayAutomaticStart(GUID, Optional.empty());
         site.hosts.powerOff("HV1");
         site.hosts.powerOn("HV1");
         site.hosts.advance(Duration.ofMinutes(4));
@@ -80,16 +83,62 @@ class ReplicaFailoverCallsTest extends ReplicaFixture {
                 .startAction();
         VmId vm = EstateFixture.polled(site.one).vm();
         StartAction former = action.get();
-        site.one.replicas().orElseThrow().delayAutomaticStart(GUID);
+        site.one.replicas().orElseThrow().delayAutomaticStart(GUID, Optional.empty());
         site.one.replicas().orElseThrow().disableAutomaticStart(GUID);
-        assertThat(host.survey(false).bootChanges()).containsEntry(GUID, Set.of(BootChange.values()));
+        assertThat(automatic().changes()).containsExactly(BootChange.values());
 
         host.undo(vm, BootChange.ACTIONS);
         assertThat(action.get()).isEqualTo(StartAction.DELAYED);
         host.undo(vm, BootChange.DELAY);
 
         assertThat(action.get()).isEqualTo(former).matches(StartAction::isImmediate);
-        assertThat(host.survey(false).bootChanges()).isEmpty();
+        assertThat(automatic().changes()).isEmpty();
+    }
+
+    private AutomaticSettings automatic() {
+        return Objects.requireNonNull(
+                EstateFixture.management(site.one).survey(false).automatic().get(GUID));
+    }
+
+    private void replaceNotes() {
+        new WindowsSetup(hv1).change(GUID, Optional.empty(), Optional.empty(), Optional.of("Owner: accounting"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 120, 300, 14_400})
+    void fiveMinutesAreAddedOnceToAnyDelayEvenIfTheNotesAreReplaced(long seconds) {
+        Duration own = Duration.ofSeconds(seconds);
+        new WindowsSetup(hv1).delayStart(GUID, own);
+        HostReplicas primary = site.one.replicas().orElseThrow();
+        VmId vm = EstateFixture.polled(site.one).vm();
+
+        primary.delayAutomaticStart(GUID, Optional.empty());
+        primary.delayAutomaticStart(GUID, Optional.empty());
+        replaceNotes();
+        primary.delayAutomaticStart(GUID, Optional.of(own));
+
+        assertThat(automatic().current().delay()).contains(own.plusMinutes(5));
+        EstateFixture.management(site.one).undo(vm, BootChange.DELAY);
+        assertThat(automatic().current().delay()).contains(own);
+    }
+
+    @Test
+    void changesCanBeUndoneOnceReplacedNotesAreWrittenAgain() {
+        HostManagement host = EstateFixture.management(site.one);
+        VmId vm = EstateFixture.polled(site.one).vm();
+        BootValues own = automatic().current();
+        site.one.replicas().orElseThrow().delayAutomaticStart(GUID, Optional.empty());
+        site.one.replicas().orElseThrow().disableAutomaticStart(GUID);
+        replaceNotes();
+
+        host.noteAgain(vm, own);
+        host.undo(vm, BootChange.ACTIONS);
+        host.undo(vm, BootChange.DELAY);
+
+        assertThat(automatic()).isEqualTo(new AutomaticSettings(own, BootValues.NONE, false));
+        assertThat(new WindowsSetup(hv1).vms().getFirst().get("Notes"))
+                .asString()
+                .contains("Owner: accounting");
     }
 
     @Test
@@ -102,7 +151,7 @@ class ReplicaFailoverCallsTest extends ReplicaFixture {
 
         assertFails(Kind.REFUSED, "it is a role", () -> host.undo(vm, BootChange.ACTIONS));
 
-        assertThat(host.survey(false).bootChanges()).containsEntry(GUID, Set.of(BootChange.ACTIONS));
+        assertThat(automatic().changes()).containsExactly(BootChange.ACTIONS);
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,6 +77,38 @@ class ReplicaScenariosTest {
                 .map(ReplicaSide::isRunning)
                 .contains(runs);
         assertThat(problems(cluster).contains(FaultKind.CONFLICTING_COPY)).isEqualTo(runs);
+    }
+
+    /** The host is back at about 65 s, or at 105 s after it was fenced. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {at: 50s, reboot: {node: node1}}                                                              | 150s | dc
+            {at: 50s, reboot: {node: node1}}                                                              | 250s | dc sql
+            {at: 50s, reboot: {node: node1}}, {at: 2m, process: {node: node1, action: restart}}           | 150s | dc
+            {at: 50s, power: {node: node1, on: false}}, {at: 100s, power: {node: node1, on: true}}        | 200s | dc
+            {at: 50s, power: {node: node1, on: false}}, {at: 100s, power: {node: node1, on: true}}        | 260s | dc sql
+            {at: 50s, power: {node: node1, on: false}}, {at: 100s, power: {node: node1, on: true}}        | 440s | dc sql app
+            {at: 50s, reboot: {node: node1}}, {at: 110s, stop: {vm: app}}, {at: 130s, start: {vm: app}}   | 150s | dc app
+            """)
+    void afterABootEachVmWaitsForItsOwnStartDelay(String timeline, String until, String running) {
+        SimCluster cluster = play(ScenarioReader.read("""
+                nodes: {count: 3}
+                registrations: true
+                vms:
+                  - {name: dc, owner: node1, replica: node2, care: moved}
+                  - {name: sql, owner: node1, replica: node2, care: moved, startDelay: 2m}
+                  - {name: app, owner: node1, replica: node2, care: moved, startDelay: 5m}
+                timeline: [%s]
+                until: %s
+                """.formatted(timeline, until), Path.of("order.yaml")));
+
+        assertThat(Stream.of("dc", "sql", "app")
+                        .filter(vm -> cluster.world()
+                                .replication()
+                                .side(new VmId(vm), new NodeId("node1"))
+                                .orElseThrow()
+                                .isRunning()))
+                .containsExactly(running.split(" "));
     }
 
     @Test

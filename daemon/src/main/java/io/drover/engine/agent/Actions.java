@@ -52,7 +52,7 @@ final class Actions {
                 vm.ownership().requestedImport = call.definitionImport().orElseThrow();
             case LOCATE ->
                 vm.ownership().search.begins(record.orElseThrow().spec().definition());
-            case RESTORE_ACTIONS, RESTORE_DELAY -> vm.lettingGo.tried(core.now);
+            case RESTORE_ACTIONS, RESTORE_DELAY, NOTE_AGAIN -> vm.lettingGo.tried(core.now);
             case PREPARE_IMPORT -> vm.ownership().isPreparationTried = true;
             default -> {}
         }

@@ -9,6 +9,7 @@ import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Grounds;
 import io.drover.model.report.ClosingOrder;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.CopyTime;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.GuestState;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * @param definitionImport the request, for {@link Kind#COPY_DEFINITION}
  * @param target the new owner, for {@link Kind#HAND_OVER}
  * @param closing the hosts whose handles the call closes
+ * @param formerValues what {@link Kind#NOTE_AGAIN} writes
  */
 public record GuestCall(
         Kind kind,
@@ -33,7 +35,8 @@ public record GuestCall(
         Optional<Grounds> grounds,
         Optional<DefinitionImport> definitionImport,
         Optional<NodeId> target,
-        Optional<ClosingOrder> closing)
+        Optional<ClosingOrder> closing,
+        Optional<BootValues> formerValues)
         implements Duty {
     /** Each kind declares its precondition, and how success and failure are reported. */
     public enum Kind {
@@ -93,6 +96,8 @@ public record GuestCall(
         /** Restores the start delay of a VM that Drover no longer fails over to a replica. */
         RESTORE_DELAY(NONE, "", "its automatic start delay could not be restored"),
 
+        /** Writes the former automatic actions and start delay into a VM's notes, which somebody has replaced. */
+        NOTE_AGAIN(NONE, "", "its former automatic actions could not be put back into its notes"),
         /** Has the file servers close the files that the VM's fenced host holds open. */
         CLOSE_HANDLES(LEASE, "", "could not be closed"),
         /** The same, but only on the servers that have a WinRM address in the agent's configuration. */
@@ -124,6 +129,7 @@ public record GuestCall(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -135,6 +141,7 @@ public record GuestCall(
                 Optional.of(grounds),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -142,7 +149,14 @@ public record GuestCall(
     static GuestCall stop(Duration grace, Grounds grounds) {
         Kind kind = grace.isZero() ? Kind.TURN_OFF : Kind.SHUT_DOWN;
         return new GuestCall(
-                kind, kind.success, grace, Optional.of(grounds), Optional.empty(), Optional.empty(), Optional.empty());
+                kind,
+                kind.success,
+                grace,
+                Optional.of(grounds),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     static GuestCall copyDefinition(DefinitionImport request) {
@@ -152,6 +166,7 @@ public record GuestCall(
                 Duration.ZERO,
                 Optional.empty(),
                 Optional.of(request),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
@@ -164,17 +179,37 @@ public record GuestCall(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(target),
+                Optional.empty(),
                 Optional.empty());
     }
 
     static GuestCall closeHandles(ClosingOrder order, boolean overSmb) {
         Kind kind = overSmb ? Kind.CLOSE_HANDLES : Kind.CLOSE_HANDLES_BY_WINRM;
         return new GuestCall(
-                kind, "", Duration.ZERO, Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(order));
+                kind,
+                "",
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(order),
+                Optional.empty());
+    }
+
+    static GuestCall noteAgain(BootValues former) {
+        return new GuestCall(
+                Kind.NOTE_AGAIN,
+                "",
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(former));
     }
 
     GuestCall reportedAs(String text) {
-        return new GuestCall(kind, text, grace, grounds, definitionImport, target, closing);
+        return new GuestCall(kind, text, grace, grounds, definitionImport, target, closing, formerValues);
     }
 
     @Override
@@ -225,6 +260,7 @@ public record GuestCall(
                 || kind == Kind.TIDY
                 || kind == Kind.RESTORE_ACTIONS
                 || kind == Kind.RESTORE_DELAY
+                || kind == Kind.NOTE_AGAIN
                 || closesHandles();
     }
 

@@ -1,7 +1,9 @@
 package io.drover.engine.agent;
 
+import io.drover.model.report.AutomaticSettings;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.vm.BootChange;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Phase;
@@ -18,6 +20,9 @@ import java.util.Set;
 /**
  * Gives Hyper-V back the start of a VM that Drover no longer starts. That needs evidence that the guest is the VM itself:
  * an old copy or a stale registration has to stay off, and only its Windows cluster may start a role.
+ *
+ * <p>The former values come from the VM's notes, which the uninstaller reads too. Lines that have gone from there are
+ * written again from the record.
  */
 final class LettingGo {
     private final CoreState core;
@@ -34,6 +39,7 @@ final class LettingGo {
         SeenVm seen = vm.record();
         if (seen != null) {
             vm.wasLastHere = isHere(seen.record());
+            vm.formerValues = seen.record().own().former();
         }
         if (vm.lettingGo.dueAt().isAfter(Instant.MIN) && isSettled(vm) && due(vm).isEmpty()) {
             vm.lettingGo.reset();
@@ -47,9 +53,14 @@ final class LettingGo {
 
     private Optional<Duty> due(TrackedVm vm) {
         GuestStatus guest = vm.guest();
-        Set<BootChange> changes = guest == null ? Set.of() : surveys.bootChanges(guest);
-        if (guest == null || changes.isEmpty() || vm.isRole() || !isSettled(vm)) {
+        AutomaticSettings settings =
+                guest == null ? null : surveys.automatic(guest).orElse(null);
+        if (guest == null || settings == null || vm.isRole() || !isSettled(vm)) {
             return Optional.empty();
+        }
+        Set<BootChange> changes = settings.changes();
+        if (vm.wasLastHere && !settings.unnoted(vm.formerValues).equals(BootValues.NONE)) {
+            return Optional.of(GuestCall.noteAgain(vm.formerValues));
         } else if (changes.contains(BootChange.ACTIONS) && isOver(BootChange.ACTIONS, vm, guest)) {
             return Optional.of(GuestCall.of(GuestCall.Kind.RESTORE_ACTIONS));
         }

@@ -55,6 +55,15 @@ final class RecordUpdates implements VmRule {
             return survey;
         }
         return survey.or(() -> Answer.of(Descriptions.duty(
-                record, guest, surveys.of(vm), surveys.abilities().withLocalFolder(core.localFolder))));
+                        record, guest, surveys.of(vm), surveys.abilities().withLocalFolder(core.localFolder))))
+                .or(() -> ownSettings(record, guest));
+    }
+
+    /** Drover changes nothing on a role, and does not stop it. */
+    private Answer ownSettings(VmRecord record, GuestStatus guest) {
+        return Answer.of(surveys.automatic(guest)
+                .map(settings -> settings.toRecord(record))
+                .filter(own -> !own.equals(record.own()) && !record.spec().isRole())
+                .map(own -> new Duty.Store(record.withOwn(own), "")));
     }
 }

@@ -12,6 +12,7 @@ record StartConditions(
     Answer decide(TrackedVm vm, SeenVm seen, Duty duty) {
         VmRecord record = seen.record();
         return retry(vm, record, duty)
+                .or(() -> afterBoot(vm, seen, duty))
                 .or(() -> isStartOfAssigned(vm, seen, duty) && !mayClaim(vm, record)
                         ? Answer.waitFor(Wait.Reason.START_SLOT)
                         : Answer.NONE)
@@ -31,6 +32,15 @@ record StartConditions(
                 .startRetry
                 .dueAt(call, record, core.self, core.settings.failover().restartWindow());
         return core.now.isBefore(retryAt) ? Answer.waitFor(Wait.Reason.NEXT_ATTEMPT, retryAt) : Answer.NONE;
+    }
+
+    /** The claim waits too, so that the VM takes no start slot meanwhile. */
+    private Answer afterBoot(TrackedVm vm, SeenVm seen, Duty duty) {
+        boolean starts = (duty instanceof GuestCall call && call.isStart()) || isStartOfAssigned(vm, seen, duty);
+        Instant startAt = vm.bootOrder.startAt(seen.record(), core.bootedAt);
+        return starts && !vm.hasRun && core.now.isBefore(startAt)
+                ? Answer.waitFor(Wait.Reason.START_DELAY, startAt)
+                : Answer.NONE;
     }
 
     /** Returns whether the duty claims a VM to start it. A VM already running here is claimed immediately. */

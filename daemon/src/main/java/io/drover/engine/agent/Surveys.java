@@ -1,10 +1,10 @@
 package io.drover.engine.agent;
 
 import io.drover.model.TimeOrder;
+import io.drover.model.report.AutomaticSettings;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.HostedVm;
 import io.drover.model.report.Survey;
-import io.drover.model.vm.BootChange;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,7 +35,7 @@ final class Surveys {
 
     private final CoreState core;
     private HostAbilities abilities;
-    private Map<String, Set<BootChange>> bootChanges = Map.of();
+    private Map<String, AutomaticSettings> automatic = Map.of();
     private long asked;
     private long answered;
     private int inVain;
@@ -95,7 +94,7 @@ final class Surveys {
             answered = id;
             inVain = 0;
             abilities = found.abilities();
-            bootChanges = found.bootChanges();
+            automatic = found.automatic();
             Map<String, HostedVm> byIdentifier = new HashMap<>();
             found.vms().forEach(vm -> byIdentifier.put(vm.hypervisorId(), vm));
             for (TrackedVm vm : core.vms.values()) {
@@ -141,8 +140,8 @@ final class Surveys {
                         && found.definition().equalsIgnoreCase(vm.guest().definition()));
     }
 
-    Set<BootChange> bootChanges(GuestStatus guest) {
-        return bootChanges.getOrDefault(guest.hypervisorId(), Set.of());
+    Optional<AutomaticSettings> automatic(GuestStatus guest) {
+        return Optional.ofNullable(automatic.get(guest.hypervisorId()));
     }
 
     /** Has the next survey come sooner. */

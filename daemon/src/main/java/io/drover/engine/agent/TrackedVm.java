@@ -6,6 +6,7 @@ import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.report.GuestWait;
 import io.drover.model.report.HostedVm;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.MobilityLimit;
@@ -81,6 +82,11 @@ final class TrackedVm {
 
     /** Whether the guest was the VM itself when the cluster last had it. See {@link LettingGo}. */
     boolean wasLastHere;
+
+    /** The former values that the VM's record had last. They outlast the record. See {@link LettingGo}. */
+    BootValues formerValues = BootValues.NONE;
+
+    final BootOrder bootOrder = new BootOrder();
 
     final Repetition lettingGo = new Repetition(new BackOff(Duration.ofSeconds(5), Duration.ofHours(1)));
 
@@ -175,6 +181,9 @@ final class TrackedVm {
         }
         if (startWait.isWaiting() && known.isAssigned() && !is(GuestState.RUNNING)) {
             return startWait.awaited();
+        }
+        if (waits.stream().anyMatch(wait -> wait.reason() == Wait.Reason.START_DELAY)) {
+            return GuestWait.onHost("its automatic start delay");
         }
         if (shutdown.isUnderWay() && !isOff()) {
             return GuestWait.SHUTDOWN;

@@ -182,6 +182,7 @@ final class VmReconciler {
 
     private void observeGuest(TrackedVm vm, SeenVm seen) {
         copies.observe(vm, seen.record());
+        vm.bootOrder.observe(seen.record(), core.self);
         vm.cancelledShutdown.follow(seen.record(), core.isPlacedHere(seen), core.settings, core.now);
         if (vm.is(GuestState.RUNNING)) {
             vm.runs(seen.record().spec(), core.now);

@@ -39,6 +39,8 @@ record Wait(Reason reason, Instant until) {
         IDENTITY,
         /** The guest has changed since the last survey. */
         SURVEY,
+        /** The VM's own automatic start delay has not passed since the host's boot. */
+        START_DELAY,
         /** Other VMs have all slots for starts. */
         START_SLOT,
         /** Only the coordinator knows about the VM's dependencies and copies. */

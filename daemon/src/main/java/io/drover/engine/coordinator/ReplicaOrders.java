@@ -54,7 +54,7 @@ public final class ReplicaOrders {
             } else if (needsPreparation(vm, report) || isReplacedAndWouldStart(vm, report)) {
                 orders.add(ReplicaOrder.prepare(vm.spec()));
             } else if (needsDelay(vm, report)) {
-                orders.add(ReplicaOrder.delayStart(vm.spec()));
+                orders.add(ReplicaOrder.delayStart(vm));
             }
             if (hasOldCopyThatWouldStart(vm, report)) {
                 orders.add(ReplicaOrder.prepare(vm.spec()));

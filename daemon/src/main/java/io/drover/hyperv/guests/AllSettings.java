@@ -5,7 +5,7 @@ import io.drover.hyperv.calls.MoveSettings;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
-import io.drover.model.vm.BootChange;
+import io.drover.model.report.AutomaticSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public final class AllSettings {
         systems = byVm(
                 calls,
                 "Msvm_VirtualSystemSettingData",
-                "ConfigurationDataRoot,ConfigurationFile,Version,Notes," + BootSettings.DELAY,
+                "ConfigurationDataRoot,ConfigurationFile,Version," + BootSettings.PROPERTIES,
                 "VirtualSystemType = '" + REALIZED + "'");
         memories = byVm(calls, "Msvm_MemorySettingData", "VirtualQuantity,DynamicMemoryEnabled", "");
         processors = byVm(calls, "Msvm_ProcessorSettingData", "VirtualQuantity", "");
@@ -93,16 +93,20 @@ public final class AllSettings {
         return !definition(guid).isEmpty() && startupMemory(guid) > 0;
     }
 
-    /** Returns what Drover has changed, by the GUID of each VM that has a change. */
-    public Map<String, Set<BootChange>> bootChanges() {
-        Map<String, Set<BootChange>> changes = new TreeMap<>();
-        systems.forEach((guid, rows) -> changes.put(guid, BootSettings.changes(rows.get(0))));
-        changes.values().removeIf(Set::isEmpty);
-        return changes;
+    /** Returns the automatic settings by the GUID of each VM whose configuration the host has read. */
+    public Map<String, AutomaticSettings> automatic() {
+        return systems.keySet().stream()
+                .filter(this::isReadable)
+                .collect(Collectors.toMap(
+                        guid -> guid,
+                        guid -> BootSettings.of(first(systems, guid).orElseThrow())));
     }
 
     public boolean isStartDelayed(String guid) {
-        return first(systems, guid).filter(BootSettings::isDelayed).isPresent();
+        return first(systems, guid)
+                .map(BootSettings::of)
+                .filter(AutomaticSettings::isDelayed)
+                .isPresent();
     }
 
     public String version(String guid) {

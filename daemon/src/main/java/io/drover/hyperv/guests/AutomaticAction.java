@@ -9,6 +9,7 @@ import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.model.vm.BootValues;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +24,7 @@ public enum AutomaticAction {
     RECOVERY("AutomaticRecoveryAction", "recovery", "restart", "revert to a checkpoint");
 
     /** The value of both that starts nothing. */
-    public static final int NOTHING = 2;
+    public static final int NOTHING = BootValues.NOTHING;
 
     private static final Duration CHANGE = Duration.ofSeconds(60);
     private static final String REALIZED = "Microsoft:Hyper-V:System:Realized";
@@ -113,9 +114,13 @@ public enum AutomaticAction {
     private Optional<String> notesWithFormerValue(CimInstance settings) {
         int value = settings.uint16(property).orElse(0);
         return value > NOTHING
-                ? Optional.of(
-                        FormerValues.of(settings).with(title(), text(value)).text())
+                ? Optional.of(note(FormerValues.of(settings), value).text())
                 : Optional.empty();
+    }
+
+    /** Returns the notes with a line for a former value, unless that is absent. */
+    FormerValues note(FormerValues notes, int former) {
+        return former == 0 ? notes : notes.with(title(), text(former));
     }
 
     private void change(String what, HostCalls calls, SystemFacts here, Optional<String> notes) {

@@ -5,64 +5,89 @@ import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.InstanceText;
+import io.drover.model.report.AutomaticSettings;
 import io.drover.model.vm.BootChange;
+import io.drover.model.vm.BootValues;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Delays a VM's automatic start, and undoes that and what {@link AutomaticAction} has changed. Blocks. */
 public final class BootSettings {
-    static final String DELAY = "AutomaticStartupActionDelay";
+    private static final String DELAY = "AutomaticStartupActionDelay";
     private static final String DELAY_TITLE = "automatic start delay";
+    private static final String STOP_ACTION = "AutomaticShutdownAction";
+    private static final int SAVE = 3;
+
+    /** The properties that {@link #of} reads. */
+    static final String PROPERTIES = String.join(
+            ",", "Notes", DELAY, STOP_ACTION, AutomaticAction.START.property(), AutomaticAction.RECOVERY.property());
 
     private BootSettings() {}
 
-    /** Returns the changes that a VM's notes record. */
-    static Set<BootChange> changes(CimInstance settings) {
+    /** Reads a VM's {@code Msvm_VirtualSystemSettingData}. */
+    static AutomaticSettings of(CimInstance settings) {
         FormerValues notes = FormerValues.of(settings);
-        Set<BootChange> changes = EnumSet.noneOf(BootChange.class);
-        for (AutomaticAction action : AutomaticAction.values()) {
-            notes.value(action.title()).ifPresent(former -> changes.add(BootChange.ACTIONS));
-        }
-        notes.value(DELAY_TITLE).ifPresent(former -> changes.add(BootChange.DELAY));
-        return changes;
+        return new AutomaticSettings(
+                new BootValues(
+                        settings.uint16(AutomaticAction.START.property()).orElse(0),
+                        settings.uint16(AutomaticAction.RECOVERY.property()).orElse(0),
+                        Optional.of(settings.interval(DELAY).orElse(Duration.ZERO))),
+                new BootValues(
+                        notes.value(AutomaticAction.START.title()).orElse(0),
+                        notes.value(AutomaticAction.RECOVERY.title()).orElse(0),
+                        notes.value(DELAY_TITLE).map(Duration::ofSeconds)),
+                settings.uint16(STOP_ACTION).orElse(SAVE) != SAVE);
     }
 
-    static boolean isDelayed(CimInstance settings) {
-        return delayOf(settings).compareTo(BootChange.START_DELAY) >= 0;
-    }
-
-    private static Duration delayOf(CimInstance settings) {
-        return settings.interval(DELAY).orElse(Duration.ZERO);
-    }
-
-    /** Adds to a shorter delay, so that Hyper-V still starts the host's VMs in their order. */
-    public static void delayStart(HostCalls calls, SystemFacts here) {
+    /**
+     * Adds to the VM's own delay, so that Hyper-V still starts the host's VMs in their order.
+     *
+     * @param recorded the own delay in the VM's record. Without notes, only that shows that the time was added before
+     */
+    public static void delayStart(HostCalls calls, SystemFacts here, Optional<Duration> recorded) {
         String what = "cannot delay the automatic start of VM '" + here.vm() + "'";
         CimInstance settings = read(what, calls, here);
-        if (isDelayed(settings)) {
+        if (of(settings).isDelayed()) {
             return;
         }
-        Duration former = delayOf(settings);
-        FormerValues notes = FormerValues.of(settings).with(DELAY_TITLE, former.toSeconds() + " s");
+        Duration own = of(settings).ownDelay(recorded).orElseThrow();
         AutomaticAction.modify(
                 what,
                 calls,
                 AutomaticAction.changeOf(here)
-                        .interval(DELAY, former.plus(BootChange.START_DELAY))
-                        .strings("Notes", List.of(notes.text())));
-        if (!isDelayed(read(what, calls, here))) {
+                        .interval(DELAY, own.plus(BootChange.START_DELAY))
+                        .strings(
+                                "Notes",
+                                List.of(note(FormerValues.of(settings), own).text())));
+        if (!of(read(what, calls, here)).isDelayed()) {
             throw ErrorCodes.exception(what, HypervProblem.NOT_KEPT, "");
         }
+    }
+
+    private static FormerValues note(FormerValues notes, Duration ownDelay) {
+        return notes.with(DELAY_TITLE, ownDelay.toSeconds() + " s");
+    }
+
+    /** Writes the lines for former values again that have gone from a VM's notes. */
+    public static void noteAgain(HostCalls calls, SystemFacts here, BootValues recorded) {
+        String what = "cannot change the notes of VM '" + here.vm() + "'";
+        CimInstance settings = read(what, calls, here);
+        BootValues missing = of(settings).unnoted(recorded);
+        if (missing.equals(BootValues.NONE)) {
+            return;
+        }
+        FormerValues actions = AutomaticAction.RECOVERY.note(
+                AutomaticAction.START.note(FormerValues.of(settings), missing.startAction()), missing.recoveryAction());
+        FormerValues notes = missing.delay().map(own -> note(actions, own)).orElse(actions);
+        AutomaticAction.modify(what, calls, AutomaticAction.changeOf(here).strings("Notes", List.of(notes.text())));
     }
 
     /** Restores the former values, and removes their notes in the same call. A value that a person has changed since stays. */
     public static void undo(HostCalls calls, SystemFacts here, BootChange change) {
         String what = "cannot change the settings of VM '" + here.vm() + "'";
         CimInstance settings = read(what, calls, here);
-        if (!changes(settings).contains(change)) {
+        if (!of(settings).changes().contains(change)) {
             return;
         }
         FormerValues notes = FormerValues.of(settings);
@@ -70,7 +95,7 @@ public final class BootSettings {
         if (change == BootChange.DELAY) {
             notes.value(DELAY_TITLE)
                     .map(Duration::ofSeconds)
-                    .filter(former -> former.plus(BootChange.START_DELAY).equals(delayOf(settings)))
+                    .filter(_ -> of(settings).isDelayed())
                     .ifPresent(former -> wanted.interval(DELAY, former));
             notes = notes.without(DELAY_TITLE);
         } else {

@@ -16,7 +16,7 @@ record FormerValues(List<String> lines) {
 
     /** Returns the number that a setting's line begins with. */
     Optional<Integer> value(String title) {
-        Pattern line = Pattern.compile(Pattern.quote(start(title)) + "(\\d{1,4}) .*");
+        Pattern line = Pattern.compile(Pattern.quote(start(title)) + "(\\d{1,9}) .*");
         return lines.stream()
                 .map(line::matcher)
                 .filter(Matcher::matches)

@@ -28,6 +28,7 @@ import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.Signal;
 import io.drover.model.vm.BootChange;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.Vitals;
@@ -43,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -110,7 +112,7 @@ public final class HypervManagement implements HostManagement {
                 survey.vms(),
                 survey.abilities().withLostConfigurations(failovers.lost().vms()),
                 countRequests(survey.vms()),
-                survey.bootChanges());
+                survey.automatic());
     }
 
     /** Counters can take seconds to read, which a poll must not. Returns whether any guest had to be counted. */
@@ -235,6 +237,15 @@ public final class HypervManagement implements HostManagement {
 
     @Override
     public void undo(VmId vm, BootChange change) {
+        changeSettings(vm, here -> BootSettings.undo(calls, here, change));
+    }
+
+    @Override
+    public void noteAgain(VmId vm, BootValues former) {
+        changeSettings(vm, here -> BootSettings.noteAgain(calls, here, former));
+    }
+
+    private void changeSettings(VmId vm, Consumer<SystemFacts> change) {
         for (SystemFacts here : lastPoll.get()) {
             if (here.vm().equals(vm)) {
                 failovers.requireCurrent(here);
@@ -242,7 +253,7 @@ public final class HypervManagement implements HostManagement {
                     throw new HypervisorException(
                             HypervisorException.Kind.REFUSED, "it is a role, which its Windows cluster starts", "");
                 }
-                BootSettings.undo(calls, here, change);
+                change.accept(here);
             }
         }
     }

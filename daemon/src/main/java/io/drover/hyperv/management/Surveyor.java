@@ -108,7 +108,7 @@ public final class Surveyor {
                         .withUnread(unread)
                         .withReplications(replication.read(systems, settings, switches, roles.keySet())),
                 false,
-                settings.bootChanges());
+                settings.automatic());
     }
 
     /** Returns the last error that has left something about Hyper-V Replica unknown. */

@@ -16,6 +16,8 @@ import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -50,8 +52,8 @@ public final class HypervReplicas implements HostReplicas {
     }
 
     @Override
-    public void delayAutomaticStart(String guid) {
-        BootSettings.delayStart(calls, service.find("cannot delay the automatic start", guid));
+    public void delayAutomaticStart(String guid, Optional<Duration> ownDelay) {
+        BootSettings.delayStart(calls, service.find("cannot delay the automatic start", guid), ownDelay);
     }
 
     @Override

@@ -5,7 +5,9 @@ import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.Replication;
+import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -14,8 +16,19 @@ import java.util.Optional;
  * @param hypervisorId the VM's GUID, in upper case
  * @param operation present only for a planned failover, a test or a confirmation, whose result counts for that operation alone
  * @param attempt that of a planned failover; otherwise 0
+ * @param ownDelay for {@link Kind#DELAY_START}, the VM's own start delay if its record has one
  */
-public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<OperationId> operation, int attempt) {
+public record ReplicaOrder(
+        Kind kind,
+        VmId vm,
+        String hypervisorId,
+        Optional<OperationId> operation,
+        int attempt,
+        Optional<Duration> ownDelay) {
+    public ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<OperationId> operation, int attempt) {
+        this(kind, vm, hypervisorId, operation, attempt, Optional.empty());
+    }
+
     /** The things that can be ordered. */
     public enum Kind implements Labelled {
         /** Set the copy's automatic start action to nothing. */
@@ -55,8 +68,14 @@ public record ReplicaOrder(Kind kind, VmId vm, String hypervisorId, Optional<Ope
         return new ReplicaOrder(Kind.PREPARE, vm.id(), Replication.keyOf(vm), Optional.empty(), 0);
     }
 
-    public static ReplicaOrder delayStart(VmSpec vm) {
-        return new ReplicaOrder(Kind.DELAY_START, vm.id(), Replication.keyOf(vm), Optional.empty(), 0);
+    public static ReplicaOrder delayStart(VmRecord vm) {
+        return new ReplicaOrder(
+                Kind.DELAY_START,
+                vm.id(),
+                Replication.keyOf(vm.spec()),
+                Optional.empty(),
+                0,
+                vm.own().former().delay());
     }
 
     public static ReplicaOrder failOver(VmSpec vm) {

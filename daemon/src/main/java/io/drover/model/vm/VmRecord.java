@@ -31,6 +31,7 @@ import java.util.Set;
  * @param isShutdownPending whether the guest may still act on a request to shut down, even if that was cancelled
  * @param reopenedBy the computers that were presumed dead, and have opened its files again after their handles were
  *     closed; empty once it runs on its owner
+ * @param own what Hyper-V would do with it when its host boots or shuts down
  */
 @RecordBuilder
 public record VmRecord(
@@ -52,7 +53,8 @@ public record VmRecord(
         Optional<OperationId> forcedStop,
         boolean isShutdownPending,
         ReplicaRecord replica,
-        Set<String> reopenedBy) {
+        Set<String> reopenedBy,
+        OwnSettings own) {
 
     /** Failures that a record keeps. */
     public static final int FAILURES_KEPT = 20;
@@ -99,7 +101,8 @@ public record VmRecord(
                 Optional.empty(),
                 false,
                 ReplicaRecord.NONE,
-                Set.of());
+                Set.of(),
+                OwnSettings.UNKNOWN);
     }
 
     /** A VM that has just been added and runs nowhere. */
@@ -113,6 +116,7 @@ public record VmRecord(
                 .otherCopies(List.of())
                 .replica(ReplicaRecord.NONE)
                 .reopenedBy(Set.of())
+                .own(OwnSettings.UNKNOWN)
                 .build();
     }
 
@@ -255,6 +259,10 @@ public record VmRecord(
 
     public VmRecord withShutdownPending(boolean isPending) {
         return next().isShutdownPending(isPending).build();
+    }
+
+    public VmRecord withOwn(OwnSettings settings) {
+        return next().own(settings).build();
     }
 
     public VmRecord withoutStopRequest() {

@@ -293,6 +293,7 @@ final class ActionRunner {
             case RETIRE_URGENTLY -> irreversible.retire(management(), decision.spec(), RemovalUrgency.VM_DOWN, permit);
             case RESTORE_ACTIONS -> management().undo(vm, BootChange.ACTIONS);
             case RESTORE_DELAY -> management().undo(vm, BootChange.DELAY);
+            case NOTE_AGAIN -> management().noteAgain(vm, call.formerValues().orElseThrow());
             case SEPARATE -> management().separate(decision.spec(), decision.generation());
             case TIDY -> irreversible.tidy(management(), decision.spec(), decision.generation(), permit);
             case CLOSE_HANDLES, CLOSE_HANDLES_BY_WINRM -> {

@@ -10,6 +10,7 @@ import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.Signal;
 import io.drover.model.vm.BootChange;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.SignalReading;
@@ -34,6 +35,8 @@ public interface Management {
     CompletionStage<DefinitionImport.Result> locate(VmSpec vm);
 
     CompletionStage<Void> undo(VmId vm, BootChange change);
+
+    CompletionStage<Void> noteAgain(VmId vm, BootValues former);
 
     CompletionStage<Long> noteEra(VmSpec vm, QuorumEra own);
 

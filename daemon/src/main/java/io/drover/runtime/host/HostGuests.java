@@ -22,6 +22,7 @@ import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.Signal;
 import io.drover.model.vm.BootChange;
+import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestControl;
@@ -321,6 +322,11 @@ public final class HostGuests implements Guests, GuestMoves {
         @Override
         public CompletionStage<Void> undo(VmId vm, BootChange change) {
             return on(checks, Permit.NOT_NEEDED, () -> host.undo(vm, change));
+        }
+
+        @Override
+        public CompletionStage<Void> noteAgain(VmId vm, BootValues former) {
+            return on(checks, Permit.NOT_NEEDED, () -> host.noteAgain(vm, former));
         }
 
         @Override

@@ -4,13 +4,15 @@ import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HostReplicas;
 import io.drover.node.port.ReplicaCalls;
 import io.drover.runtime.process.Workers;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Runs a host's blocking calls for Hyper-V Replica on workers. */
 record WorkerReplicaCalls(HostReplicas host, Workers workers) implements ReplicaCalls {
     @Override
-    public CompletionStage<Void> delayAutomaticStart(String guid) {
-        return workers.run(() -> host.delayAutomaticStart(guid));
+    public CompletionStage<Void> delayAutomaticStart(String guid, Optional<Duration> ownDelay) {
+        return workers.run(() -> host.delayAutomaticStart(guid, ownDelay));
     }
 
     @Override

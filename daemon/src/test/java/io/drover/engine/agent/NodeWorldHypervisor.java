@@ -65,6 +65,10 @@ final class NodeWorldHypervisor {
                 world.tell("restored the actions of " + vm);
                 yield new NodeEvent.Done(vm, id);
             }
+            case NOTE_AGAIN -> {
+                world.tell("noted " + decision.call().formerValues().orElseThrow() + " of " + vm);
+                yield new NodeEvent.Done(vm, id);
+            }
             case COPY_DEFINITION,
                     RESTORE_DELAY,
                     LOCATE,

@@ -1,6 +1,7 @@
 package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +93,15 @@ public record WindowsSetup(EmulatedHost host) {
             start.ifPresent(value -> vm.settings.with(START, value));
             recovery.ifPresent(value -> vm.settings.with(RECOVERY, value));
             notes.ifPresent(text -> vm.settings.with("Notes", List.of(text)));
+            host.save(vm);
+        }
+    }
+
+    /** Sets the automatic start delay of the VM with this GUID. */
+    public void delayStart(String id, Duration delay) {
+        synchronized (host.site().lock()) {
+            Vm vm = host.vm(id).orElseThrow(() -> new IllegalArgumentException("no VM " + id));
+            vm.settings.with("AutomaticStartupActionDelay", delay);
             host.save(vm);
         }
     }

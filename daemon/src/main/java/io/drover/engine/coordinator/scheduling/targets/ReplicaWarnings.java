@@ -15,7 +15,6 @@ import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.ReplicationState;
 import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
-import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -133,14 +132,17 @@ final class ReplicaWarnings {
                 Optional.of("Hyper-V may start the old copy when " + host
                         + " boots, because its automatic start action is unknown");
         };
-        return risk.map(text -> text + "; " + precaution(view, vm.spec(), host));
+        return risk.map(text -> text + "; " + precaution(view, vm, host));
     }
 
-    private static String precaution(ClusterView view, VmSpec vm, NodeId host) {
+    private static String precaution(ClusterView view, VmRecord vm, NodeId host) {
         if (!Reports.isHeard(view, host)) {
             return FaultRemedies.KEEP_OLD_COPIES_OFF;
         }
-        return Replicas.result(view, host, vm.prepareReplica() ? ReplicaOrder.prepare(vm) : ReplicaOrder.delayStart(vm))
+        return Replicas.result(
+                        view,
+                        host,
+                        vm.spec().prepareReplica() ? ReplicaOrder.prepare(vm.spec()) : ReplicaOrder.delayStart(vm))
                 .filter(result -> !result.isSuccess())
                 .map(result -> "it could not be prepared: " + result.text())
                 .orElse("it is being prepared");
