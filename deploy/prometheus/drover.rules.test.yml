@@ -248,6 +248,7 @@ tests:
       - {series: 'drover_problem{job="drover", instance="a", kind="vm_paused", subject="x"}', values: 1x15}
       - {series: 'drover_problem{job="drover", instance="a", kind="vm_unsafe", subject="x"}', values: 1x15}
       - {series: 'drover_problem{job="drover", instance="a", kind="storage_unknown", subject="x"}', values: 1x15}
+      - {series: 'drover_problem{job="drover", instance="a", kind="local_volume_full", subject="x"}', values: 1x15}
       - {series: 'drover_problem{job="drover", instance="a", kind="stale_registration", subject="x"}', values: 1x15}
     promql_expr_test:
       - expr: *firing
@@ -264,6 +265,7 @@ tests:
           - {labels: '{alertname="DroverVmPaused"}', value: 1}
           - {labels: '{alertname="DroverVmUnsafe"}', value: 1}
           - {labels: '{alertname="DroverStorageUnknown"}', value: 1}
+          - {labels: '{alertname="DroverLocalVolumeFull"}', value: 1}
           - {labels: '{alertname="DroverStaleRegistration"}', value: 1}
 
   - name: a conflicting copy alerts after a minute

@@ -78,6 +78,14 @@ groups:
           summary: 'Storage {{ $labels.subject }} cannot be checked'
           description: 'Run "drover status" to see which hosts are affected, and whether access is denied.'
 
+      - alert: DroverLocalVolumeFull
+        expr: max by (job, subject) (drover_problem{kind="local_volume_full"})
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The volume {{ $labels.subject }} is nearly full'
+          description: 'Its VMs pause when it is full. Run "drover status" to see which they are.'
+
       - alert: DroverVmHung
         expr: max by (job, subject) (drover_problem{kind="vm_hung"})
         for: 1m

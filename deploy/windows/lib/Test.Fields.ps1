@@ -107,8 +107,9 @@ $recordedFields = @{
         'vhd', 'vhds', 'vhdx', 'Virtual', 'virtualization'
         'VM', 'vmcx', 'vmgs', 'vmms', 'vmrs'
         'vmwp', 'Windows', 'WinRM', 'WmiPrvSE', 'wsman'
-        'xml', '-Regeneration', '-Repair', 'Regeneration', 'Repair'
-        'VirtualMachineIsClustered'
+        'xml', 'Microsoft-Windows-', 'Microsoft-Windows-WHEA-Logger', 'Ntfs', 'W32Time'
+        'File', 'Share', 'Witness', 'Remote', 'NDIS'
+        '-Regeneration', '-Repair', 'Regeneration', 'Repair', 'VirtualMachineIsClustered'
     )
 }
 $recordedPatterns = @{

@@ -3,6 +3,7 @@ package io.drover.codec;
 import com.google.common.collect.Maps;
 import io.drover.model.report.FailoverFacts;
 import io.drover.model.report.HandleAccess;
+import io.drover.model.report.Space;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.report.StorageFacts.ShareFacts;
 import io.drover.platform.messages.Times;
@@ -19,8 +20,16 @@ final class FailoverFactsCodec {
                 .setLease(Times.toProto(facts.lease()))
                 .setCanFenceCoordinator(facts.canFenceCoordinator())
                 .putAllStateBytes(facts.storage().stateBytes())
+                .addAllUnmerged(facts.storage().unmerged())
                 .putAllOldestCheckpoints(Maps.transformValues(facts.storage().oldestCheckpoints(), Times::toProto));
         facts.storage().shares().forEach((name, share) -> message.putShares(name, toProto(share)));
+        facts.storage()
+                .volumes()
+                .forEach(volume -> message.addLocalVolumesBuilder()
+                        .setName(volume.name())
+                        .setUsedBytes(volume.space().usedBytes())
+                        .setTotalBytes(volume.space().totalBytes())
+                        .addAllVms(volume.vms()));
         return message.build();
     }
 
@@ -41,7 +50,16 @@ final class FailoverFactsCodec {
                 new StorageFacts(
                         shares,
                         message.getStateBytesMap(),
-                        Maps.transformValues(message.getOldestCheckpointsMap(), Times::fromProto)));
+                        Maps.transformValues(message.getOldestCheckpointsMap(), Times::fromProto),
+                        message.getUnmergedList(),
+                        message.getLocalVolumesList().stream()
+                                .map(FailoverFactsCodec::fromProto)
+                                .toList()));
+    }
+
+    private static StorageFacts.LocalVolume fromProto(io.drover.proto.v1.LocalVolume message) {
+        return new StorageFacts.LocalVolume(
+                message.getName(), new Space(message.getUsedBytes(), message.getTotalBytes()), message.getVmsList());
     }
 
     private static ShareFacts fromProto(io.drover.proto.v1.ShareFacts message) {

@@ -39,6 +39,8 @@ public final class ReplicationCodec {
                 .setExtendedReplica(copy.isExtendedReplica())
                 .setHypervisorHealth(copy.hypervisorHealth().label())
                 .setTestCopy(copy.hasTestCopy())
+                .setStartupMemory(copy.startupMemory())
+                .setProcessors(copy.processors())
                 .setClusterRole(copy.isClusterRole());
         copy.arrivedAt().map(Times::toProto).ifPresent(message::setArrivedAt);
         copy.dataAge().map(Times::toProto).ifPresent(message::setDataAge);
@@ -65,7 +67,9 @@ public final class ReplicationCodec {
                 message.hasArrivedAt() ? Optional.of(Times.fromProto(message.getArrivedAt())) : Optional.empty(),
                 message.hasDataAge() ? Optional.of(Times.fromProto(message.getDataAge())) : Optional.empty(),
                 Labelled.find(ReplicationHealth.class, message.getHypervisorHealth())
-                        .orElse(ReplicationHealth.UNKNOWN));
+                        .orElse(ReplicationHealth.UNKNOWN),
+                message.getStartupMemory(),
+                message.getProcessors());
     }
 
     private static StartAction startAction(String label) {

@@ -18,6 +18,7 @@ import io.drover.model.report.HandleAccess;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.ShareReach;
+import io.drover.model.report.Space;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.report.StorageFacts.ShareFacts;
 import io.drover.model.vm.GuestState;
@@ -49,16 +50,20 @@ class ReportCodecTest {
     @Test
     void carriesTheFactsForEstimatesAndTellsAFullShareFromAnUnmeasuredOne() {
         StorageFacts storage = new StorageFacts(
-                Map.of(
-                        "full",
-                                new ShareFacts(
-                                        HandleAccess.Status.DENIED, HandleAccess.ServerKind.SAMBA, OptionalLong.of(0)),
-                        "unmeasured",
-                                new ShareFacts(
-                                        HandleAccess.Status.ALLOWED,
-                                        HandleAccess.ServerKind.WINDOWS,
-                                        OptionalLong.empty())),
-                Map.of("GUID", 16L << 30));
+                        Map.of(
+                                "full",
+                                        new ShareFacts(
+                                                HandleAccess.Status.DENIED,
+                                                HandleAccess.ServerKind.SAMBA,
+                                                OptionalLong.of(0)),
+                                "unmeasured",
+                                        new ShareFacts(
+                                                HandleAccess.Status.ALLOWED,
+                                                HandleAccess.ServerKind.WINDOWS,
+                                                OptionalLong.empty())),
+                        Map.of("GUID", 16L << 30))
+                .withUnmerged(List.of("db"))
+                .withVolumes(List.of(new StorageFacts.LocalVolume("D:\\", new Space(1, 2), List.of("db"))));
         HostAbilities host =
                 HostAbilities.UNKNOWN.withFailover(new FailoverFacts(Duration.ofSeconds(14), true, storage));
         NodeReport report = UsualReport.of(NODE, 1)

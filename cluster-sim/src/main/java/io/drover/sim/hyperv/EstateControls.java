@@ -40,11 +40,19 @@ final class EstateControls {
     Map<String, Consumer<ControlQuery>> requests() {
         Map<String, Consumer<ControlQuery>> all = new TreeMap<>();
         all.put("/host", this::equip);
+        all.put("/host/event", this::log);
         all.put(
-                "/host/event",
+                "/host/link",
                 query -> host(query)
-                        .healthRecords()
-                        .add(query.text("source"), Long.parseLong(query.text("code")), Duration.ZERO));
+                        .equipment()
+                        .setLink(
+                                query.find("switch").orElse(EmulatedHosts.SWITCH),
+                                query.flag("on").orElse(true)));
+        all.put(
+                "/host/volume",
+                query -> host(query)
+                        .equipment()
+                        .setUsedPercent(query.text("drive"), Long.parseLong(query.text("used"))));
         all.put("/host/setup", this::setUp);
         all.put(
                 "/vm/settings",
@@ -102,6 +110,12 @@ final class EstateControls {
                 .ifPresent(host(query).replicaServer()::accept);
         query.flag("fibre-channel").ifPresent(equipment::setFibreChannel);
         query.list("keys-of").forEach(other -> equipment.copyKeysOf(hosts.host(other)));
+    }
+
+    private void log(ControlQuery query) {
+        for (long left = query.number("count").orElse(1L); left > 0; left--) {
+            host(query).healthRecords().add(query.text("source"), Long.parseLong(query.text("code")), Duration.ZERO);
+        }
     }
 
     private void setUp(ControlQuery query) {

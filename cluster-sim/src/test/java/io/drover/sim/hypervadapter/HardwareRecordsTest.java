@@ -1,7 +1,9 @@
 package io.drover.sim.hypervadapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.drover.hyperv.wsman.CimQuery;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.HostAspect;
 import io.drover.model.node.HostFinding;
@@ -55,6 +57,33 @@ class HardwareRecordsTest {
                     .extracting(HostFinding::level)
                     .containsExactly(HealthLevel.WARNING, HealthLevel.CRITICAL);
             assertThat(site.two.inspect(HostAspect.HARDWARE, Set.of())).isEmpty();
+        }
+    }
+
+    @Test
+    void aStormOfOneSignHidesNoOther(@TempDir Path folder) throws IOException {
+        try (TwoHosts site =
+                new TwoHosts(folder, EmulatedHostsSettings.usual(folder).of(2, 0))) {
+            HealthRecords log = site.hosts.host("HV1").healthRecords();
+            for (int i = 0; i < 300; i++) {
+                log.add("disk", 153, Duration.ZERO);
+                log.add("Microsoft-Windows-Time-Service", 129, Duration.ZERO);
+                log.add("Microsoft-Windows-Kernel-Boot", 18, Duration.ZERO);
+            }
+            IntStream.rangeClosed(0, CimQuery.ROWS_MAX).forEach(_ -> log.add(WHEA, 47, Duration.ZERO));
+            log.add(WHEA, 18, Duration.ZERO);
+            log.add("Ntfs", 55, Duration.ZERO);
+            IntStream.range(0, 3).forEach(_ -> log.add("megasas35i", 129, Duration.ZERO));
+
+            assertThat(site.one.inspect(HostAspect.HARDWARE, Set.of()))
+                    .extracting(HostFinding::level, HostFinding::isUnanswered)
+                    .containsExactly(tuple(HealthLevel.CRITICAL, false), tuple(HealthLevel.WARNING, false));
+            assertThat(site.one.inspect(HostAspect.DISKS, Set.of()))
+                    .extracting(HostFinding::text)
+                    .satisfiesExactly(
+                            text -> assertThat(text).contains("disk 153"),
+                            text -> assertThat(text).contains("megasas35i 129"),
+                            text -> assertThat(text).contains("Ntfs 55"));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.drover.engine.windows;
 
+import io.drover.model.report.Space;
 import io.drover.model.settings.Signal;
-import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;
 import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
@@ -17,8 +17,6 @@ import java.util.stream.Stream;
 
 /** Finds the concerns of a whole Windows failover cluster. Those of its roles are {@link RoleFit}'s. Pure. */
 public record ClusterConcerns(WindowsPicture picture) {
-    /** Windows' Health Service raises its critical alert at the same share. */
-    private static final int FULL_PERCENT = 90;
 
     /** Returns them with those first that explain others. */
     public List<Concern> all() {
@@ -92,16 +90,14 @@ public record ClusterConcerns(WindowsPicture picture) {
                                 + ", so the VMs on it cannot run",
                         true));
         Stream<Concern> full = picture.parts(PartState.VOLUME_SPACE).stream()
-                .filter(volume ->
-                        volume.totalBytes() > 0 && volume.usedBytes() * 100 > volume.totalBytes() * FULL_PERCENT)
+                .filter(volume -> new Space(volume.usedBytes(), volume.totalBytes()).isNearlyFull())
                 .map(volume -> of(
                         volume,
                         ConcernKind.VOLUME_FULL,
                         PartLabels.spaceOf(volume.name()),
                         "the Cluster Shared Volume " + volume.name() + " of "
-                                + cluster().name() + " has only "
-                                + SizeText.format(Math.max(0, volume.totalBytes() - volume.usedBytes())) + " of "
-                                + SizeText.format(volume.totalBytes()) + " free, and its VMs pause when it is full"));
+                                + cluster().name() + " has " + new Space(volume.usedBytes(), volume.totalBytes()).left()
+                                + ", and its VMs pause when it is full"));
         return Stream.concat(inaccessible, full);
     }
 

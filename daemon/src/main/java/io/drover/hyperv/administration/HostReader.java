@@ -2,24 +2,21 @@ package io.drover.hyperv.administration;
 
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.calls.ReadAhead;
 import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.host.Capacity;
-import io.drover.hyperv.host.HardwareRecords;
 import io.drover.hyperv.management.ClusterSignals;
 import io.drover.hyperv.management.FailoverCluster;
-import io.drover.hyperv.management.HostCheckpoints;
 import io.drover.hyperv.management.HostOffers;
 import io.drover.hyperv.management.Surveyor;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.ReadOnlySession;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.VmId;
-import io.drover.model.node.HostFinding;
 import io.drover.model.report.FailoverFacts;
-import io.drover.model.report.GuestReport;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.HostReading;
 import io.drover.model.report.HostReading.Gap;
@@ -28,14 +25,13 @@ import io.drover.model.report.StorageFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.settings.Signal;
 import io.drover.model.vm.Replication;
-import io.drover.model.vm.ReplicationRole;
 import io.drover.model.windows.SignalHistory;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.tls.ServerTrust;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -78,35 +74,27 @@ public final class HostReader {
     /** Reads the rest, and passes on the name of each node of its Windows cluster and of each partner of a replica. */
     public HostReading read(Names names, Consumer<String> others) {
         Supplier<Long> memory = ahead(Part.MEMORY, new Capacity(calls)::memoryFree, 0L);
-        Supplier<List<HostFinding>> hardware = ahead(Part.HARDWARE, new HardwareRecords(calls)::hardware, List.of());
-        Supplier<List<HostFinding>> disks = ahead(Part.HARDWARE, new HardwareRecords(calls)::disks, List.of());
+        HostChecks checks = new HostChecks(calls, gaps::add);
         List<SystemFacts> guests = attempt(Part.VMS, this::guests, List.of());
         Map<String, String> byGuid = guests.stream()
                 .collect(Collectors.toMap(SystemFacts::guid, vm -> vm.vm().value(), (one, other) -> one));
         Supplier<Optional<WindowsMembership>> windows = ReadAhead.of(() -> membership(guests, byGuid, others));
-        Map<String, Instant> checkpoints =
-                attempt(Part.CHECKPOINTS, () -> new HostCheckpoints(calls).oldest(byGuid), Map.of());
-        Survey survey = new Survey(List.of(), HostAbilities.UNKNOWN);
-        List<String> switches = List.of();
-        if (guests.stream().anyMatch(vm -> vm.replicationRole() != ReplicationRole.NONE)) {
-            Connections connections = new Connections(calls, Map.of());
-            switches = attempt(Part.REPLICATION, () -> List.copyOf(connections.names()), switches);
-            survey = attempt(Part.REPLICATION, () -> survey(connections, others), survey);
-        }
+        Connections connections = new Connections(calls, Map.of());
+        List<String> switches = attempt(Part.SWITCHES, () -> List.copyOf(connections.names()), List.of());
+        Survey survey =
+                attempt(Part.SETTINGS, () -> survey(connections, others), new Survey(List.of(), HostAbilities.UNKNOWN));
+        StorageFacts storage = checks.storage(survey.vms(), guests);
         return new HostReading(
                 names.full(),
-                guests.stream()
-                        .map(vm -> new GuestReport(vm.vm(), vm.state(), vm.memory(), "", Optional.empty()))
-                        .toList(),
+                guests.stream().map(HostChecks::report).toList(),
                 memory.get(),
                 switches,
                 survey.vms(),
                 survey.abilities()
                         .withComputer(names.computer())
-                        .withFailover(new FailoverFacts(
-                                Duration.ZERO, false, new StorageFacts(Map.of(), Map.of(), checkpoints))),
+                        .withFailover(new FailoverFacts(Duration.ZERO, false, storage)),
                 windows.get(),
-                Stream.concat(hardware.get().stream(), disks.get().stream()).toList(),
+                checks.findings(guests),
                 gaps.stream().sorted(Comparator.comparing(Gap::part)).toList());
     }
 
@@ -122,10 +110,11 @@ public final class HostReader {
 
     private Optional<WindowsMembership> membership(
             List<SystemFacts> guests, Map<String, String> names, Consumer<String> others) {
-        return cluster.poll(names).map(seen -> {
+        List<RuntimeException> failures = new ArrayList<>();
+        return cluster.poll(names, failures::add).map(seen -> {
             WindowsMembership membership = new WindowsMembership(seen, Optional.empty(), "");
             if (!seen.trouble().isEmpty()) {
-                gaps.add(new Gap(Part.WINDOWS_CLUSTER, seen.trouble(), "run there: Get-ClusterNode"));
+                failures.stream().map(HostReader::ofCluster).forEach(gaps::add);
                 return membership;
             }
             seen.nodes().stream().map(WindowsCluster.Node::name).forEach(others);
@@ -151,6 +140,7 @@ public final class HostReader {
         Survey survey = surveyor.survey(false);
         surveyor.replicationFailure().ifPresent(failure -> gaps.add(gap(Part.REPLICATION, failure)));
         survey.abilities().replications().values().stream()
+                .filter(copy -> !copy.isWithService())
                 .map(Replication::peer)
                 .filter(peer -> !peer.isEmpty())
                 .forEach(others);
@@ -170,9 +160,28 @@ public final class HostReader {
         }
     }
 
+    /** Only the provider's own failure, or its silence about an enabled service, speaks for a lost quorum. */
+    private static Gap ofCluster(RuntimeException failure) {
+        boolean isDown = callOf(failure)
+                .map(call -> call.kind() == CimException.Kind.INTERNAL_ERROR
+                        && !List.of(HypervProblem.ACCESS_DENIED, HypervProblem.TIMEOUT)
+                                .contains(ErrorCodes.of(call)))
+                .orElse(true);
+        Gap gap = gap(Part.WINDOWS_CLUSTER, failure);
+        return new Gap(
+                gap.part(), gap.why(), gap.remedy().isEmpty() ? "run there: Get-ClusterNode" : gap.remedy(), isDown);
+    }
+
+    private static Optional<CimException> callOf(RuntimeException failure) {
+        return (failure instanceof CimException ? failure : failure.getCause()) instanceof CimException call
+                ? Optional.of(call)
+                : Optional.empty();
+    }
+
     /** Words a failure for somebody who has no agent, which the adapter's own remedies assume. */
     public static Gap gap(Part part, RuntimeException failure) {
-        if (!((failure instanceof CimException ? failure : failure.getCause()) instanceof CimException call)) {
+        CimException call = callOf(failure).orElse(null);
+        if (call == null) {
             return new Gap(part, String.valueOf(failure.getMessage()), "");
         }
         String why = String.valueOf((part == Part.HOST ? call : failure).getMessage());

@@ -409,6 +409,10 @@ public enum Assumption {
             Coverage.REPLICA,
             "Requesting state 3 resumes a primary whose replication is critical.",
             "A planned failover waits until you run Resume-VMReplication."),
+    REPLICATION_SERVICE(
+            Coverage.REPLICA,
+            "A service such as Azure Site Recovery gives a RecoveryConnectionPoint that is no host name, such as \"Microsoft Azure\".",
+            "An inspection looks for a host of that name, and stays incomplete."),
     UPDATE_TEST_VM(
             Coverage.ROLLING_UPDATE,
             "A VM without an operating system starts in Hyper-V's default folder, also on a paused node of a Windows cluster.",

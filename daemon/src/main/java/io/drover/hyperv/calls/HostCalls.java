@@ -16,7 +16,6 @@ import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.platform.polling.Poll;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +38,9 @@ public final class HostCalls {
 
     private static final Logger LOG = LoggerFactory.getLogger(HostCalls.class);
     public static final Duration CALL = Duration.ofSeconds(20);
+
+    /** After a reboot, storage queries have been seen to take almost four minutes. */
+    private static final Duration SLOW_CALL = Duration.ofMinutes(5);
 
     /** How long a host may fail to report on a job before the wait is abandoned. */
     public static final Duration SILENCE = Duration.ofSeconds(30);
@@ -107,7 +109,7 @@ public final class HostCalls {
     }
 
     public List<CimInstance> list(String what, CimQuery query) {
-        return list(what, query, CALL);
+        return list(what, query, limitOf(query));
     }
 
     /** Like {@link #list(String, CimQuery)}, with a time limit of its own. */
@@ -122,7 +124,7 @@ public final class HostCalls {
     /** Like {@link #list}, but returns the host's own references to the objects. */
     public List<CimReference> references(String what, CimQuery query) {
         try {
-            return session.references(query, CALL);
+            return session.references(query, limitOf(query));
         } catch (CimException e) {
             throw ErrorCodes.exception("cannot read " + what, e);
         }
@@ -172,23 +174,20 @@ public final class HostCalls {
 
     /** Like {@link #list}, for callers that interpret failures themselves. */
     public List<CimInstance> listOrThrow(CimQuery query) {
-        return queries.list(query, CALL);
+        return queries.list(query, limitOf(query));
     }
 
-    /** Returns whether a query has any row, and reads no further.
+    static Duration limitOf(CimQuery query) {
+        return query.namespace().isSlow() ? SLOW_CALL : CALL;
+    }
+
+    /**
+     * Returns whether a query has any row, and reads no further.
      *
      * @throws CimException if the host does not tell
      */
     public boolean hasAny(CimQuery query) {
-        List<CimInstance> first = new ArrayList<>();
-        try {
-            session.enumerate(query.withRowsMax(1).withBatch(2), CALL, first::add);
-        } catch (CimException e) {
-            if (first.isEmpty()) {
-                throw e;
-            }
-        }
-        return !first.isEmpty();
+        return !session.enumerate(query.first(1).withBatch(2), limitOf(query)).isEmpty();
     }
 
     /** Returns the settings of the given type for a real or planned VM. */

@@ -64,7 +64,7 @@ final class HostQueries {
             return true;
         }
         try {
-            var _ = enumerate(plain, HostCalls.CALL);
+            var _ = enumerate(plain, HostCalls.limitOf(plain));
             return false;
         } catch (CimException e) {
             return UNKNOWN_NAME.contains(e.kind());
@@ -165,9 +165,7 @@ final class HostQueries {
 
         CimQuery only(List<String> selected) {
             String wql = "SELECT " + String.join(",", selected) + " FROM " + type + where;
-            return selected.equals(properties)
-                    ? query
-                    : new CimQuery(query.namespace(), wql, query.rowsMax(), query.batch());
+            return selected.equals(properties) ? query : query.withWql(wql);
         }
     }
 }

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -26,18 +27,54 @@ public final class HardwareRecords {
     /** Single corrected errors and retries are normal. */
     private static final int MANY = 10;
 
+    /** Failing hardware logs thousands of events in an hour, and no sign needs more than these. */
+    private static final int EVENTS_MAX = 200;
+
     private static final String WHEA = "Microsoft-Windows-WHEA-Logger";
 
     /**
      * A kind of event.
      *
-     * @param source a regular expression
+     * @param source its name, or {@link #ANY_DRIVER}
      * @param least how many of these events make a finding
      */
-    private record Sign(String source, List<Integer> codes, int least, HealthLevel level, String meaning) {}
+    private record Sign(String source, List<Integer> codes, int least, HealthLevel level, String meaning) {
+        /** Returns the WQL for its events. Many sources use the same numbers. */
+        String condition() {
+            String from = source.equals(ANY_DRIVER)
+                    ? NO_DRIVERS.stream()
+                            .map(other -> "(NOT SourceName LIKE '" + other + "%')")
+                            .collect(Collectors.joining(" AND "))
+                    : "SourceName=" + CimQuery.quoted(source);
+            return "(" + from + " AND ("
+                    + codes.stream().map(code -> "EventCode=" + code).collect(Collectors.joining(" OR ")) + "))";
+        }
 
-    /** A storage driver logs a reset under its own name. Parts of Windows use the same number for other things. */
-    private static final String ANY_DRIVER = "(?!Microsoft-Windows-|W32Time).*";
+        /** Returns its finding among events that the query for any signs has returned. */
+        Optional<HostFinding> in(List<CimInstance> events) {
+            List<CimInstance> found = events.stream()
+                    .filter(event -> source.equals(ANY_DRIVER)
+                            || event.text("SourceName").orElse("").equalsIgnoreCase(source))
+                    .filter(event -> codes.contains(event.uint16("EventCode").orElse(0)))
+                    .toList();
+            return found.stream()
+                    .filter(_ -> found.size() >= least)
+                    .max(Comparator.comparingLong(
+                            event -> event.uint32("RecordNumber").orElse(0)))
+                    .map(last -> new HostFinding(
+                            level,
+                            "Windows has logged " + meaning + " (System log, "
+                                    + last.text("SourceName").orElse("") + " "
+                                    + last.uint16("EventCode").orElse(0) + ", record "
+                                    + last.uint32("RecordNumber").orElse(0) + ")"));
+        }
+    }
+
+    /** A storage driver logs a reset under its own name. */
+    private static final String ANY_DRIVER = "";
+
+    /** How the parts of Windows begin that use a driver's numbers for other things. */
+    private static final List<String> NO_DRIVERS = List.of("Microsoft-Windows-", "W32Time");
 
     /** Events 17 and 41, for PCI Express, are left out: healthy hosts log them by the thousand. */
     private static final List<Sign> OF_HARDWARE = List.of(
@@ -93,36 +130,25 @@ public final class HardwareRecords {
                         ErrorCodes.exception("the host does not report its time", HypervProblem.INVALID_CALL, ""));
     }
 
+    /** One query usually returns all events. If it is cut short, each sign gets its own, so that a storm hides no other. */
     private List<HostFinding> logged(List<Sign> signs) {
-        String wanted = signs.stream()
-                .flatMap(sign -> sign.codes().stream())
-                .map(code -> "EventCode=" + code)
-                .collect(Collectors.joining(" OR "));
-        List<HostFinding> findings = new ArrayList<>();
-        List<CimInstance> events = calls.list(
+        Instant since = hostTime().minus(LOOK_BACK);
+        List<CimInstance> all = events(signs, since);
+        return signs.stream()
+                .flatMap(sign -> PartialChecks.orWarning(() ->
+                                sign.in(all.size() < EVENTS_MAX ? all : events(List.of(sign), since)).stream()
+                                        .toList())
+                        .stream())
+                .toList();
+    }
+
+    private List<CimInstance> events(List<Sign> signs, Instant since) {
+        String wanted = signs.stream().map(Sign::condition).collect(Collectors.joining(" OR "));
+        String wql =
+                "SELECT SourceName,EventCode,RecordNumber FROM Win32_NTLogEvent WHERE Logfile='System' AND TimeGenerated>="
+                        + CimQuery.quoted(since) + " AND (" + wanted + ")";
+        return calls.list(
                 "the system log of the host",
-                CimQuery.of(
-                                CimNamespace.CIMV2,
-                                "SELECT SourceName,EventCode,RecordNumber FROM Win32_NTLogEvent WHERE Logfile='System' AND TimeGenerated>="
-                                        + CimQuery.quoted(hostTime().minus(LOOK_BACK)) + " AND (" + wanted + ")")
-                        .withBatch(200));
-        for (Sign sign : signs) {
-            List<CimInstance> found = events.stream()
-                    .filter(event -> event.text("SourceName").orElse("").matches("(?i)" + sign.source())
-                            && sign.codes().contains(event.uint16("EventCode").orElse(0)))
-                    .sorted(Comparator.comparingLong(
-                            event -> event.uint32("RecordNumber").orElse(0)))
-                    .toList();
-            if (found.size() >= sign.least()) {
-                CimInstance last = found.getLast();
-                findings.add(new HostFinding(
-                        sign.level(),
-                        "Windows has logged " + sign.meaning() + " (System log, "
-                                + last.text("SourceName").orElse("") + " "
-                                + last.uint16("EventCode").orElse(0) + ", record "
-                                + last.uint32("RecordNumber").orElse(0) + ")"));
-            }
-        }
-        return findings;
+                CimQuery.of(CimNamespace.CIMV2, wql).withBatch(EVENTS_MAX).first(EVENTS_MAX));
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -156,9 +157,14 @@ public final class HostInspection {
 
     /** Reports unhealthy clustered VMs from the last listing, without calling the host. */
     public List<HostFinding> guests(List<SystemFacts> listed, Predicate<SystemFacts> clustered) {
-        return listed.stream()
+        return illnesses(listed.stream()
                 .filter(unreadable.toCheck(listed, clock.instant()))
-                .filter(each -> !each.illness().isEmpty() && clustered.test(each))
+                .filter(clustered));
+    }
+
+    /** Reports those of the VMs that are unhealthy. */
+    public static List<HostFinding> illnesses(Stream<SystemFacts> vms) {
+        return vms.filter(each -> !each.illness().isEmpty())
                 .map(each -> new HostFinding(HealthLevel.WARNING, "VM '" + each.vm() + "': " + each.illness()))
                 .toList();
     }

@@ -89,7 +89,9 @@ public final class SwitchHealth {
             return Uplinks.read(calls);
         } catch (HypervisorException | CimException e) {
             findings.add(new HostFinding(
-                    HealthLevel.WARNING, "it is not known whether network adapters have a link: " + e.getMessage()));
+                    HealthLevel.WARNING,
+                    "it is not known whether network adapters have a link: " + e.getMessage(),
+                    true));
             return Uplinks.unknown(calls);
         }
     }

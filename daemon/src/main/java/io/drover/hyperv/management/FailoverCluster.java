@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The Windows failover cluster that this host may be a node of. Drover reads it, has it drain and resume this node, and
@@ -72,9 +73,15 @@ public final class FailoverCluster {
      * @param names the names of this host's VMs, by GUID
      */
     public Optional<WindowsCluster> poll(Map<String, String> names) {
+        return poll(names, _ -> {});
+    }
+
+    /** Also passes on the failure behind a cluster's {@linkplain WindowsCluster#trouble trouble}. */
+    public Optional<WindowsCluster> poll(Map<String, String> names, Consumer<RuntimeException> onFailure) {
         try {
             return cluster().map(row -> described(row.text("Name").orElse("?"), names));
         } catch (HypervisorException | CimException e) {
+            onFailure.accept(e);
             // The provider also fails on a host that has the feature and is in no cluster.
             return askService() == Membership.OUTSIDE
                     ? Optional.empty()

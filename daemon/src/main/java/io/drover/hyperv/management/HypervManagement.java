@@ -270,7 +270,7 @@ public final class HypervManagement implements HostManagement {
 
     @Override
     public StorageFacts inspectStorage(Set<String> shares) {
-        return storage.inspect(shares, surveyed, this::handleAccess);
+        return storage.inspect(shares, surveyed, lastPoll.get(), this::handleAccess);
     }
 
     @Override

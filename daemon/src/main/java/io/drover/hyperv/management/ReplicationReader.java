@@ -95,7 +95,9 @@ final class ReplicationReader {
                             ? copy.withStartAction(StartAction.DELAYED)
                             : copy)
                     // A host that cannot read a VM's configuration shows defaults in its place.
-                    .map(copy -> vms.isReadable(guid) ? copy : copy.withStartAction(StartAction.UNKNOWN))
+                    .map(copy -> vms.isReadable(guid)
+                            ? copy.withStartupMemory(vms.startupMemory(guid)).withProcessors(vms.processors(guid))
+                            : copy.withStartAction(StartAction.UNKNOWN))
                     .map(copy -> copy.withHasTestCopy(hasTests && hasForeignTest(system)))
                     .ifPresent(copy -> found.put(guid, copy.withIsClusterRole(clusterRoles.contains(guid))));
         }
@@ -187,7 +189,9 @@ final class ReplicationReader {
                 false,
                 age.flatMap(known -> relationship.instant("LastReplicationTime")),
                 Optional.empty(),
-                ReplicationCodes.health(relationship)));
+                ReplicationCodes.health(relationship),
+                0,
+                0));
     }
 
     private static StartAction startAction(int value) {

@@ -9,7 +9,6 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.model.settings.Signal;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.SignalReading;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,8 +22,6 @@ import java.util.function.BiConsumer;
  * passes for good. Blocks; not thread-safe.
  */
 final class SignalQueries {
-    /** After a reboot, storage queries have been seen to take almost four minutes. */
-    private static final Duration STORAGE_LIMIT = Duration.ofMinutes(5);
 
     private static final Map<Long, Boolean> BITS = Map.of(0L, false, 1L, true);
     private static final int TROUBLES_SHOWN = 3;
@@ -52,10 +49,7 @@ final class SignalQueries {
     /** Lists a class. The text after its name may hold a condition. */
     List<CimInstance> list(CimNamespace namespace, String properties, String from) {
         String type = from.split(" ", 2)[0];
-        List<CimInstance> rows = calls.list(
-                type,
-                CimQuery.of(namespace, "SELECT " + properties + " FROM " + from),
-                namespace.equals(CimNamespace.STORAGE) ? STORAGE_LIMIT : HostCalls.CALL);
+        List<CimInstance> rows = calls.list(type, CimQuery.of(namespace, "SELECT " + properties + " FROM " + from));
         rows.forEach(row -> onRow.accept(type, row));
         return rows;
     }

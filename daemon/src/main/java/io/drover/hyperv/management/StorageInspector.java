@@ -3,6 +3,9 @@ package io.drover.hyperv.management;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.files.ShareException;
 import io.drover.hyperv.files.ShareFiles;
+import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.wsman.CimException;
+import io.drover.hypervisor.HypervisorException;
 import io.drover.model.report.HandleAccess;
 import io.drover.model.report.HostedVm;
 import io.drover.model.report.StorageFacts;
@@ -20,7 +23,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +39,11 @@ final class StorageInspector {
     }
 
     /** Inspects these shares, and those that hold the configuration of one of the host's VMs. */
-    StorageFacts inspect(Set<String> shares, List<HostedVm> vms, Function<String, HandleAccess> handleAccess) {
+    StorageFacts inspect(
+            Set<String> shares,
+            List<HostedVm> vms,
+            List<SystemFacts> listing,
+            Function<String, HandleAccess> handleAccess) {
         Map<String, List<DefinitionPath>> byShare = new HashMap<>();
         shares.stream().filter(Shares::isShared).forEach(share -> byShare.put(share, new ArrayList<>()));
         vms.stream()
@@ -55,10 +61,18 @@ final class StorageInspector {
             facts.put(share, new ShareFacts(access.status(), access.server(), freeSpace(share)));
             stateBytes.putAll(stateBytes(definitions, checkpoints));
         });
-        Map<String, String> names =
-                vms.stream().collect(Collectors.toMap(HostedVm::hypervisorId, HostedVm::name, (one, other) -> one));
-        return new StorageFacts(
-                facts, stateBytes, found.map(all -> all.oldest(names)).orElse(Map.of()));
+        StorageFacts measured = new StorageFacts(facts, stateBytes).withVolumes(localVolumes(vms));
+        return found.map(all -> all.addedTo(measured, vms, listing)).orElse(measured);
+    }
+
+    /** The health check of the settings names a class that the host does not provide. */
+    private List<StorageFacts.LocalVolume> localVolumes(List<HostedVm> vms) {
+        try {
+            return new LocalVolumes(calls).of(vms);
+        } catch (HypervisorException | CimException e) {
+            LOG.debug("cannot measure the host's own volumes: {}", e.getMessage());
+            return List.of();
+        }
     }
 
     private OptionalLong freeSpace(String share) {

@@ -47,12 +47,17 @@ final class CimEnumeration {
         int empty = 0;
         while (true) {
             try {
-                page.items.forEach(item -> take(item, each));
+                page.items.stream()
+                        .limit(query.endsAtLimit() ? query.rowsMax() - rows : Long.MAX_VALUE)
+                        .forEach(item -> take(item, each));
             } catch (RuntimeException e) {
                 page.context.ifPresent(this::release);
                 throw e;
             }
             if (page.end) {
+                return;
+            } else if (query.endsAtLimit() && rows == query.rowsMax()) {
+                page.context.ifPresent(this::release);
                 return;
             }
             empty = page.items.isEmpty() ? empty + 1 : 0;

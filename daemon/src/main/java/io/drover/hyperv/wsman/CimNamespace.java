@@ -62,4 +62,9 @@ public record CimNamespace(String path) {
     public String toString() {
         return path;
     }
+
+    /** Returns whether its queries can take minutes on a sound host, as those of storage do after a reboot. */
+    public boolean isSlow() {
+        return equals(STORAGE);
+    }
 }

@@ -9,8 +9,9 @@ import java.util.stream.Collectors;
  * @param wql the query: {@code SELECT}, {@code ASSOCIATORS OF} or {@code REFERENCES OF}
  * @param rowsMax the row limit, at least 1; the call fails if the host has more
  * @param batch the rows requested at a time, at least 1; a host may send fewer
+ * @param endsAtLimit whether the listing ends at the row limit, instead of failing there
  */
-public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batch) {
+public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batch, boolean endsAtLimit) {
     /** More objects of one class than any host has. */
     public static final int ROWS_MAX = 10_000;
 
@@ -25,6 +26,11 @@ public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batc
         if (rowsMax < 1 || batch < 1) {
             throw new IllegalArgumentException("rowsMax " + rowsMax + ", batch " + batch + " (expected: from 1)");
         }
+    }
+
+    /** Creates a query for all its rows. */
+    public CimQuery(CimNamespace namespace, String wql, int rowsMax, int batch) {
+        this(namespace, wql, rowsMax, batch, false);
     }
 
     /** Creates a query with the default limits. */
@@ -63,11 +69,20 @@ public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batc
     }
 
     public CimQuery withRowsMax(int rows) {
-        return new CimQuery(namespace, wql, rows, batch);
+        return new CimQuery(namespace, wql, rows, batch, endsAtLimit);
+    }
+
+    /** Returns the query for at most this many rows, in the host's order. */
+    public CimQuery first(int rows) {
+        return new CimQuery(namespace, wql, rows, batch, true);
+    }
+
+    public CimQuery withWql(String text) {
+        return new CimQuery(namespace, text, rowsMax, batch, endsAtLimit);
     }
 
     public CimQuery withBatch(int rows) {
-        return new CimQuery(namespace, wql, rowsMax, rows);
+        return new CimQuery(namespace, wql, rowsMax, rows, endsAtLimit);
     }
 
     /** Returns a time as a WQL literal. */

@@ -1,6 +1,7 @@
 package io.drover.hyperv.wsman;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -33,7 +34,9 @@ public final class ReadOnlySession implements CimSession {
 
     @Override
     public void enumerate(CimQuery query, Duration within, Consumer<? super CimInstance> each) {
-        inTime(within, left -> session.enumerate(query, left)).forEach(each);
+        // The person who has set the limit has chosen how long to wait for storage.
+        Duration patience = query.namespace().isSlow() ? ChronoUnit.FOREVER.getDuration() : within;
+        inTime(patience, left -> session.enumerate(query, left)).forEach(each);
     }
 
     @Override

@@ -307,6 +307,22 @@ public final class FaultCatalog {
         return vmHung(vm.id(), Cause.NO_HEARTBEAT, "silent: " + orUnanswered(message) + "; " + next);
     }
 
+    /** Returns the fault of a silent guest that Drover does not manage. */
+    public static Fault vmSilent(VmId vm, String message) {
+        return vmHung(vm, Cause.NO_HEARTBEAT, "silent: " + orUnanswered(message));
+    }
+
+    /** Takes what is left of the volume, worded to follow "has", and the VMs that have files on it. */
+    public static Fault localVolumeFull(NodeId node, String volume, String left, List<String> vms) {
+        String subject = volume + " of " + node;
+        return Fault.of(
+                        FaultKind.LOCAL_VOLUME_FULL,
+                        subject,
+                        "the volume " + subject + " has " + left + ", and " + Summaries.names(vms)
+                                + " would pause when it is full")
+                .affecting(List.of(node), List.of());
+    }
+
     public static Fault vmStalled(VmId vm, String message) {
         return vmHung(vm, Cause.DISKS_STALLED, "stalled: it is waiting for its storage" + bracketed(message))
                 .withRemedy(FaultRemedy.CHECK_DISKS);

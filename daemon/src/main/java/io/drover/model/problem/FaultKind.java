@@ -39,6 +39,8 @@ public enum FaultKind implements Labelled {
 
     /** Hosts cannot tell whether they reach a share. */
     STORAGE_UNKNOWN(Severity.WARNING, FaultRemedy.CHECK_STORAGE),
+    /** One of a host's own volumes holds files of VMs, and is over 90 % full. */
+    LOCAL_VOLUME_FULL(Severity.WARNING, FaultRemedy.FREE_VOLUME_SPACE),
     /** A node's fencing device fails its test. */
     FENCING_DEVICE(Severity.WARNING, FaultRemedy.CHECK_DEVICE),
 

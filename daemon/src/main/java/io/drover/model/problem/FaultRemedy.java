@@ -75,7 +75,7 @@ public enum FaultRemedy implements Labelled {
     ADD_WINDOWS_WITNESS,
     /** Start the missing nodes of a Windows cluster whose quorum was forced. */
     START_WINDOWS_NODES,
-    /** Free space on a Cluster Shared Volume, or extend it. */
+    /** Free space on a volume, or extend it. */
     FREE_VOLUME_SPACE,
     /** Check the interfaces of a Windows cluster's network. */
     CHECK_WINDOWS_NETWORK,

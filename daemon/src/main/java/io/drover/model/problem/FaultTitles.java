@@ -35,6 +35,7 @@ public final class FaultTitles {
             case PROBES_BLOCKED -> "No probe reaches " + subject + ", which would delay its failover";
             case STORAGE_LOST -> subject + " is unreachable";
             case STORAGE_UNKNOWN -> subject + " cannot be checked";
+            case LOCAL_VOLUME_FULL -> "The volume " + subject + " is nearly full";
             case FENCING_DEVICE -> "The fencing device of " + subject + " fails its test";
             case NO_COLD_START -> "No VM would start after a power failure";
             case NODE_TOO_OLD -> subject + " needs an upgrade";

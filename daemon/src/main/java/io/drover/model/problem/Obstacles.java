@@ -357,6 +357,17 @@ public final class Obstacles {
                 .holding(vm);
     }
 
+    /** Returns the obstacle of a VM on a node of a Windows cluster that neither Windows nor Drover manages. */
+    public static Obstacle noRole(VmId vm) {
+        return of(
+                        ObstacleKind.NOT_CLUSTERED,
+                        "",
+                        "it is no role of its Windows cluster",
+                        Remedy.of("make it a role with Add-ClusterVirtualMachineRole")
+                                .or(MOVE_BY_HAND))
+                .holding(vm);
+    }
+
     public static Obstacle partnerStays(VmId vm, VmId partner) {
         return of(
                         ObstacleKind.PARTNER_STAYS,

@@ -1,9 +1,11 @@
 package io.drover.model.report;
 
 import io.drover.model.Labelled;
+import io.drover.model.node.HostAspect;
 import io.drover.model.node.HostFinding;
 import io.drover.model.windows.WindowsMembership;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,8 +13,8 @@ import java.util.Optional;
  *
  * @param name its full name, or its address if it has not told that
  * @param memoryFree the bytes that more VMs could have
- * @param switches known only if it has replicated VMs or replicas, as are {@code surveyed}
  * @param abilities has its computer name, unless it was not read at all
+ * @param checks what an agent's health checks would find
  * @param gaps the parts that were not read, and are therefore empty or 0
  */
 public record HostReading(
@@ -23,7 +25,7 @@ public record HostReading(
         List<HostedVm> surveyed,
         HostAbilities abilities,
         Optional<WindowsMembership> windows,
-        List<HostFinding> hardware,
+        Map<HostAspect, List<HostFinding>> checks,
         List<Gap> gaps) {
 
     /** What is read, and can fail, apart from the rest. */
@@ -34,11 +36,23 @@ public record HostReading(
         WINDOWS_CLUSTER,
         REPLICATION,
         HARDWARE,
-        CHECKPOINTS
+        CHECKPOINTS,
+        SETTINGS,
+        SWITCHES,
+        VOLUMES
     }
 
-    /** Why a part was not read, and what may help. */
-    public record Gap(Part part, String why, String remedy) {}
+    /**
+     * Why a part was not read, and what may help.
+     *
+     * @param isServiceDown whether the host says that the service behind the part does not work. Denied access and a slow
+     *     or malformed answer do not say that
+     */
+    public record Gap(Part part, String why, String remedy, boolean isServiceDown) {
+        public Gap(Part part, String why, String remedy) {
+            this(part, why, remedy, false);
+        }
+    }
 
     /** Describes a host that has told nothing. */
     public static HostReading unread(String address, Gap gap) {
@@ -50,7 +64,7 @@ public record HostReading(
                 List.of(),
                 HostAbilities.UNKNOWN,
                 Optional.empty(),
-                List.of(),
+                Map.of(),
                 List.of(gap));
     }
 

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * One copy of a VM in Hyper-V Replica, as its host last described it.
@@ -26,6 +27,8 @@ import java.util.Optional;
  * @param dataAge a replica has all that was written longer ago than this; empty if that is unknown. The node derives it
  *     from successive arrivals, so a survey leaves it empty
  * @param hypervisorHealth Hyper-V's own assessment, which covers up to twelve hours
+ * @param startupMemory the bytes that this copy starts with; 0 if unknown
+ * @param processors how many this copy has; 0 if unknown
  */
 @RecordBuilder
 public record Replication(
@@ -45,8 +48,12 @@ public record Replication(
         boolean isClusterRole,
         Optional<Instant> arrivedAt,
         Optional<Duration> dataAge,
-        ReplicationHealth hypervisorHealth)
+        ReplicationHealth hypervisorHealth,
+        long startupMemory,
+        int processors)
         implements ReplicationBuilder.With {
+    private static final Pattern HOST = Pattern.compile("[\\p{L}\\p{N}_.:%\\[\\]-]*");
+
     public Replication {
         peer = Printable.line(peer);
         excludedDisks = excludedDisks.stream().map(Printable::line).toList();
@@ -73,7 +80,14 @@ public record Replication(
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                ReplicationHealth.UNKNOWN);
+                ReplicationHealth.UNKNOWN,
+                0,
+                0);
+    }
+
+    /** Returns whether the other copy is with a service such as Azure Site Recovery, whose name is that of no host. */
+    public boolean isWithService() {
+        return !HOST.matcher(peer).matches();
     }
 
     /** Returns what can still be said once this description is out of date. */

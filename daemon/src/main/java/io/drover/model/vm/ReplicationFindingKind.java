@@ -22,6 +22,8 @@ public enum ReplicationFindingKind implements Labelled {
     DISK_EXCLUDED(ReplicationHealth.WARNING),
     /** A disk was resized on one side only. */
     DISK_SIZES_DIFFER(ReplicationHealth.WARNING),
+    /** The replica would start with other memory or another number of processors than its primary. */
+    SETTINGS_DIFFER(ReplicationHealth.WARNING),
     /** The replica is not connected to a switch that exists. */
     NO_SWITCH(ReplicationHealth.WARNING),
     /** The replica's host has too little free memory. */

@@ -1,6 +1,9 @@
 package io.drover.sim.hyperv.host;
 
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -45,6 +48,8 @@ public final class Equipment {
     }
 
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
+    private final Set<String> switchesWithoutLink = ConcurrentHashMap.newKeySet();
+    private final Map<String, Long> usedPercents = new ConcurrentHashMap<>();
     private volatile Release release = Release.SERVER_2022;
     private volatile String processorMaker = "GenuineIntel";
     private volatile boolean hasGpu;
@@ -74,6 +79,32 @@ public final class Equipment {
     /** Copies the certificates of another host's guardians here, with their private keys. */
     public void copyKeysOf(EmulatedHost other) {
         keys.addAll(other.equipment().keys);
+    }
+
+    /** Connects the network adapter of a switch, or pulls its cable. */
+    public void setLink(String switchName, boolean isUp) {
+        if (isUp) {
+            switchesWithoutLink.remove(switchName);
+        } else {
+            switchesWithoutLink.add(switchName);
+        }
+    }
+
+    /** Sets how full a local volume such as {@code D:} says it is. Files are written all the same. */
+    public void setUsedPercent(String drive, long percent) {
+        if (!drive.matches("[A-Za-z]:") || percent < 0 || percent > 100) {
+            throw new IllegalArgumentException(drive + " " + percent + " (expected: a drive such as D:, and 0 to 100)");
+        }
+        usedPercents.put(drive.toUpperCase(Locale.ROOT), percent);
+    }
+
+    boolean hasLink(String switchName) {
+        return !switchesWithoutLink.contains(switchName);
+    }
+
+    /** Returns the drives whose use has been set. */
+    Map<String, Long> usedPercents() {
+        return new TreeMap<>(usedPercents);
     }
 
     Release release() {

@@ -5,8 +5,9 @@ import io.drover.sim.hyperv.schema.SchemaClass;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
 
 /** A host's event logs, and the health of its own disk. Both outlast a reboot. Used under the site's lock. */
 public final class HealthRecords {
@@ -66,26 +67,24 @@ public final class HealthRecords {
         isDiskInPool = isInPool;
     }
 
-    List<CimObject> events(SchemaClass type) {
-        return IntStream.range(0, entries.size())
-                .filter(index -> showsVmmsLog || !entries.get(index).log().equals(VMMS_LOG))
-                .mapToObj(index -> new CimObject(type)
-                        .with("Logfile", entries.get(index).log())
-                        .with("InsertionStrings", entries.get(index).values())
-                        .with("RecordNumber", numberOf(index))
-                        .with("SourceName", entries.get(index).source())
-                        .with("EventCode", entries.get(index).code())
-                        .with("Message", new Texts(host.site().language()).text("hardware"))
-                        .with("TimeGenerated", entries.get(index).at()))
-                .toList();
-    }
-
     /** Each log counts its own entries. */
-    private long numberOf(int index) {
-        String log = entries.get(index).log();
-        return entries.subList(0, index + 1).stream()
-                .filter(entry -> entry.log().equals(log))
-                .count();
+    List<CimObject> events(SchemaClass type) {
+        Map<String, Long> counts = new HashMap<>();
+        String message = new Texts(host.site().language()).text("hardware");
+        List<CimObject> all = new ArrayList<>();
+        for (Entry entry : entries) {
+            if (showsVmmsLog || !entry.log().equals(VMMS_LOG)) {
+                all.add(new CimObject(type)
+                        .with("Logfile", entry.log())
+                        .with("InsertionStrings", entry.values())
+                        .with("RecordNumber", counts.merge(entry.log(), 1L, Long::sum))
+                        .with("SourceName", entry.source())
+                        .with("EventCode", entry.code())
+                        .with("Message", message)
+                        .with("TimeGenerated", entry.at()));
+            }
+        }
+        return all;
     }
 
     /** Each node of a Windows cluster lists the disks of the whole pool, after its own. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The system itself, as the classes of root/cimv2 describe it. */
@@ -45,14 +46,15 @@ final class SystemObjects {
     }
 
     private List<CimObject> networkAdapters(SchemaClass type) {
-        boolean isDown = host.misbehaviours().has(Misbehaviour.UPLINKS_DOWN);
+        Predicate<String> isDown = name -> host.misbehaviours().has(Misbehaviour.UPLINKS_DOWN)
+                || !host.equipment().hasLink(name);
         return host.shape().switches().stream()
                 .map(name -> new CimObject(type)
                         .with("CreationClassName", type.name())
                         .with("DeviceID", Switches.uplink(host.hostName(), name))
                         .with("InterfaceDescription", Switches.adapter(name))
-                        .with("InterfaceOperationalStatus", isDown ? 2L : 1L)
-                        .with("MediaConnectState", isDown ? 2L : 1L)
+                        .with("InterfaceOperationalStatus", isDown.test(name) ? 2L : 1L)
+                        .with("MediaConnectState", isDown.test(name) ? 2L : 1L)
                         .with("Name", name)
                         .with("Speed", 10_000_000_000L)
                         .with("State", 2L)

@@ -5,16 +5,21 @@ import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.schema.SchemaClass;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Disks, services and files of the host's system: those that clients ask about. */
 final class SystemParts {
     private static final long FIXED_DISK = 3;
+    private static final List<String> DRIVES = List.of("C:", "D:");
+
+    /** The size of a volume whose use has been set. */
+    private static final long SET_SIZE = 1000L << 30;
 
     // The return codes of Win32_Service.
     private static final long NOT_SUPPORTED = 1;
@@ -51,29 +56,40 @@ final class SystemParts {
         return MethodResult.of(ReturnCode.DONE);
     }
 
-    private String volumePath() {
-        return "\\\\?\\Volume{" + Switches.id(host.hostName(), "volume") + "}\\";
+    private String volumePath(String drive) {
+        return "\\\\?\\Volume{" + Switches.id(host.hostName(), "volume " + drive) + "}\\";
     }
 
-    /** Reports the space of the folder that backs all storage. */
+    /** Reports the free space of the folder that backs all storage, as half of the volume, however full the real disk is. */
     private CimObject withSpace(CimObject volume, String size, String free) {
         try {
-            FileStore store = Files.getFileStore(host.storage().root());
-            return volume.with(size, store.getTotalSpace()).with(free, store.getUsableSpace());
+            long usable = Files.getFileStore(host.storage().root()).getUsableSpace();
+            return volume.with(size, 2 * usable).with(free, usable);
         } catch (IOException e) {
             throw new UncheckedIOException("emulated storage", e);
         }
     }
 
     private List<CimObject> volumes(SchemaClass type) {
-        CimObject volume = new CimObject(type)
-                .with("Caption", "C:\\")
-                .with("DeviceID", volumePath())
-                .with("DriveLetter", "C:")
-                .with("DriveType", FIXED_DISK)
-                .with("FileSystem", "NTFS")
-                .with("Name", "C:\\");
-        return List.of(withSpace(volume, "Capacity", "FreeSpace"));
+        Map<String, Long> usedPercents = host.equipment().usedPercents();
+        List<CimObject> all = new ArrayList<>();
+        Set<String> drives = new TreeSet<>(DRIVES);
+        drives.addAll(usedPercents.keySet());
+        for (String drive : drives) {
+            CimObject volume = new CimObject(type)
+                    .with("Caption", drive + "\\")
+                    .with("DeviceID", volumePath(drive))
+                    .with("DriveLetter", drive)
+                    .with("DriveType", FIXED_DISK)
+                    .with("FileSystem", "NTFS")
+                    .with("Name", drive + "\\");
+            Long used = usedPercents.get(drive);
+            all.add(
+                    used == null
+                            ? withSpace(volume, "Capacity", "FreeSpace")
+                            : volume.with("Capacity", SET_SIZE).with("FreeSpace", SET_SIZE / 100 * (100 - used)));
+        }
+        return all;
     }
 
     private List<CimObject> storageVolumes(SchemaClass type) {
@@ -83,10 +99,10 @@ final class SystemParts {
                 .with("DriveType", FIXED_DISK)
                 .with("FileSystem", "NTFS")
                 .with("HealthStatus", 0L)
-                .with("ObjectId", volumePath())
+                .with("ObjectId", volumePath("C:"))
                 .with("OperationalStatus", List.of(2L))
-                .with("Path", volumePath())
-                .with("UniqueId", volumePath());
+                .with("Path", volumePath("C:"))
+                .with("UniqueId", volumePath("C:"));
         return List.of(withSpace(volume, "Size", "SizeRemaining"));
     }
 

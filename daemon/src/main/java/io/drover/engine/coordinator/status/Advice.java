@@ -46,6 +46,7 @@ public final class Advice {
                         onRoles(view),
                         onAwayRoles(view),
                         new Replications(view).advice(),
+                        onUnmergedDisks(view),
                         onFaults(view),
                         onSpareRoom(view),
                         onWindow(view),
@@ -71,6 +72,21 @@ public final class Advice {
                         Remedy.of(
                                 "old checkpoints slow down the disks of " + Summaries.names(old, CHECKPOINTS_NAMED)
                                         + ", and keep growing; delete those that nobody needs: Get-VMSnapshot, Remove-VMSnapshot"));
+    }
+
+    /** Names the VMs whose disks were not merged after their last checkpoint, as failed backups leave them. */
+    public static Optional<Remedy> onUnmergedDisks(ClusterView view) {
+        List<String> vms = view.nodes().values().stream()
+                .flatMap(node -> node.abilities().failover().storage().unmerged().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return vms.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Remedy.of(
+                                "the disks of " + Summaries.names(vms, CHECKPOINTS_NAMED)
+                                        + " are .avhdx files that no checkpoint explains, and keep growing; to have Hyper-V merge them, make a checkpoint and delete it, or shut the VM down"));
     }
 
     private static Optional<Remedy> onWitness(ClusterView view) {

@@ -107,6 +107,7 @@ public record Diagnosis(
             }
         }
         view.nodes().values().forEach(node -> problems.addAll(VmProblems.ofRegistrations(node, view)));
+        problems.addAll(GuestProblems.of(view));
         problems.addAll(new Replications(view).problems());
         problems.addAll(VmProblems.ofUnsafeVms(view, validation));
         WindowsClusters windows = new WindowsClusters(view);

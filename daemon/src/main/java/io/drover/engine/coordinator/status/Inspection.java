@@ -112,7 +112,8 @@ public final class Inspection {
     public Verdict verdict() {
         if (view.nodes().isEmpty()) {
             return Verdict.UNREACHABLE;
-        } else if (windows.all().isEmpty() && view.nodes().values().stream().anyMatch(WindowsClusters::isMember)) {
+        } else if (windows.all().isEmpty()
+                && all.stream().flatMap(host -> host.gaps().stream()).anyMatch(HostReading.Gap::isServiceDown)) {
             return Verdict.NO_CLUSTER;
         }
         return findings.stream()

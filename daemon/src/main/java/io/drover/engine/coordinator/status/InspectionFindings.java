@@ -10,6 +10,7 @@ import io.drover.engine.windows.RoleFit;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostAspect;
 import io.drover.model.node.HostFinding;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects what the status and {@code validate} would say of inspected hosts, in words that need no Drover. Pure. */
 public final class InspectionFindings {
@@ -73,7 +75,7 @@ public final class InspectionFindings {
                 .filter(host -> !host.has(Part.HOST))
                 .forEach(host -> host.gaps().forEach(gap -> addGap(host.name(), gap)));
         // A cluster that does not answer a host is among that host's gaps.
-        WindowsProblems.of(view, windows).stream()
+        Stream.concat(WindowsProblems.of(view, windows).stream(), GuestProblems.of(view).stream())
                 .filter(fault -> fault.kind() != FaultKind.WINDOWS_CLUSTER)
                 .forEach(fault -> add(fault, (fault.cause() == Cause.NONE ? fault.kind() : fault.cause()).label()));
         windows.all().forEach(this::addConcerns);
@@ -84,7 +86,7 @@ public final class InspectionFindings {
                 .collect(Collectors.toSet());
         read.readings().forEach((id, host) -> {
             host.gaps().forEach(gap -> addGap(id.value(), gap));
-            host.hardware().forEach(finding -> addHardware(id, finding));
+            host.checks().forEach((aspect, findings) -> findings.forEach(finding -> addCheck(id, aspect, finding)));
             Map<VmId, VmRecord> replicated = replicated(id, host, withPrimary);
             addReplication(replicated);
             if (host.has(Part.WINDOWS_CLUSTER)) {
@@ -97,6 +99,8 @@ public final class InspectionFindings {
         });
         Advice.onCheckpoints(view)
                 .ifPresent(advice -> add(Level.ADVICE, "old_checkpoints", "", advice.withoutActions(), ""));
+        Advice.onUnmergedDisks(view)
+                .ifPresent(advice -> add(Level.ADVICE, "unmerged_disks", "", advice.withoutActions(), ""));
         return found.stream()
                 .distinct()
                 .sorted(Comparator.comparing(Finding::level))
@@ -121,6 +125,9 @@ public final class InspectionFindings {
             case REPLICATION -> "replication on ";
             case HARDWARE -> "the hardware of ";
             case CHECKPOINTS -> "the checkpoints on ";
+            case SETTINGS -> "the settings of the VMs on ";
+            case SWITCHES -> "the switches of ";
+            case VOLUMES -> "the local volumes of ";
         };
         add(Level.NOT_CHECKED, gap.part().label(), host, what + host + ": " + gap.why(), gap.remedy());
     }
@@ -170,17 +177,26 @@ public final class InspectionFindings {
         });
     }
 
-    private void addHardware(NodeId host, HostFinding finding) {
+    private void addCheck(NodeId host, HostAspect aspect, HostFinding finding) {
         if (finding.isUnanswered()) {
-            addGap(host.value(), new Gap(Part.HARDWARE, finding.text(), ""));
+            addGap(
+                    host.value(),
+                    new Gap(aspect == HostAspect.SWITCHES ? Part.SWITCHES : Part.HARDWARE, finding.text(), ""));
         } else if (finding.level() != HealthLevel.HEALTHY) {
-            boolean isFault = finding.level().compareTo(HealthLevel.CRITICAL) >= 0;
+            boolean isCritical = finding.level().compareTo(HealthLevel.CRITICAL) >= 0;
+            String remedy = switch (aspect) {
+                case SWITCHES ->
+                    "check the cables and the network adapters of that switch: Get-VMSwitch; Get-NetAdapter";
+                case GUESTS -> "see its status in Hyper-V Manager, and check its storage";
+                default ->
+                    (isCritical ? "move its VMs away, and " : "") + "find the part in its System event log or its BMC";
+            };
             add(
-                    isFault ? Level.CRITICAL : Level.WARNING,
-                    (isFault ? Cause.HARDWARE_FAULT : Cause.FAILING_PROBE).label(),
+                    isCritical ? Level.CRITICAL : Level.WARNING,
+                    (isCritical && aspect.isOfHardware() ? Cause.HARDWARE_FAULT : Cause.FAILING_PROBE).label(),
                     host,
                     host + ": " + finding.text(),
-                    (isFault ? "move its VMs away, and " : "") + "find the part in its System event log or its BMC");
+                    remedy);
         }
     }
 

@@ -11,6 +11,7 @@ import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNotes;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,7 +61,11 @@ public final class OtherVms {
                                 .filter(GuestReport::isInMemory)
                                 .isPresent())
                 .map(VmRecord::id);
-        return Stream.concat(outside(view, node).stream().map(Obstacles::notClustered), watched.map(Obstacles::watched))
+        Function<VmId, Obstacle> unmanaged =
+                view.node(node).filter(WindowsClusters::isMember).isPresent()
+                        ? Obstacles::noRole
+                        : Obstacles::notClustered;
+        return Stream.concat(outside(view, node).stream().map(unmanaged), watched.map(Obstacles::watched))
                 .toList();
     }
 

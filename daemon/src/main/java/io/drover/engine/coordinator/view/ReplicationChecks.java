@@ -45,7 +45,10 @@ public record ReplicationChecks(VmSpec vm, boolean isRunning) {
         List<Finding> findings = new ArrayList<>();
         state(own).ifPresent(findings::add);
         overdue(own).ifPresent(findings::add);
-        if (own.copy().role() == ReplicationRole.PRIMARY && own.copy().state() != ReplicationState.UNKNOWN) {
+        // A service has rules of its own for disks and for the way back.
+        if (own.copy().role() == ReplicationRole.PRIMARY
+                && own.copy().state() != ReplicationState.UNKNOWN
+                && !own.copy().isWithService()) {
             findings.addAll(ofPrimary(own));
             replica.filter(side -> side.copy().state() != ReplicationState.UNKNOWN)
                     .ifPresent(side -> findings.addAll(ofReplica(own.copy(), side)));
@@ -175,6 +178,7 @@ public record ReplicationChecks(VmSpec vm, boolean isRunning) {
                     "the disks of the replica on " + node + " differ in size from the primary's",
                     "resize them there with Resize-VHD"));
         }
+        otherSettings(primary, side).ifPresent(findings::add);
         if ((replica.switches().isEmpty() && !primary.switches().isEmpty())
                 || !host.networks().containsAll(replica.switches())) {
             findings.add(new Finding(
@@ -182,7 +186,8 @@ public record ReplicationChecks(VmSpec vm, boolean isRunning) {
                     "the replica on " + node + " lacks a virtual switch",
                     "connect it there with Connect-VMNetworkAdapter"));
         }
-        long memory = vm.traits().startupMemory() > 0 ? vm.traits().startupMemory() : vm.memory();
+        long ofPrimary = vm.traits().startupMemory() > 0 ? vm.traits().startupMemory() : vm.memory();
+        long memory = replica.startupMemory() > 0 ? replica.startupMemory() : ofPrimary;
         if (host.memoryAvailable() < memory) {
             findings.add(new Finding(
                     ReplicationFindingKind.NO_MEMORY,
@@ -196,6 +201,26 @@ public record ReplicationChecks(VmSpec vm, boolean isRunning) {
                 .forEach(need -> findings.add(
                         new Finding(ReplicationFindingKind.UNMET_NEED, node + " " + need.lack(), need.remedy())));
         return findings;
+    }
+
+    /** Hyper-V copies a VM's settings only when its replication begins. */
+    private static Optional<Finding> otherSettings(Replication primary, Side side) {
+        Replication replica = side.copy();
+        boolean areKnown = primary.startupMemory() > 0 && replica.startupMemory() > 0;
+        boolean areEqual =
+                primary.startupMemory() == replica.startupMemory() && primary.processors() == replica.processors();
+        return !areKnown || areEqual
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        ReplicationFindingKind.SETTINGS_DIFFER,
+                        "the replica on " + side.node().id() + " would start with " + sizeOf(replica)
+                                + ", and the primary has " + sizeOf(primary),
+                        "unless that is intended, change the replica there with Set-VMMemory and Set-VMProcessor"));
+    }
+
+    private static String sizeOf(Replication copy) {
+        return SizeText.format(copy.startupMemory()) + " of memory and "
+                + Summaries.count(copy.processors(), "processor");
     }
 
     /** Takes a replica that refuses a failover. */

@@ -55,7 +55,9 @@ class ReplicationsTest {
             false,
             Optional.empty(),
             Optional.empty(),
-            ReplicationHealth.OK);
+            ReplicationHealth.OK,
+            0,
+            0);
     private static final Replication STANDBY =
             PRIMARY.withRole(ReplicationRole.STANDBY).withPeer("hv1.example");
     private static final Optional<Duration> OLD = Optional.of(Duration.ofHours(2));
@@ -205,5 +207,32 @@ class ReplicationsTest {
                         "disk_excluded", "not_reversible", "disk_sizes_differ", "no_switch", "no_memory", "unmet_need");
         assertThat(problems()).isEmpty();
         assertThat(RemedyText.of(Advice.of(cluster.view()))).anyMatch(advice -> advice.contains("swap.vhdx"));
+    }
+
+    @Test
+    void aReplicaIsComparedWithItsPrimaryAndNeedsRoomForItsOwnSize() {
+        Replication small = STANDBY.withStartupMemory(512L << 20).withProcessors(2);
+        reports("hv1", PRIMARY.withStartupMemory(4L << 30).withProcessors(2));
+        reports("hv3", small);
+        assertThat(findings()).containsExactly("settings_differ", "unmet_need");
+        assertThat(assessment().findings().getFirst().text())
+                .isEqualTo(
+                        "the replica on hv3 would start with 512MiB of memory and 2 processors, and the primary has 4GiB of memory and 2 processors");
+
+        reports("hv3", small.withStartupMemory(4L << 30));
+        assertThat(findings()).containsExactly("no_memory", "unmet_need");
+
+        reports("hv3", small.withStartupMemory(4L << 30).withProcessors(1));
+        assertThat(findings()).startsWith("settings_differ");
+    }
+
+    @Test
+    void aReplicaWithAServiceIsJudgedOnlyByItsStateAndItsAge() {
+        Replication toAzure = PRIMARY.withPeer("Microsoft Azure").withIsReplicaServer(false);
+        reports("hv1", toAzure);
+        assertThat(findings()).isEmpty();
+
+        reports("hv1", toAzure.withAge(OLD));
+        assertThat(findings()).containsExactly("overdue");
     }
 }

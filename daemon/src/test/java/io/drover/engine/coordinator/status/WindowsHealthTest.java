@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.WindowsModel;
+import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
@@ -18,9 +19,14 @@ import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedies;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.FaultTitles;
+import io.drover.model.report.FailoverFacts;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.Space;
+import io.drover.model.report.StorageFacts;
 import io.drover.model.update.HostTurn;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.RollingUpdateLead;
+import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Vitals;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
@@ -30,6 +36,7 @@ import io.drover.model.windows.WindowsNodeState;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.WindowsClusterPart;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,6 +93,52 @@ class WindowsHealthTest {
                         tuple("windows_cluster_degraded/node HV4 of WIN", false, FaultRemedy.CHECK_WINDOWS_NODE),
                         tuple("windows_cluster_degraded/volume csv1 of WIN", true, FaultRemedy.CHECK_VOLUME),
                         tuple("windows_cluster_degraded/role r2 group of WIN", true, FaultRemedy.START_ROLE));
+    }
+
+    @Test
+    void aGuestThatStandsStillIsAProblemWhoeverManagesIt() {
+        cluster.host("hv2").guest("other", GuestState.RUNNING, 1).guest("bare", GuestState.RUNNING, 1);
+        cluster.ticks(2);
+        assertThat(keys()).as("a guest that never had a heartbeat").isEmpty();
+
+        cluster.host("hv1").vitals("r1", Vitals.STALLED);
+        cluster.host("hv2").vitals("other", Vitals.SILENT);
+        cluster.ticks(2);
+        assertThat(problems())
+                .extracting(Fault::key, Fault::cause, Fault::isCritical)
+                .containsExactlyInAnyOrder(
+                        tuple("vm_hung/r1", Cause.DISKS_STALLED, true),
+                        tuple("vm_hung/other", Cause.NO_HEARTBEAT, true));
+
+        cluster.host("hv2").powerOff();
+        cluster.skip(Duration.ofMinutes(1)).ticks(2);
+        assertThat(keys()).as("the last report of a dead host").doesNotContain("vm_hung/other");
+    }
+
+    @Test
+    void aFullLocalVolumeIsAProblemAndUnmergedDisksAreAdvice() {
+        StorageFacts storage = StorageFacts.UNKNOWN
+                .withUnmerged(List.of("erp"))
+                .withVolumes(List.of(
+                        new StorageFacts.LocalVolume("C:\\", new Space(90, 100), List.of("web")),
+                        new StorageFacts.LocalVolume("D:\\", new Space(91, 100), List.of("erp"))));
+        cluster.host("hv1")
+                .offers(HostAbilities.UNKNOWN.withFailover(new FailoverFacts(Duration.ZERO, false, storage)));
+        cluster.ticks(2);
+
+        assertThat(keys()).containsExactly("local_volume_full/D:\\ of hv1");
+        assertThat(RemedyText.of(Advice.of(cluster.view()))).anyMatch(advice -> advice.contains("erp are .avhdx"));
+    }
+
+    @Test
+    void aVmThatADrainWouldLeaveOnANodeIsToBecomeARole() {
+        cluster.host("hv2").guest("other", GuestState.RUNNING, 1);
+        cluster.ticks(2);
+
+        assertThat(OtherVms.left(cluster.view(), new NodeId("hv2")))
+                .singleElement()
+                .satisfies(obstacle ->
+                        assertThat(obstacle.remedy().withoutActions()).contains("Add-ClusterVirtualMachineRole"));
     }
 
     @Test

@@ -80,12 +80,19 @@ public final class CopyChoices {
                         .stopped(target));
     }
 
-    /** Returns what a VM needs when it boots from a replica, which has its own disks and network connections. */
+    /** Returns what a VM needs when it boots from a replica, which has its own memory, disks and network connections. */
     static VmSpec specOn(Replicas.Standby replica, VmSpec vm) {
         VmSpec booted = vm.atRest();
-        return booted.withDisks(List.of())
+        long own = replica.replication().startupMemory();
+        long memory = own > 0 && !vm.isResizePending() ? own : booted.memory();
+        return booted.withMemory(memory)
+                .withDisks(List.of())
                 .withNetworks(replica.replication().switches())
                 .withTraits(booted.traits()
+                        .withStartupMemory(
+                                own > 0 && booted.traits().startupMemory() > 0
+                                        ? own
+                                        : booted.traits().startupMemory())
                         .withMobilityLimits(List.of())
                         .withLocalBytes(0)
                         .withLocalParents(List.of()));

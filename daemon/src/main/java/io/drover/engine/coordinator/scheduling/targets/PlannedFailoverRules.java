@@ -146,7 +146,7 @@ public final class PlannedFailoverRules {
     /** Replication fails or resynchronizes while a host is away, and catches up when it is back. */
     private static boolean passes(ClusterView view, VmRecord vm, Finding finding) {
         return switch (finding.kind()) {
-            case OVERDUE, IN_TRANSITION, UNREPORTED -> true;
+            case OVERDUE, IN_TRANSITION, UNREPORTED, SETTINGS_DIFFER -> true;
             case NOT_REPLICATING ->
                 wasJustMoved(view, vm)
                         || Stream.concat(
@@ -170,13 +170,17 @@ public final class PlannedFailoverRules {
                         .isPresent();
     }
 
+    /** A replica of another size works, and may be meant for a smaller host. */
     private static List<Finding> findings(ClusterView view, VmRecord vm) {
         Optional<Side> replica = Replicas.of(view, vm).stream()
                 .findFirst()
                 .map(standby -> new Side(standby.host(), standby.replication()));
         return own(view, vm)
                 .map(side -> new ReplicationChecks(vm.spec(), vm.phase() instanceof Phase.Placed).of(side, replica))
-                .orElse(List.of());
+                .orElse(List.of())
+                .stream()
+                .filter(finding -> finding.kind() != ReplicationFindingKind.SETTINGS_DIFFER)
+                .toList();
     }
 
     private static Optional<Side> own(ClusterView view, VmRecord vm) {

@@ -1,0 +1,106 @@
+package io.drover.sim.hyperv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.status.Inspection;
+import io.drover.engine.coordinator.status.Inspection.Verdict;
+import io.drover.engine.coordinator.status.InspectionFindings.Finding;
+import io.drover.engine.coordinator.status.InspectionFindings.Level;
+import io.drover.hyperv.administration.HostReader;
+import io.drover.hyperv.wsman.ReadOnlySession;
+import io.drover.hyperv.wsman.WsmanSession;
+import io.drover.model.report.HostReading;
+import io.drover.sim.hypervadapter.Emulated;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What an inspection finds on emulated hosts, of which HV1 and HV2 are a Windows cluster with the role web on HV1. */
+@Tag("integration")
+class InspectionFindingsTest extends ControlFixture {
+    @Override
+    EmulatedHostsSettings settings() {
+        return super.settings().of(3, 0);
+    }
+
+    @BeforeEach
+    void form() throws Exception {
+        post(
+                "cluster?nodes=hv1,hv2",
+                "vm/create?vm=web&host=hv1&folder=C:%5CClusterStorage%5CVolume1%5Cweb",
+                "cluster/role?vm=web",
+                "vm/create?vm=erp&host=hv3&on=false&folder=D:%5Cerp");
+        advance(60);
+    }
+
+    private HostReading read(String host) {
+        try (ReadOnlySession session =
+                new ReadOnlySession(WsmanSession.of(Emulated.settings(hosts, host), _ -> {}), Duration.ofMinutes(2))) {
+            HostReader reader = new HostReader(session);
+            return reader.read(reader.names(), _ -> {});
+        }
+    }
+
+    /** Plays requests that are separated by spaces, and inspects all hosts. */
+    private Inspection after(String requests) throws Exception {
+        post(requests.split(" +", -1));
+        return new Inspection(
+                hosts.hostNames().stream().map(this::read).toList(),
+                0,
+                hosts.site().timeline().instant());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        vm/stall?vm=web | CRITICAL | disks_stalled | VM web is stalled
+        vm/state?vm=erp&to=running vm/stall?vm=erp | CRITICAL | disks_stalled | VM erp is stalled
+        misbehave?name=heartbeat-lost&host=hv1 | CRITICAL | no_heartbeat | VM web is silent
+        host/link?host=hv1&on=false | CRITICAL | failing_probe | VMs that use it: web
+        host/link?host=hv2&on=false | WARNING | failing_probe | has lost its network
+        host/volume?host=hv3&drive=D:&used=91 | WARNING | local_volume_full | has only 90GiB of 1000GiB free, and erp
+        class?name=Win32_Volume&fault=empty | NOT_CHECKED | volumes | the local volumes of hv3
+        vm/branch?vm=erp&folder=D:%5Cerp | ADVICE | unmerged_disks | the disks of erp
+        vm/copy?vm=erp&as=replica&to=hv2 vm/memory?vm=erp&host=hv3&mib=4096 | ADVICE | settings_differ | the primary has 4GiB
+        host/event?host=hv2&source=Microsoft-Windows-WHEA-Logger&code=47&count=500 host/event?host=hv2&source=Microsoft-Windows-WHEA-Logger&code=18 | CRITICAL | hardware_fault | a fatal hardware error
+        """)
+    void eachFaultIsOneFinding(String requests, Level level, String kind, String text) throws Exception {
+        assertThat(after(requests).findings())
+                .filteredOn(finding -> finding.kind().equals(kind))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.level()).isEqualTo(level);
+                    assertThat(finding.text()).contains(text);
+                });
+    }
+
+    @Test
+    void whatEndangersNoVmIsNoFinding() throws Exception {
+        Inspection inspection = after(
+                "host/volume?host=hv3&drive=C:&used=99 host/volume?host=hv1&drive=C:&used=99 host/volume?host=hv3&drive=D:&used=90"
+                        + " vm/checkpoint?vm=erp vm/backup?vm=web&step=merge");
+
+        assertThat(inspection.findings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "class?name=MSCluster_Node&fault=denied, INCOMPLETE, Administrators",
+        "class?name=MSCluster_Cluster&fault=denied, INCOMPLETE, Administrators",
+        "class?name=MSCluster_Node&fault=absent, INCOMPLETE, Get-ClusterNode",
+        "misbehave?name=cluster-silent, NO_CLUSTER, Get-ClusterNode"
+    })
+    void onlyTheSilenceOfItsServiceSpeaksAgainstAClustersQuorum(String request, Verdict verdict, String remedy)
+            throws Exception {
+        Inspection inspection = after(request);
+
+        assertThat(inspection.verdict()).isEqualTo(verdict);
+        assertThat(inspection.findings())
+                .filteredOn(finding -> finding.kind().equals("windows_cluster"))
+                .extracting(Finding::remedy)
+                .hasSize(2)
+                .allMatch(text -> text.contains(remedy));
+    }
+}
