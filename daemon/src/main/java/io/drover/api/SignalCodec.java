@@ -3,16 +3,22 @@ package io.drover.api;
 import io.drover.model.settings.IgnoredSignals;
 import io.drover.model.settings.Signal;
 import io.drover.model.text.Words;
+import io.drover.model.windows.DrainMove;
+import io.drover.model.windows.GroupDisks;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
 import io.drover.model.windows.ReadingOrder;
+import io.drover.model.windows.RoleFacts;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.SignalReport;
 import io.drover.model.windows.WindowsState;
 import io.drover.proto.v1.WindowsReadingOrder;
+import io.drover.proto.v1.WindowsRoleFacts;
 import io.drover.proto.v1.WindowsSignalPart;
 import io.drover.proto.v1.WindowsSignalReport;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -30,6 +36,7 @@ final class SignalCodec {
                 .setOccasion(report.occasion())
                 .setCourse(report.course().text());
         report.reading().parts().forEach(part -> message.addParts(toProto(part)));
+        report.reading().roles().forEach((group, facts) -> message.addRoles(toProto(group, facts)));
         report.lasting().forEach(state -> message.addLasting(state.text()));
         return message.build();
     }
@@ -55,7 +62,7 @@ final class SignalCodec {
                         : message.getTrouble();
         return signal(message.getSignal())
                 .map(signal -> new SignalReport(
-                        new SignalReading(signal, parts, trouble),
+                        new SignalReading(signal, parts, trouble, roles(message)),
                         message.getOccasion(),
                         known(message.getLastingList(), text -> WindowsState.find(text, PartState.class)),
                         WindowsState.parse(message.getCourse(), SignalReport.Course.CHANGING)));
@@ -65,6 +72,32 @@ final class SignalCodec {
         return WindowsState.find(part.getState(), PartState.class)
                 .map(state -> new ObservedPart(
                         state, part.getName(), part.getNodesList(), part.getUsedBytes(), part.getTotalBytes()));
+    }
+
+    private static WindowsRoleFacts toProto(String group, RoleFacts facts) {
+        WindowsRoleFacts.Builder message = WindowsRoleFacts.newBuilder()
+                .setGroup(group)
+                .setDrainMove(facts.move().text())
+                .setTrouble(facts.trouble());
+        facts.disks()
+                .ifPresent(disks ->
+                        message.getDisksBuilder().addAllPaths(disks.paths()).setUnmounted(disks.unmounted()));
+        return message.build();
+    }
+
+    private static Map<String, RoleFacts> roles(WindowsSignalReport message) {
+        Map<String, RoleFacts> roles = new HashMap<>();
+        for (WindowsRoleFacts role : message.getRolesList()) {
+            GroupDisks disks = new GroupDisks(
+                    role.getDisks().getPathsList(), role.getDisks().getUnmounted());
+            roles.put(
+                    role.getGroup(),
+                    new RoleFacts(
+                            WindowsState.parse(role.getDrainMove(), DrainMove.UNKNOWN),
+                            Optional.of(disks).filter(_ -> role.hasDisks()),
+                            role.getTrouble()));
+        }
+        return roles;
     }
 
     static WindowsReadingOrder toProto(ReadingOrder order) {

@@ -38,6 +38,9 @@ final class ClusterControls {
         all.put("/cluster/service", query -> cluster.setServiceStopped(host(query), !isOn(query)));
         all.put("/cluster/witness", query -> cluster.setWitness(state(query, ClusterVotes.Witness.values())));
         all.put("/cluster/volume", this::changeVolume);
+        all.put("/cluster/drive", query -> cluster.storage().addDrive(host(query), query.text("drive")));
+        all.put("/cluster/role/disk", this::addDisk);
+        all.put("/cluster/role/move", this::setMoveType);
         all.put("/cluster/network", this::changeNetwork);
         all.put("/cluster/interface", this::changeInterface);
         all.put("/cluster/group", this::changeGroup);
@@ -64,6 +67,7 @@ final class ClusterControls {
     private void form(ControlQuery query) {
         query.list("nodes").stream().map(hosts::host).toList().forEach(cluster::join);
         query.number("pace").ifPresent(cluster::setPace);
+        query.number("move-threshold").ifPresent(cluster::setMoveThreshold);
         query.flag("enforced").ifPresent(cluster::setAntiAffinityEnforced);
         query.flag("witness")
                 .map(isThere -> isThere ? ClusterVotes.Witness.ONLINE : ClusterVotes.Witness.NONE)
@@ -83,9 +87,32 @@ final class ClusterControls {
         cluster.resume(host(query), query.flag("failback").orElse(false) ? 1 : 0);
     }
 
+    private void addDisk(ControlQuery query) {
+        String role = role(query);
+        String name = query.text("name");
+        query.find("drive")
+                .ifPresentOrElse(drive -> cluster.addDisk(role, name, drive), () -> cluster.addDisk(role, name));
+    }
+
+    private void setMoveType(ControlQuery query) {
+        cluster.setMoveType(
+                role(query), ControlQuery.choice("type", query.text("type"), EmulatedCluster.MoveType.values()));
+    }
+
+    private String role(ControlQuery query) {
+        String role = query.text("role");
+        if (!cluster.owners().containsKey(role)) {
+            throw new IllegalArgumentException("no role '" + role + "'");
+        }
+        return role;
+    }
+
     private void changeVolume(ControlQuery query) {
         ClusterStorage storage = cluster.storage();
-        query.find("state").ifPresent(_ -> storage.setAccess(state(query, ClusterStorage.Access.values())));
+        query.find("state")
+                .map(_ -> state(query, ClusterStorage.Access.values()))
+                .ifPresent(access -> query.find("host")
+                        .ifPresentOrElse(_ -> storage.setAccess(host(query), access), () -> storage.setAccess(access)));
         query.number("used").ifPresent(storage::setUsedPercent);
         query.flag("backup").ifPresent(storage::setInBackup);
     }

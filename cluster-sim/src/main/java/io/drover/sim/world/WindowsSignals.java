@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.settings.Signal;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
+import io.drover.model.windows.RoleFacts;
 import io.drover.model.windows.SignalReading;
 import io.drover.sim.kernel.Program;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** What agents read of a simulated Windows cluster, apart from its nodes and roles. Times are in nanoseconds. */
 public final class WindowsSignals {
@@ -77,7 +79,7 @@ public final class WindowsSignals {
             return SignalReading.unknown(signal, "the cluster service is not running");
         }
         return switch (answer(node, signal)) {
-            case COMPLETE -> SignalReading.of(signal, parts(node, signal));
+            case COMPLETE -> SignalReading.of(signal, parts(node, signal)).withRoles(facts(node, signal));
             case REFUSED -> SignalReading.unknown(signal, "access is denied");
             case EMPTY -> SignalReading.unknown(signal, "Windows lists nothing");
         };
@@ -101,6 +103,12 @@ public final class WindowsSignals {
                                 0))
                         .toList();
         };
+    }
+
+    private Map<String, RoleFacts> facts(NodeId self, Signal signal) {
+        return signal == Signal.OWNERS
+                ? cluster.roles().on(self).stream().collect(Collectors.toMap(WindowsRoles::group, _ -> RoleFacts.USUAL))
+                : Map.of();
     }
 
     private NodeId firstActiveNode() {

@@ -6,16 +6,27 @@ import static org.awaitility.Awaitility.await;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.management.ClusterSignals;
+import io.drover.hyperv.management.FailoverCluster;
 import io.drover.hyperv.setup.Scrubber;
 import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.model.settings.Signal;
+import io.drover.model.windows.DrainMove;
+import io.drover.model.windows.GroupDisks;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
+import io.drover.model.windows.RoleFacts;
 import io.drover.model.windows.SignalReading;
+import io.drover.model.windows.VolumeState;
+import io.drover.model.windows.WindowsCluster;
 import io.drover.sim.hyperv.host.ClusterStorage;
+import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hypervadapter.Emulated;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -26,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the adapter of HV1 reads of an emulated Windows cluster of two nodes with Storage Spaces Direct. */
 @Tag("integration")
@@ -212,6 +224,101 @@ class ClusterSignalsTest extends ControlFixture {
         post("class?name=MSFT_VirtualDisk&fault=denied");
 
         assertThat(states(signals.read(Signal.STORAGE).parts())).isEqualTo("SPACES_DIRECT REPAIR_RUNNING");
+    }
+
+    private RoleFacts facts(String role) {
+        SignalReading reading = signals.read(Signal.OWNERS);
+        assertThat(reading.trouble()).isEmpty();
+        assertThat(reading.parts()).extracting(ObservedPart::name).contains(role);
+        return reading.roles().get(role);
+    }
+
+    private String state() {
+        return String.join("\n", hosts.site().cluster().describe());
+    }
+
+    /** Lets time pass, and returns the states that the VMs have had meanwhile. */
+    private Set<EnabledState> statesDuring(int seconds) throws Exception {
+        Set<EnabledState> seen = new HashSet<>();
+        for (int i = 0; i < seconds; i++) {
+            advance(1);
+            hosts.site().hosts().stream()
+                    .flatMap(host -> host.vms().stream().flatMap(vm -> host.vm(vm.id()).stream()))
+                    .forEach(vm -> seen.add(vm.state()));
+        }
+        return seen;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cluster?move-threshold=2000                                        | LIVE      | RUNNING
+            cluster?move-threshold=2001                                        | SAVE      | SAVED
+            cluster?move-threshold=3001 cluster/role/move?role=web&type=live   | LIVE      | RUNNING
+            cluster/role/move?role=web&type=save                               | SAVE      | SAVED
+            cluster/role/move?role=web&type=force-shut-down                    | SHUT_DOWN | OFF
+            cluster/role/move?role=web&type=turn-off                           | TURN_OFF  | OFF
+            """)
+    void aDrainMovesARoleInTheWayThatIsRead(String steps, DrainMove move, EnabledState onItsWay) throws Exception {
+        play(steps);
+
+        assertThat(facts("web")).isEqualTo(new RoleFacts(move, Optional.of(GroupDisks.NONE), ""));
+
+        post("cluster/drain?host=hv1");
+        assertThat(statesDuring(15))
+                .filteredOn(List.of(EnabledState.RUNNING, EnabledState.SAVED, EnabledState.OFF)::contains)
+                .containsOnly(EnabledState.RUNNING, onItsWay);
+        assertThat(state()).contains("role web HV2 ONLINE");
+    }
+
+    private void addRoleWithOwnDisks() throws Exception {
+        play("cluster/drive?host=hv1&drive=E: vm/create?vm=db&host=hv1&mib=512&folder=E:%5Cdb&with=pass-through-lun"
+                + " cluster/role?vm=db cluster/role/disk?role=db&name=Data&drive=E:");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cluster/drain?host=hv1 15", "cluster?resiliency=1 power-off?host=hv1 15"})
+    void theDisksOfAGroupAreReadAndMoveWithItsRole(String steps) throws Exception {
+        addRoleWithOwnDisks();
+
+        assertThat(facts("db").disks()).contains(new GroupDisks(List.of("E:"), 1));
+        assertThat(facts("web")).isEqualTo(RoleFacts.USUAL);
+
+        play(steps);
+        assertThat(state()).contains("role db HV2 ONLINE");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MSCluster_ResourceType&fault=denied, UNKNOWN, true",
+        "MSCluster_ResourceType&fault=empty, UNKNOWN, true",
+        "MSCluster_ResourceGroup.Priority&fault=fixed&value=4294967295, UNKNOWN, true",
+        "MSCluster_ResourceToDiskPartition&fault=absent, LIVE, false",
+        "MSCluster_DiskPartition&fault=empty, LIVE, false",
+        "MSCluster_Resource.State&fault=fixed&value=3, LIVE, false"
+    })
+    void aFactOfARoleThatCannotBeReadCostsNoOther(String fault, DrainMove move, boolean hasDisks) throws Exception {
+        addRoleWithOwnDisks();
+        post("class?name=" + fault);
+
+        RoleFacts facts = facts("db");
+
+        assertThat(facts.move()).isEqualTo(move);
+        assertThat(facts.disks().isPresent()).isEqualTo(hasDisks);
+        assertThat(facts.trouble()).isNotEmpty();
+    }
+
+    @Test
+    void aNodeThatHasLostAVolumeSaysSoAndGetsNoRoleOnIt() throws Exception {
+        FailoverCluster cluster = new FailoverCluster(new HostCalls(session));
+        play("cluster/volume?host=hv2&state=no-access cluster/drain?host=hv1 15");
+
+        assertThat(cluster.poll(Map.of()).orElseThrow().volumes())
+                .containsExactly(new WindowsCluster.Volume(ClusterStorage.VOLUME, VolumeState.ONLINE));
+        assertThat(state()).contains("role web HV1 ONLINE");
+
+        post("cluster/volume?host=hv1&state=no-access");
+        assertThat(cluster.poll(Map.of()).orElseThrow().volumes())
+                .containsExactly(new WindowsCluster.Volume(ClusterStorage.VOLUME, VolumeState.NO_ACCESS));
     }
 
     @Test

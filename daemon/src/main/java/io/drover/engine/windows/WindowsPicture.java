@@ -2,9 +2,12 @@ package io.drover.engine.windows;
 
 import io.drover.model.settings.IgnoredSignals;
 import io.drover.model.settings.Signal;
+import io.drover.model.windows.MountPaths;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
+import io.drover.model.windows.RoleFacts;
 import io.drover.model.windows.SignalReport;
+import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -25,10 +28,15 @@ public final class WindowsPicture {
     private final IgnoredSignals ignored;
     private final Map<Signal, List<ObservedPart>> parts = new EnumMap<>(Signal.class);
 
-    /** What one node has read, and how many bytes of memory it has left for more guests. */
-    public record Member(String node, long freeBytes, List<SignalReport> signals) {
+    /**
+     * What one node has read, and how many bytes of memory it has left for more guests.
+     *
+     * @param volumes the Cluster Shared Volumes, as this node finds them
+     */
+    public record Member(String node, long freeBytes, List<SignalReport> signals, List<WindowsCluster.Volume> volumes) {
         public Member {
             signals = List.copyOf(signals);
+            volumes = List.copyOf(volumes);
         }
     }
 
@@ -89,6 +97,34 @@ public final class WindowsPicture {
                 .toList();
     }
 
+    /** Returns the facts of a role. A role that has just arrived is known only from the node that it has left. */
+    public RoleFacts factsOf(WindowsCluster.Role role) {
+        return Stream.concat(member(role.owner()).stream(), members.stream())
+                .flatMap(member -> member.signals().stream())
+                .filter(report -> !ignored.has(report.signal()))
+                .flatMap(report -> Stream.ofNullable(report.reading().roles().get(role.group())))
+                .findFirst()
+                .orElse(RoleFacts.UNREAD);
+    }
+
+    /**
+     * Returns the Cluster Shared Volume that holds a file, in the state that one node reports; empty for a file that is
+     * elsewhere. A volume that the node has not listed is unknown, because a failed reading lists none.
+     */
+    public Optional<WindowsCluster.Volume> volumeOn(String node, String file) {
+        return holding(member(node).map(Member::volumes).orElse(List.of()), file)
+                .or(() -> holding(cluster.volumes(), file)
+                        .map(WindowsCluster.Volume::name)
+                        .or(() -> MountPaths.sharedVolumeOf(file))
+                        .map(name -> new WindowsCluster.Volume(name, VolumeState.UNKNOWN)));
+    }
+
+    private static Optional<WindowsCluster.Volume> holding(List<WindowsCluster.Volume> volumes, String file) {
+        return volumes.stream()
+                .filter(volume -> MountPaths.contains(volume.name(), file))
+                .findFirst();
+    }
+
     public boolean has(PartState state) {
         return !parts(state).isEmpty();
     }
@@ -123,7 +159,8 @@ public final class WindowsPicture {
                         member.freeBytes(),
                         member.signals().stream()
                                 .map(report -> report.at(occasion))
-                                .toList()))
+                                .toList(),
+                        member.volumes()))
                 .toList();
         return new WindowsPicture(cluster, current, pausedByDrover, ignored);
     }

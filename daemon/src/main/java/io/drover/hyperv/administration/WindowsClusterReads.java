@@ -16,6 +16,7 @@ import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimResult;
 import io.drover.model.settings.Signal;
 import io.drover.model.windows.ObservedPart;
+import io.drover.model.windows.RoleFacts;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.VolumeState;
@@ -135,6 +136,11 @@ final class WindowsClusterReads {
         String text = count(reading.parts(), ObservedPart::state) + " from " + raw;
         if (!reading.isComplete()) {
             throw new Unexpected(reading.trouble() + ". " + text);
+        }
+        for (RoleFacts facts : reading.roles().values()) {
+            if (!facts.trouble().isEmpty()) {
+                throw new Unexpected(facts.trouble() + ". " + text);
+            }
         }
         return text;
     }

@@ -274,6 +274,20 @@ public enum Assumption {
             Coverage.SMOKE_TEST,
             "GetPossibleOwners lists every node for a resource that nobody has restricted.",
             "A preview cannot say whether a host can be emptied."),
+    WINDOWS_MOVE_TYPE(
+            Coverage.WINDOWS_CLUSTER,
+            "A drain moves a role as its private property DefaultMoveType says. With -1, it saves a role whose priority is"
+                    + " below the resource type's MoveTypeThreshold, and moves any other live.",
+            "A preview calls a move live that disconnects the guest's users, or does not say how a role moves."),
+    WINDOWS_GROUP_DISKS(
+            Coverage.WINDOWS_CLUSTER,
+            "MSCluster_ResourceToDiskPartition joins a disk in a role's group to partitions whose Path or MountPoints"
+                    + " give its drive letter. A pass-through disk has none.",
+            "A role whose disks move with it counts as unable to move, or as not checked."),
+    WINDOWS_VOLUME_ACCESS(
+            Coverage.WINDOWS_CLUSTER,
+            "A shared volume's Name is its mount path, and its FaultState says whether the node that is asked can use it.",
+            "A node that has lost a volume counts as a target for the roles on that volume."),
     WINDOWS_ROLE_MIGRATION(
             Coverage.WINDOWS_CLUSTER,
             "The control code CLUSCTL_RESOURCE_VM_START_MIGRATION, or else MoveToNewNodeParams with the action for a"

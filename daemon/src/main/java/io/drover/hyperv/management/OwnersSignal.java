@@ -14,17 +14,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Reads where the roles of this host may run, and how much memory their guests have. Blocks. */
+/** Reads where the roles of this host may run, how much memory their guests have, and their {@link RoleFacts}. Blocks. */
 record OwnersSignal(HostCalls calls, SignalQueries queries, Supplier<List<SystemFacts>> guests) {
     void read() {
         String own = "OwnerNode = " + CimQuery.quoted(HostOffers.computer(calls));
-        List<CimInstance> roles =
-                queries.list(CLUSTER, "Name,State", "MSCluster_ResourceGroup WHERE GroupType = 111 AND " + own);
+        List<CimInstance> roles = queries.list(
+                CLUSTER, "Name,State,Priority", "MSCluster_ResourceGroup WHERE GroupType = 111 AND " + own);
         if (roles.isEmpty()) {
             return;
         }
-        List<CimInstance> resources = queries.list(CLUSTER, "Name,OwnerGroup", "MSCluster_Resource WHERE " + own);
-        Map<String, Long> memory = memoryByRole(own);
+        List<CimInstance> resources =
+                queries.list(CLUSTER, "Name,OwnerGroup,Type,State", "MSCluster_Resource WHERE " + own);
+        List<CimInstance> vms = new ClusterCalls(calls).list(ClusterCalls.VM_RESOURCES + " AND " + own);
+        RoleFactsReader facts = new RoleFactsReader(queries, resources, vms);
+        roles.forEach(role -> queries.add(ClusterCalls.name(role), facts.of(role)));
+        Map<String, Long> memory = memoryByRole(vms);
         for (CimInstance role : roles) {
             String name = ClusterCalls.name(role);
             List<String> parts = resources.stream()
@@ -42,11 +46,11 @@ record OwnersSignal(HostCalls calls, SignalQueries queries, Supplier<List<System
         }
     }
 
-    private Map<String, Long> memoryByRole(String own) {
+    private Map<String, Long> memoryByRole(List<CimInstance> vms) {
         Map<String, Long> byGuid = new HashMap<>();
         guests.get().forEach(guest -> byGuid.put(guest.guid(), guest.hasMemory() ? guest.memory() : 0));
         Map<String, Long> byRole = new HashMap<>();
-        for (CimInstance vm : new ClusterCalls(calls).list(ClusterCalls.VM_RESOURCES + " AND " + own)) {
+        for (CimInstance vm : vms) {
             ClusterCalls.guidOf(vm)
                     .map(byGuid::get)
                     .ifPresent(bytes -> byRole.merge(ClusterCalls.group(vm), bytes, Long::sum));

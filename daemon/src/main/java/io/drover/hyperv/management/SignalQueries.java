@@ -8,8 +8,10 @@ import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.settings.Signal;
 import io.drover.model.windows.ObservedPart;
+import io.drover.model.windows.RoleFacts;
 import io.drover.model.windows.SignalReading;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ final class SignalQueries {
     private final HostCalls calls;
     private final BiConsumer<String, CimInstance> onRow;
     private final List<ObservedPart> parts = new ArrayList<>();
+    private final Map<String, RoleFacts> roles = new HashMap<>();
     private final Set<String> troubles = new LinkedHashSet<>();
 
     /** The listener gets each row with the name of its class. */
@@ -84,6 +87,10 @@ final class SignalQueries {
         parts.add(part);
     }
 
+    void add(String group, RoleFacts facts) {
+        roles.put(group, facts);
+    }
+
     void doubt(String why) {
         troubles.add(why);
     }
@@ -92,6 +99,7 @@ final class SignalQueries {
         return new SignalReading(
                 signal,
                 parts,
-                String.join("; ", troubles.stream().limit(TROUBLES_SHOWN).toList()));
+                String.join("; ", troubles.stream().limit(TROUBLES_SHOWN).toList()),
+                roles);
     }
 }

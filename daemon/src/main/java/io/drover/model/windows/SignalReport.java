@@ -35,7 +35,7 @@ public record SignalReport(SignalReading reading, String occasion, Set<PartState
         if (occasion.equals(current) || !reading.isComplete()) {
             return this;
         }
-        SignalReading earlier = new SignalReading(signal(), reading.parts(), "it is being read again");
+        SignalReading earlier = new SignalReading(signal(), reading.parts(), "it is being read again", reading.roles());
         return new SignalReport(earlier, occasion, lasting, course == Course.SETTLED ? Course.CHANGING : course);
     }
 

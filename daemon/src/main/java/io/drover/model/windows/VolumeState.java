@@ -11,5 +11,10 @@ public enum VolumeState implements WindowsState {
     /** An administrator has put it into maintenance mode. */
     IN_MAINTENANCE,
     /** The cluster does not say. */
-    UNKNOWN
+    UNKNOWN;
+
+    /** Returns whether VMs are known to be able to use a volume in this state. */
+    public boolean isUsable() {
+        return this == ONLINE || this == REDIRECTED;
+    }
 }

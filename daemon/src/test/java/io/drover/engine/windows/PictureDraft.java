@@ -97,7 +97,7 @@ public final class PictureDraft {
                 new WindowsCluster("", "CL", states, roles, List.of(), List.of(), ""),
                 states.stream()
                         .filter(node -> !node.state().isOut() && !withoutAgent.contains(node.name()))
-                        .map(node -> new WindowsPicture.Member(node.name(), 64L << 30, reports()))
+                        .map(node -> new WindowsPicture.Member(node.name(), 64L << 30, reports(), List.of()))
                         .toList(),
                 List.copyOf(nodes.keySet()),
                 ignored);

@@ -58,12 +58,14 @@ final class ClusterObjects {
                 cluster.nodes().stream().map(node -> node(type, node)).toList();
             case "MSCluster_ResourceGroup" -> groups(type);
             case "MSCluster_Resource" -> resources(type, hasResourcesListed);
-            case "MSCluster_ClusterSharedVolume" -> List.of(cluster.storage().volume(type));
-            case "MSCluster_DiskPartition" -> List.of(cluster.storage().partition(type));
+            case "MSCluster_ClusterSharedVolume" -> List.of(cluster.storage().volume(type, host));
+            case "MSCluster_ResourceType" -> List.of(vmType(type));
+            case "MSCluster_DiskPartition" -> cluster.storage().partitions(type);
+            case "MSCluster_ResourceToDiskPartition" -> partitionsOfDisks(type);
             case "MSCluster_ClusterSharedVolumeToPartition" ->
                 List.of(link(
                         type,
-                        cluster.storage().volume(type("MSCluster_ClusterSharedVolume")),
+                        cluster.storage().volume(type("MSCluster_ClusterSharedVolume"), host),
                         cluster.storage().partition(type("MSCluster_DiskPartition"))));
             case "MSCluster_ClusterToQuorumResource" ->
                 witness(type("MSCluster_Resource")).stream()
@@ -73,6 +75,25 @@ final class ClusterObjects {
             case "MSCluster_NetworkInterface" -> cluster.networks().interfaces(type, cluster.nodes());
             default -> List.of();
         };
+    }
+
+    private CimObject vmType(SchemaClass type) {
+        return named(type, VM)
+                .with(
+                        "PrivateProperties",
+                        new CimObject(type("MSCluster_Property_ResourceType_PrivateProperties"))
+                                .with("MoveTypeThreshold", cluster.moveThreshold()));
+    }
+
+    private List<CimObject> partitionsOfDisks(SchemaClass type) {
+        return cluster.roles().stream()
+                .flatMap(role -> role.disks.stream())
+                .flatMap(disk -> disk.drive().stream()
+                        .map(drive -> link(
+                                type,
+                                named(type("MSCluster_Resource"), disk.name()),
+                                ClusterStorage.partition(type("MSCluster_DiskPartition"), drive))))
+                .toList();
     }
 
     private SchemaClass type(String name) {
@@ -158,9 +179,10 @@ final class ClusterObjects {
         all.add(coreResource(type, "Cluster Name", "Network Name", RESOURCE_ONLINE));
         witness(type).ifPresent(all::add);
         for (ClusterRole role : cluster.roles().stream().filter(isListed).toList()) {
-            role.disks.forEach(disk -> all.add(named(type, disk)
+            role.disks.forEach(disk -> all.add(named(type, disk.name())
                     .with("OwnerGroup", role.name)
                     .with("OwnerNode", nameOf(role.owner))
+                    .with("State", RESOURCE_ONLINE)
                     .with("Type", "Physical Disk")));
             for (String kind : List.of(VM, CONFIGURATION)) {
                 CimObject resource = named(type, kind + " " + role.name)
@@ -168,14 +190,17 @@ final class ClusterObjects {
                         .with("OwnerNode", nameOf(role.owner))
                         .with("Type", kind);
                 boolean isHidden = host.misbehaviours().has(Misbehaviour.CLUSTER_HIDES_PROPERTIES);
-                all.add(isHidden ? resource : resource.with("PrivateProperties", privateProperties(role)));
+                all.add(isHidden ? resource : resource.with("PrivateProperties", privateProperties(role, kind)));
             }
         }
         return all;
     }
 
-    private CimObject privateProperties(ClusterRole role) {
+    private CimObject privateProperties(ClusterRole role, String kind) {
         CimObject own = new CimObject(type("MSCluster_Property_Resource_PrivateProperties"));
+        if (kind.equals(VM)) {
+            own.with("DefaultMoveType", role.moveType.code);
+        }
         return host.misbehaviours().has(Misbehaviour.CLUSTER_SPELLS_OTHERWISE)
                 ? own.with("VmId", role.vmId.toLowerCase(Locale.ROOT))
                 : own.with("VmID", role.vmId);

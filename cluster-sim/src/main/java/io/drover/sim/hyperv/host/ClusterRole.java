@@ -20,13 +20,25 @@ final class ClusterRole {
         }
     }
 
+    /**
+     * A disk resource of the cluster.
+     *
+     * @param drive such as {@code E:}; empty for a disk that is passed through to the VM
+     */
+    record Disk(String name, Optional<String> drive) {}
+
     final String name;
     final String vmId;
     final RolePolicy policy;
     /** The cluster's disks that are in its group. */
-    final List<String> disks = new ArrayList<>();
+    final List<Disk> disks = new ArrayList<>();
 
     EmulatedHost owner;
+
+    EmulatedCluster.MoveType moveType = EmulatedCluster.MoveType.BY_PRIORITY;
+
+    /** Whether a drain has saved or stopped its VM, and has yet to start that VM again. */
+    boolean isStoppedToMove;
 
     /** Whether its VM was running when its owner was last alive. */
     boolean isOnline;
@@ -62,7 +74,7 @@ final class ClusterRole {
     }
 
     State state() {
-        if (move.isPresent()) {
+        if (move.isPresent() || isStoppedToMove) {
             return State.PENDING;
         }
         if (hasFailed) {

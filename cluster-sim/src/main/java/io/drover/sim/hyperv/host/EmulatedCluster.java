@@ -33,6 +33,22 @@ public final class EmulatedCluster {
         }
     }
 
+    /** The values of a role's DefaultMoveType, which says how a drain moves the role. */
+    public enum MoveType {
+        BY_PRIORITY(0xFFFFFFFFL),
+        TURN_OFF(0),
+        SAVE(1),
+        SHUT_DOWN(2),
+        FORCE_SHUT_DOWN(3),
+        LIVE(4);
+
+        final long code;
+
+        MoveType(long code) {
+            this.code = code;
+        }
+    }
+
     private final Site site;
     private final Map<String, ClusterNode> nodes = new TreeMap<>();
     private final List<ClusterRole> roles = new ArrayList<>();
@@ -44,6 +60,7 @@ public final class EmulatedCluster {
     private final StoragePool pool;
     private Duration resiliency = Duration.ofMinutes(4);
     private long pace = 1;
+    private long moveThreshold = 1000;
     private boolean enforcesAntiAffinity;
     private Instant balancedAt = Instant.EPOCH;
     private long halfHours;
@@ -167,11 +184,35 @@ public final class EmulatedCluster {
         }
     }
 
-    /** Puts a disk of the cluster into the group of a role, as Move-ClusterResource does. */
+    /** Puts a disk without a drive letter into the group of a role. */
     public void addDisk(String role, String disk) {
         synchronized (site.lock()) {
-            role(role).disks.add(disk);
+            role(role).disks.add(new ClusterRole.Disk(disk, Optional.empty()));
         }
+    }
+
+    /** Puts the disk of a {@linkplain ClusterStorage#addDrive drive} into the group of a role, as Move-ClusterResource does. */
+    public void addDisk(String role, String disk, String drive) {
+        synchronized (site.lock()) {
+            role(role).disks.add(new ClusterRole.Disk(disk, Optional.of(storage.drive(drive))));
+        }
+    }
+
+    public void setMoveType(String role, MoveType type) {
+        synchronized (site.lock()) {
+            role(role).moveType = type;
+        }
+    }
+
+    /** Sets MoveTypeThreshold, the lowest priority at which a drain moves a role live. */
+    public void setMoveThreshold(long priority) {
+        synchronized (site.lock()) {
+            moveThreshold = priority;
+        }
+    }
+
+    long moveThreshold() {
+        return moveThreshold;
     }
 
     /**

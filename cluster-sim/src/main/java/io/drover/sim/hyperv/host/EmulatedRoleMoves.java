@@ -86,6 +86,11 @@ final class EmulatedRoleMoves {
         return host == role.owner
                 || (!host.has(Misbehaviour.STORAGE_GONE)
                         && host.file(vm.configuration()).equals(role.owner.file(vm.configuration()))
+                        && host.site()
+                                .cluster()
+                                .storage()
+                                .accessProblem(host, vm)
+                                .isEmpty()
                         && Fittings.versionProblem(host, vm).isEmpty());
     }
 
@@ -101,6 +106,7 @@ final class EmulatedRoleMoves {
         role.arriveAt(target);
         role.target = Optional.empty();
         role.move = Optional.empty();
+        role.isStoppedToMove = false;
         source.site().touches().note(vm, Touches.Hand.CLUSTER, "failover");
         if (role.isOnline && role.policy.priority() > 0) {
             role.hasFailed = new PowerMethods(target).startProblem(vm).isPresent();
@@ -119,6 +125,7 @@ final class EmulatedRoleMoves {
     void fail(ClusterRole role) {
         turnOff(role);
         role.isOnline = false;
+        role.isStoppedToMove = false;
         role.hasFailed = true;
     }
 
@@ -143,7 +150,7 @@ final class EmulatedRoleMoves {
             return;
         }
         Vm vm = role.vm().get();
-        role.isOnline = vm.state.isInMemory();
+        role.isOnline = vm.state.isInMemory() || role.isStoppedToMove;
         role.hasFailed &= vm.state != EnabledState.RUNNING;
         if (role.move.filter(Job::isOver).isPresent()) {
             boolean hasFailed = role.destination() != role.owner;
@@ -158,9 +165,42 @@ final class EmulatedRoleMoves {
                 role.target = Optional.empty();
             } else if (vm.state.isSettled() && vm.operation == 0 && hasSlot(role.owner) && hasSlot(target)) {
                 role.owner.site().touches().note(vm, Touches.Hand.CLUSTER, node.isPaused ? "drain" : "move");
-                role.move = Optional.of(Migration.begin(role.owner, MigrationRequest.live(vm, target)));
+                begin(role, vm, target);
             }
         }
+        if (role.isStoppedToMove && role.target.isEmpty() && vm.state.isSettled()) {
+            role.isStoppedToMove = false;
+            var _ = new PowerMethods(role.owner).request(vm, EnabledState.RUNNING.enabledState());
+        }
+    }
+
+    /** Begins to migrate a role's VM, or first to stop that VM if the drain does not move it live. */
+    private void begin(ClusterRole role, Vm vm, EmulatedHost target) {
+        Optional<EnabledState> stop = stateForMove(role).filter(_ -> vm.state.isInMemory());
+        if (stop.isEmpty()) {
+            role.move = Optional.of(Migration.begin(role.owner, MigrationRequest.live(vm, target)));
+            return;
+        }
+        var _ = new PowerMethods(role.owner).request(vm, stop.get().enabledState());
+        role.isStoppedToMove = !vm.state.isSettled();
+        if (!role.isStoppedToMove) {
+            role.target = Optional.empty();
+            role.refusedBy.add(target);
+        }
+    }
+
+    /** Returns the state in which a role's VM moves; empty for a live move. */
+    private Optional<EnabledState> stateForMove(ClusterRole role) {
+        if (!role.drainedFrom.equals(Optional.of(role.owner))) {
+            return Optional.empty();
+        }
+        return switch (role.moveType) {
+            case LIVE -> Optional.empty();
+            case BY_PRIORITY ->
+                Optional.of(EnabledState.SAVED).filter(_ -> role.policy.priority() < cluster.moveThreshold());
+            case SAVE -> Optional.of(EnabledState.SAVED);
+            case TURN_OFF, SHUT_DOWN, FORCE_SHUT_DOWN -> Optional.of(EnabledState.OFF);
+        };
     }
 
     private static boolean hasSlot(EmulatedHost host) {

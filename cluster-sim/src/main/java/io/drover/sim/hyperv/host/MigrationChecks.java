@@ -114,6 +114,7 @@ final class MigrationChecks {
         }
         checkParents(target);
         checkReach(target);
+        source.site().cluster().storage().accessProblem(target, vm).ifPresent(problems::add);
         Fittings.migrationProblem(source, target, vm).ifPresent(problems::add);
         Fittings.keyProblem(target, vm).filter(_ -> triesKeys).ifPresent(problems::add);
         if (request.type() == MigrationRequest.STAGED) {
@@ -154,25 +155,29 @@ final class MigrationChecks {
     private void checkParents(EmulatedHost target) {
         List<String> own = request.vm().allDiskPaths();
         source.chains.chains(request.vm().diskPaths()).stream()
-                .filter(link -> !own.contains(link) && !SharedStorage.isShared(link))
+                .filter(link -> !own.contains(link) && !isShared(link))
                 .filter(parent -> target.chains.label(parent).isEmpty())
                 .forEach(parent -> add(
                         DiskChains.PARENT_NOT_FOUND,
                         "the parent disk '" + parent + "' is missing on '" + target.hostName() + "'"));
     }
 
+    private boolean isShared(String path) {
+        return SharedStorage.isShared(path) || source.site().cluster().storage().movesWith(request.vm(), path);
+    }
+
     private void checkStorage() {
         for (CimObject each : request.vm().resources("Msvm_StorageAllocationSettingData")) {
             String path = each.texts("HostResource").stream().findFirst().orElse("");
             boolean isIso = each.text("ResourceSubType").equals(Vm.ISO);
-            boolean isLocal = !path.isEmpty() && !SharedStorage.isShared(path);
+            boolean isLocal = !path.isEmpty() && !isShared(path);
             if (isLocal && isIso && request.movesVm()) {
                 add(0xC03A0014L, "the attachment '" + path + "' failed to open");
             } else if (isLocal && request.type() == MigrationRequest.VM_ONLY) {
                 add(MsvmError.PATH_NOT_FOUND, "the virtual hard disk '" + path + "' is on local storage");
             }
         }
-        boolean isLocal = !SharedStorage.isShared(request.vm().configuration());
+        boolean isLocal = !isShared(request.vm().configuration());
         if (isLocal && request.type() == MigrationRequest.VM_ONLY) {
             add(MsvmError.PATH_NOT_FOUND, "the configuration is on local storage");
         }

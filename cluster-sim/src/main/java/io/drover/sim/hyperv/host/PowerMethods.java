@@ -144,6 +144,7 @@ final class PowerMethods {
 
     Optional<MsvmError> startProblem(Vm vm) {
         Optional<MsvmError> told = host.nextFailure(NextFailures.Work.START, vm.name())
+                .or(() -> host.site().cluster().storage().accessProblem(host, vm))
                 .or(() -> Fittings.keyProblem(host, vm))
                 .or(() -> Fittings.deviceProblem(host, vm))
                 .or(() -> ImportMethods.missingSwitches(host, vm).stream().findFirst());

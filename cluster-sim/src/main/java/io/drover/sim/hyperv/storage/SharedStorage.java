@@ -34,6 +34,7 @@ public final class SharedStorage {
     private final Path root;
     private final OpenHandles handles = new OpenHandles();
     private final Set<String> withVolumes = new TreeSet<>();
+    private final Set<String> clusterDrives = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private volatile Optional<SambaServer> samba = Optional.empty();
 
     /** Creates the root folder if it is missing. */
@@ -73,8 +74,10 @@ public final class SharedStorage {
             base = root.resolve("csv");
             rest = slashed.substring(VOLUMES.length());
         } else if (slashed.matches("[A-Za-z]:/.*")) {
-            base = root.resolve("hosts")
-                    .resolve(host)
+            boolean isOfCluster = withVolumes.contains(host) && clusterDrives.contains(slashed.substring(0, 2));
+            base = (isOfCluster
+                            ? root.resolve("cluster-disks")
+                            : root.resolve("hosts").resolve(host))
                     .resolve(slashed.substring(0, 1).toUpperCase(Locale.ROOT));
             rest = slashed.substring(3);
         } else {
@@ -104,6 +107,11 @@ public final class SharedStorage {
     /** Gives a host the Cluster Shared Volumes. For any other host, their paths are on its own drive. */
     public void mountVolumes(String host) {
         withVolumes.add(host);
+    }
+
+    /** Has a drive, such as {@code E:}, be the same disk for all hosts that have the Cluster Shared Volumes. */
+    public void mountDrive(String drive) {
+        clusterDrives.add(drive);
     }
 
     public OpenHandles handles() {

@@ -118,7 +118,8 @@ public final class WindowsClusters {
                         .ifPresent(report -> members.add(new WindowsPicture.Member(
                                 node.name(),
                                 report.resources().memoryAvailable(),
-                                report.windows().orElseThrow().signals())));
+                                report.windows().orElseThrow().signals(),
+                                report.windows().orElseThrow().cluster().volumes())));
             });
         }
         return new WindowsPicture(
