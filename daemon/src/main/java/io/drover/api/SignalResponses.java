@@ -60,7 +60,7 @@ final class SignalResponses {
         Map<String, Ruling> failovers = new HashMap<>();
         for (WindowsCluster.Node node : picture.cluster().nodes()) {
             Clearance clearance = Clearance.of(picture, node.name());
-            clearance.roles().forEach(fit -> failovers.put(fit.role().group(), clearance.failsOver(fit)));
+            clearance.failovers().forEach(fit -> failovers.put(fit.role().group(), clearance.failsOver(fit)));
         }
         shown.getRolesBuilderList()
                 .forEach(role -> Optional.ofNullable(failovers.get(role.getGroup()))
@@ -96,8 +96,8 @@ final class SignalResponses {
         return WindowsNodeLoss.newBuilder()
                 .setCluster(picture.cluster().name())
                 .setNode(node)
-                .setRoles(clearance.roles().size())
-                .setMemory(clearance.roles().stream()
+                .setRoles(clearance.failovers().size())
+                .setMemory(clearance.failovers().stream()
                         .mapToLong(RoleFit::memoryBytes)
                         .sum())
                 .setFailOver(toProto(clearance.allFailOver()))

@@ -7,6 +7,7 @@ import io.drover.model.report.DiskAccess;
 import io.drover.model.report.FailoverFacts;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.LocalFolder;
+import io.drover.model.report.MoveFacts;
 import io.drover.model.report.ShareReach;
 import io.drover.model.vm.Need;
 import io.drover.model.vm.ReplicationRole;
@@ -61,6 +62,9 @@ public final class TraitsCodec {
         if (!host.failover().equals(FailoverFacts.UNKNOWN)) {
             message.setFailover(FailoverFactsCodec.toProto(host.failover()));
         }
+        if (!host.moveFacts().equals(MoveFacts.UNREAD)) {
+            message.setMoveFacts(MoveFactsCodec.toProto(host.moveFacts()));
+        }
         host.replications().forEach((guid, copy) -> message.putReplications(guid, ReplicationCodec.toProto(copy)));
         host.replicaResults().forEach(result -> message.addReplicaResults(ReplicationCodec.toProto(result)));
         host.lostConfigurations().forEach(vm -> message.addLostConfigurations(vm.value()));
@@ -110,7 +114,8 @@ public final class TraitsCodec {
                 message.getReplicaResultsList().stream()
                         .flatMap(result -> ReplicationCodec.fromProto(result).stream())
                         .toList(),
-                message.getRehearsedPlannedFailover());
+                message.getRehearsedPlannedFailover(),
+                MoveFactsCodec.fromProto(message.getMoveFacts()));
     }
 
     private static LocalFolder.Volume volume(io.drover.proto.v1.HostAbilities message) {

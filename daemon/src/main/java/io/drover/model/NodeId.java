@@ -1,6 +1,7 @@
 package io.drover.model;
 
 import java.util.Collection;
+import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -59,5 +60,10 @@ public record NodeId(String value) implements Comparable<NodeId> {
      */
     public static SortedSet<NodeId> setOf(Collection<String> names) {
         return names.stream().map(NodeId::new).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the name that a computer would have as a node. A computer may have a name that no node could have. */
+    public static NodeId ofComputer(String computer) {
+        return new NodeId(VmId.of(computer.toLowerCase(Locale.ROOT)).plain().value());
     }
 }

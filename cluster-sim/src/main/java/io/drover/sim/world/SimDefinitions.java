@@ -4,20 +4,31 @@ import io.drover.model.VmId;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.HostedVm;
 import io.drover.model.report.HostedVmBuilder;
+import io.drover.model.report.MoveFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Need;
+import io.drover.model.vm.ProcessorVector;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** What a simulated hypervisor with registrations knows about its VMs, besides their states. */
 public final class SimDefinitions {
+    private static final String WINDOWS = "10.0.20348";
+    private static final String VERSION = "10.0";
+
+    private static final List<ProcessorVector> PROCESSOR = List.of(new ProcessorVector(1, 0, 1));
+    private static final Map<Need.Kind, Set<String>> OFFERS = Map.of(Need.Kind.VERSION, Set.of(VERSION));
+
     private final SimHypervisor host;
 
     /** The copies of VMs that are registered here. */
@@ -113,10 +124,26 @@ public final class SimDefinitions {
                 vms,
                 HostAbilities.UNKNOWN
                         .withComputer(host.self.value())
+                        .withOffers(OFFERS)
+                        .withMoveFacts(moveFacts(vms))
                         .withHasTestedPlannedFailover(host.world.replication().isUsed())
                         .withReplications(host.replicas().describe()),
                 false,
                 host.replicas().automatic());
+    }
+
+    /** All simulated hosts are alike, and set up for live migration. */
+    private static MoveFacts moveFacts(List<HostedVm> vms) {
+        Map<String, MoveFacts.Vm> facts = new HashMap<>();
+        vms.forEach(vm -> facts.put(
+                vm.hypervisorId(),
+                new MoveFacts.Vm(vm.cpus(), vm.networks(), vm.traits(), List.of(), List.of(), 0, PROCESSOR)));
+        return new MoveFacts(
+                WINDOWS,
+                PROCESSOR,
+                Optional.of(Set.of()),
+                Optional.of(new MoveFacts.Migration(true, MoveFacts.Login.KERBEROS, true, Set.of())),
+                facts);
     }
 
     private HostedVm hosted(Guest guest) {
@@ -136,6 +163,11 @@ public final class SimDefinitions {
     }
 
     private VmTraits traits(VmId vm) {
-        return new VmTraits(host.self.value(), 0, host.world.outsider().mobilityLimits(vm), List.of(), 0);
+        return new VmTraits(
+                host.self.value(),
+                0,
+                host.world.outsider().mobilityLimits(vm),
+                List.of(new Need(Need.Kind.VERSION, List.of(VERSION))),
+                0);
     }
 }

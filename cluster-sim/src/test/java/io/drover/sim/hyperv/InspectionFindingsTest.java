@@ -1,9 +1,11 @@
 package io.drover.sim.hyperv;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.drover.engine.coordinator.status.Inspection;
 import io.drover.engine.coordinator.status.Inspection.Verdict;
+import io.drover.engine.coordinator.status.InspectionFindings;
 import io.drover.engine.coordinator.status.InspectionFindings.Finding;
 import io.drover.engine.coordinator.status.InspectionFindings.Level;
 import io.drover.hyperv.administration.HostReader;
@@ -77,12 +79,15 @@ class InspectionFindingsTest extends ControlFixture {
     }
 
     @Test
-    void whatEndangersNoVmIsNoFinding() throws Exception {
+    void whatEndangersNoVmIsNoProblem() throws Exception {
         Inspection inspection = after(
                 "host/volume?host=hv3&drive=C:&used=99 host/volume?host=hv1&drive=C:&used=99 host/volume?host=hv3&drive=D:&used=90"
                         + " vm/checkpoint?vm=erp vm/backup?vm=web&step=merge");
 
-        assertThat(inspection.findings()).isEmpty();
+        assertThat(inspection.findings())
+                .extracting(InspectionFindings.Finding::level, InspectionFindings.Finding::text)
+                .containsExactly(tuple(
+                        Level.ADVICE, "role web cannot leave hv1 in a drain: it has to wait for a merge of its disks"));
     }
 
     @ParameterizedTest

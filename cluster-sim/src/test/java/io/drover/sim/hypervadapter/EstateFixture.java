@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.config.HypervisorConfig;
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.HostBuilder;
+import io.drover.engine.placement.MoveQuestion;
+import io.drover.engine.placement.MoveRule;
 import io.drover.hyperv.administration.SmokeTest;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.HostManagement;
@@ -100,7 +104,10 @@ abstract class EstateFixture {
 
     /** Returns why HV2 cannot run the VM, as placement would find it. */
     Optional<String> lackOfHv2() {
-        return management(site.two).survey(false).abilities().lack(recorded()).map(Obstacle::why);
+        Host second = HostBuilder.builder(Host.unread("second"))
+                .abilities(management(site.two).survey(false).abilities())
+                .build();
+        return MoveRule.refusal(MoveQuestion.ofRecord(recorded()), second).map(Obstacle::why);
     }
 
     /** Returns the problems that the hosts find with a move from HV1 to HV2. */

@@ -4,6 +4,7 @@ import io.drover.model.TimeOrder;
 import io.drover.model.report.AutomaticSettings;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.HostedVm;
+import io.drover.model.report.MoveFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Replication;
@@ -63,7 +64,7 @@ final class Surveys {
                     .flatMap(vm -> Stream.ofNullable(vm.guest()))
                     .map(GuestStatus::hypervisorId)
                     .collect(Collectors.toSet()));
-            abilities = abilities.withReplications(unknownReplications());
+            abilities = abilities.withReplications(unknownReplications()).withMoveFacts(MoveFacts.UNREAD);
         }
         asked = core.nextId();
         dueAt = core.in(Timeouts.CALL);

@@ -13,9 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The hard constraints on one party of VMs. Every planner asks here. A host must be open, be a possible owner, have the
- * VMs' networks and whatever else they need, have no stale registration of them, satisfy the enforced rules, and have
- * room: memory, processors and places for VMs.
+ * The hard constraints on one party of VMs. Every planner asks here. A host must be open, pass the {@link MoveRule}, satisfy the
+ * enforced rules, and have room: memory, processors and places for VMs.
  *
  * <p>It notes where the party's partners are when it is created. Used by one thread.
  */
@@ -113,19 +112,7 @@ final class Fit {
 
     /** Returns why a host cannot run a VM, whatever else it has. */
     static Optional<Obstacle> unsuitable(VmSpec vm, Host host) {
-        if (!vm.mayRunOn(host.id())) {
-            return Optional.of(Obstacles.notAnOwner(vm, host.id()));
-        }
-        if (vm.cpus() > host.cpusPerVm()) {
-            return Optional.of(Obstacles.tooFewProcessors(host.cpusPerVm(), vm.cpus()));
-        }
-        for (String network : vm.networks()) {
-            if (!host.networks().contains(network)) {
-                return Optional.of(Obstacles.noSwitch(network, host.id()));
-            }
-        }
-        Optional<Obstacle> lack = host.abilities().lack(vm);
-        return lack.isEmpty() && host.stale().contains(vm.id()) ? Optional.of(Obstacles.staleRegistration()) : lack;
+        return MoveRule.refusal(MoveQuestion.ofRecord(vm), host);
     }
 
     private Optional<Obstacle> tooNear(VmSpec vm, Host host) {

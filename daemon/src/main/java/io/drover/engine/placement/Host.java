@@ -8,6 +8,8 @@ import io.drover.model.node.HealthLevel;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.report.HostAbilities;
+import io.drover.model.report.NodeReport;
+import io.drover.model.report.ResourceReport;
 import io.drover.model.vm.VmSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.Set;
  *
  * @param closed why it accepts no VMs; empty if it accepts them
  * @param health worse than healthy if it is to be avoided
- * @param memoryTotal in bytes
+ * @param memoryTotal in bytes; 0 if it has not told its resources
  * @param memoryFree bytes still available after all incoming VMs; may be negative
  * @param vms its current and incoming VMs, except those that are leaving
  * @param leaving the VMs that are moving away and may still run here
@@ -80,6 +82,60 @@ public record Host(
                 HostAbilities.UNKNOWN,
                 Set.of(),
                 Integer.MAX_VALUE);
+    }
+
+    /** Returns an open host as it reports itself, without the VMs that are on their way. */
+    public static Host of(NodeReport report) {
+        ResourceReport resources = report.resources();
+        return new Host(
+                report.node(),
+                Optional.empty(),
+                HealthLevel.HEALTHY,
+                resources.memoryTotal(),
+                resources.memoryAvailable(),
+                Set.of(),
+                Set.of(),
+                resources.networks(),
+                ANY_CPUS,
+                Limits.VMS_PER_NODE,
+                report.abilities().host(),
+                Set.of(),
+                report.cpusPerVm());
+    }
+
+    /** Returns an open host of which only the computer name is known. */
+    public static Host unread(String computer) {
+        return new Host(
+                NodeId.ofComputer(computer),
+                Optional.empty(),
+                HealthLevel.HEALTHY,
+                0,
+                0,
+                Set.of(),
+                Set.of(),
+                List.of(),
+                ANY_CPUS,
+                Limits.VMS_PER_NODE,
+                HostAbilities.UNKNOWN.withComputer(computer),
+                Set.of(),
+                Integer.MAX_VALUE);
+    }
+
+    /** Returns this host with the computer name by which its Windows cluster knows it, also before its first survey. */
+    public Host named(String computer) {
+        return abilities.computer().isEmpty()
+                ? copy().abilities(abilities.withComputer(computer)).build()
+                : this;
+    }
+
+    /** Returns whether its memory and its switches are known. */
+    boolean hasToldResources() {
+        return memoryTotal > 0;
+    }
+
+    /** Returns this host after guests have taken this many more bytes of memory. */
+    public Host less(long memory) {
+        return memory == 0 ? this : changed(-memory, 0, vms, leaving);
     }
 
     /** Returns the number of current and incoming VMs. */

@@ -1,5 +1,6 @@
 package io.drover.engine.placement;
 
+import io.drover.model.Grade;
 import io.drover.model.NodeId;
 import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
@@ -7,6 +8,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The hosts while a plan is made. The open ones stay sorted, emptiest first, and changes can be undone. Single use. */
 final class Layout {
@@ -101,9 +104,25 @@ final class Layout {
 
     /** Returns the host that {@link Placement} would choose. Without wishes, the first few hosts decide it. */
     Optional<Host> emptiest(Demand demand) {
+        return shortcut(
+                demand,
+                this::firstOfEmptiest,
+                () -> takers(demand).stream().min(preferences(demand).spreading()));
+    }
+
+    /** Takes the quick choice, unless the demand has wishes or that host is not sure to suit it. */
+    private Optional<Host> shortcut(
+            Demand demand, Function<Demand, Optional<Host>> quick, Supplier<Optional<Host>> thorough) {
         if (!Preferences.areNone(demand.group(), affinity)) {
-            return takers(demand).stream().min(preferences(demand).spreading());
+            return thorough.get();
         }
+        Optional<Host> host = quick.apply(demand);
+        return host.isEmpty() || Preferences.suitability(demand.group(), host.get()) == Grade.YES
+                ? host
+                : thorough.get();
+    }
+
+    private Optional<Host> firstOfEmptiest(Demand demand) {
         Fit fit = fit(demand);
         long memory = demand.memory();
         Host best = null;
@@ -128,9 +147,13 @@ final class Layout {
 
     /** Returns the host that suits a demand best and has the least memory left afterwards. */
     Optional<Host> tightest(Demand demand) {
-        if (!Preferences.areNone(demand.group(), affinity)) {
-            return takers(demand).stream().min(preferences(demand).order().thenComparingLong(Host::memoryFree));
-        }
+        return shortcut(
+                demand,
+                this::firstOfTightest,
+                () -> takers(demand).stream().min(preferences(demand).order().thenComparingLong(Host::memoryFree)));
+    }
+
+    private Optional<Host> firstOfTightest(Demand demand) {
         looks += open.length;
         Fit fit = fit(demand);
         Host best = null;

@@ -1,5 +1,8 @@
 package io.drover.engine.windows;
 
+import io.drover.engine.placement.Host;
+import io.drover.model.VmId;
+import io.drover.model.report.GuestReport;
 import io.drover.model.settings.IgnoredSignals;
 import io.drover.model.settings.Signal;
 import io.drover.model.windows.MountPaths;
@@ -15,11 +18,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * All that is known of one Windows failover cluster. Of its members' readings, the worst counts. Immutable.
+ * All that is known of one Windows failover cluster. Of its members' readings, the worst counts. Not thread-safe.
  */
 public final class WindowsPicture {
     private final WindowsCluster cluster;
@@ -27,13 +33,20 @@ public final class WindowsPicture {
     private final List<String> pausedByDrover;
     private final IgnoredSignals ignored;
     private final Map<Signal, List<ObservedPart>> parts = new EnumMap<>(Signal.class);
+    private final Map<String, Clearance> clearances = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private @Nullable RoleQuestions questions;
 
     /**
-     * What one node has read, and how many bytes of memory it has left for more guests.
+     * What one node has read, and what it offers to roles.
      *
      * @param volumes the Cluster Shared Volumes, as this node finds them
      */
-    public record Member(String node, long freeBytes, List<SignalReport> signals, List<WindowsCluster.Volume> volumes) {
+    public record Member(
+            String node,
+            Host host,
+            Function<VmId, Optional<GuestReport>> guests,
+            List<SignalReport> signals,
+            List<WindowsCluster.Volume> volumes) {
         public Member {
             signals = List.copyOf(signals);
             volumes = List.copyOf(volumes);
@@ -60,6 +73,17 @@ public final class WindowsPicture {
 
     public WindowsCluster cluster() {
         return cluster;
+    }
+
+    Clearance clearance(String node) {
+        return clearances.computeIfAbsent(node, _ -> new Clearance(this, node));
+    }
+
+    public RoleQuestions questions() {
+        if (questions == null) {
+            questions = new RoleQuestions(this);
+        }
+        return questions;
     }
 
     public List<Member> members() {
@@ -156,7 +180,8 @@ public final class WindowsPicture {
         List<Member> current = members.stream()
                 .map(member -> new Member(
                         member.node(),
-                        member.freeBytes(),
+                        member.host(),
+                        member.guests(),
                         member.signals().stream()
                                 .map(report -> report.at(occasion))
                                 .toList(),

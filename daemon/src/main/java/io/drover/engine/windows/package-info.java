@@ -8,7 +8,7 @@
  *       all ask.
  *   <li>Which finding blocks what? {@link io.drover.model.windows.ConcernKind}.
  *   <li>What is wrong with the storage, and with the rest? {@link StorageConcerns} and {@link ClusterConcerns}.
- *   <li>Does each role have a node to go to? {@link RoleFit}.
+ *   <li>Does each role have a node to go to? {@link RolePlacement}, which asks the rule of all VMs.
  * </ul>
  */
 @NullMarked

@@ -15,6 +15,7 @@ import io.drover.model.node.HostAspect;
 import io.drover.model.node.HostFinding;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.GuestReportBuilder;
+import io.drover.model.report.GuestWait;
 import io.drover.model.report.HostReading.Gap;
 import io.drover.model.report.HostReading.Part;
 import io.drover.model.report.HostedVm;
@@ -54,6 +55,8 @@ final class HostChecks {
     static GuestReport report(SystemFacts vm) {
         return GuestReportBuilder.builder(
                         new GuestReport(vm.vm(), vm.state(), vm.memory(), vm.trouble(), Optional.empty()))
+                .identifier(vm.guid())
+                .awaited(GuestWait.onHost(vm.busyWith()))
                 .vitals(vm.vitals() == Vitals.SILENT ? Vitals.DOUBTFUL : vm.vitals())
                 .build();
     }

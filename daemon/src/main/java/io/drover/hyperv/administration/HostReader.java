@@ -73,7 +73,7 @@ public final class HostReader {
 
     /** Reads the rest, and passes on the name of each node of its Windows cluster and of each partner of a replica. */
     public HostReading read(Names names, Consumer<String> others) {
-        Supplier<Long> memory = ahead(Part.MEMORY, new Capacity(calls)::memoryFree, 0L);
+        Supplier<Capacity.Room> room = ahead(Part.MEMORY, new Capacity(calls)::room, new Capacity.Room(0, 0));
         HostChecks checks = new HostChecks(calls, gaps::add);
         List<SystemFacts> guests = attempt(Part.VMS, this::guests, List.of());
         Map<String, String> byGuid = guests.stream()
@@ -81,13 +81,14 @@ public final class HostReader {
         Supplier<Optional<WindowsMembership>> windows = ReadAhead.of(() -> membership(guests, byGuid, others));
         Connections connections = new Connections(calls, Map.of());
         List<String> switches = attempt(Part.SWITCHES, () -> List.copyOf(connections.names()), List.of());
-        Survey survey =
-                attempt(Part.SETTINGS, () -> survey(connections, others), new Survey(List.of(), HostAbilities.UNKNOWN));
+        Survey survey = attempt(
+                Part.SETTINGS, () -> survey(guests, connections, others), new Survey(List.of(), HostAbilities.UNKNOWN));
         StorageFacts storage = checks.storage(survey.vms(), guests);
         return new HostReading(
                 names.full(),
                 guests.stream().map(HostChecks::report).toList(),
-                memory.get(),
+                room.get().memoryFree(),
+                room.get().processors(),
                 switches,
                 survey.vms(),
                 survey.abilities()
@@ -135,9 +136,9 @@ public final class HostReader {
                 Stream.of(Signal.values()).filter(isWanted).map(signals::read).toList());
     }
 
-    private Survey survey(Connections connections, Consumer<String> others) {
-        Surveyor surveyor = new Surveyor(calls, inventory, connections, cluster, guid -> false);
-        Survey survey = surveyor.survey(false);
+    private Survey survey(List<SystemFacts> guests, Connections connections, Consumer<String> others) {
+        Surveyor surveyor = Surveyor.once(calls, inventory, connections, cluster);
+        Survey survey = surveyor.survey(guests, false);
         surveyor.replicationFailure().ifPresent(failure -> gaps.add(gap(Part.REPLICATION, failure)));
         survey.abilities().replications().values().stream()
                 .filter(copy -> !copy.isWithService())

@@ -25,7 +25,7 @@ public final class AllSettings {
     private final Map<String, List<CimInstance>> memories;
     private final Map<String, List<CimInstance>> processors;
     private final Map<String, List<CimInstance>> storage;
-    private final Set<String> withPassThroughDisk;
+    private final Map<String, List<CimInstance>> passThroughDisks;
     private final Set<String> withAssignedDevice;
     private final Set<String> withGpuPartition;
     private final Set<String> withFibreChannel;
@@ -44,12 +44,11 @@ public final class AllSettings {
                 "Msvm_StorageAllocationSettingData",
                 "ResourceType,ResourceSubType,HostResource,PersistentReservationsSupported",
                 "");
-        withPassThroughDisk = byVm(
-                        calls,
-                        "Msvm_ResourceAllocationSettingData",
-                        "ResourceSubType",
-                        "ResourceSubType = 'Microsoft:Hyper-V:Physical Disk Drive'")
-                .keySet();
+        passThroughDisks = byVm(
+                calls,
+                "Msvm_ResourceAllocationSettingData",
+                "ResourceSubType",
+                "ResourceSubType = 'Microsoft:Hyper-V:Physical Disk Drive'");
         withAssignedDevice = devices(calls, "Msvm_PciExpressSettingData", "").keySet();
         withGpuPartition = devices(calls, "Msvm_GpuPartitionSettingData", "").keySet();
         withFibreChannel = devices(calls, "Msvm_SyntheticFcPortSettingData", "").keySet();
@@ -148,7 +147,19 @@ public final class AllSettings {
     }
 
     public boolean hasPassThroughDisk(String guid) {
-        return withPassThroughDisk.contains(guid);
+        return passThroughDisks(guid) > 0;
+    }
+
+    public int passThroughDisks(String guid) {
+        return passThroughDisks.getOrDefault(guid, List.of()).size();
+    }
+
+    /** Returns the paths of a VM's mounted DVD images. */
+    public List<String> images(String guid) {
+        return storage.getOrDefault(guid, List.of()).stream()
+                .filter(DvdImages::isImage)
+                .map(MoveSettings::file)
+                .toList();
     }
 
     public boolean hasAssignedDevice(String guid) {

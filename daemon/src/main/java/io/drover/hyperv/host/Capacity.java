@@ -180,6 +180,14 @@ public final class Capacity {
         return memoryFree(nodes());
     }
 
+    /** The bytes that more VMs could have, and the host's logical processors. */
+    public record Room(long memoryFree, int processors) {}
+
+    public Room room() {
+        List<NumaNode> nodes = nodes();
+        return new Room(memoryFree(nodes), (int) processors(nodes));
+    }
+
     /** Returns the free memory, in total and on the NUMA node with the most. */
     public Memory memory() {
         List<NumaNode> nodes = nodes();

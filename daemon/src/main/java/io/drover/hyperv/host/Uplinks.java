@@ -67,6 +67,10 @@ final class Uplinks {
         static final Loss NONE = new Loss(Set.of(), false);
     }
 
+    boolean isAnyDown() {
+        return !down.isEmpty();
+    }
+
     /** Returns a switch's lost links. A switch without adapters has none. */
     Loss lossOf(String switchId) {
         if (down.isEmpty()) {

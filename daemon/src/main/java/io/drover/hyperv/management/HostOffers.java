@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * What a host has to offer to VMs.
@@ -24,32 +26,37 @@ import java.util.TreeSet;
  * @param windows its version, such as {@code 10.0.20348}; empty if unknown
  * @param processorMaker empty if unknown
  * @param guardians those whose private keys it has; empty if it does not say
- * @param hardware the values of {@link Need.Kind#HARDWARE} that it has
+ * @param hardware the values of {@link Need.Kind#HARDWARE} that it has; empty if it does not say
  */
 public record HostOffers(
-        String computer, String windows, String processorMaker, Optional<Set<String>> guardians, Set<String> hardware) {
-    /** The build of Windows Server 2025. */
-    private static final int FIRST_WITH_GPU_MIGRATION = 26100;
-
+        String computer,
+        String windows,
+        String processorMaker,
+        Optional<Set<String>> guardians,
+        Optional<Set<String>> hardware) {
     public static HostOffers read(HostCalls calls) {
         return read(calls, new Guardians(calls));
     }
 
     static HostOffers read(HostCalls calls, Guardians keys) {
-        Set<String> hardware = new TreeSet<>();
-        Map.of("Msvm_PartitionableGpu", Need.GPU_PARTITIONS, "Msvm_ExternalFcPort", Need.FIBRE_CHANNEL)
-                .forEach((type, need) -> {
-                    if (!calls.listOptional("the devices of the host", CimQuery.all(HostCalls.type(type)))
-                            .isEmpty()) {
-                        hardware.addAll(need.anyOf());
-                    }
-                });
         return new HostOffers(
                 computer(calls),
                 new Capacity(calls).windowsVersion(),
                 optionalProperty(calls, "Win32_Processor", "Manufacturer"),
-                guardians(keys),
-                hardware);
+                attempt(keys::ofHost),
+                attempt(() -> hardware(calls)));
+    }
+
+    private static Set<String> hardware(HostCalls calls) {
+        Set<String> hardware = new TreeSet<>();
+        new TreeMap<>(Map.of("Msvm_PartitionableGpu", Need.GPU_PARTITIONS, "Msvm_ExternalFcPort", Need.FIBRE_CHANNEL))
+                .forEach((type, need) -> {
+                    if (!calls.listIfKnown("the devices of the host", CimQuery.all(HostCalls.type(type)))
+                            .isEmpty()) {
+                        hardware.addAll(need.anyOf());
+                    }
+                });
+        return hardware;
     }
 
     public static String computer(HostCalls calls) {
@@ -84,22 +91,17 @@ public record HostOffers(
         return rows.stream().flatMap(row -> row.text(name).stream()).findFirst().orElse("");
     }
 
-    private static Optional<Set<String>> guardians(Guardians keys) {
+    private static Optional<Set<String>> attempt(Supplier<Set<String>> read) {
         try {
-            return Optional.of(keys.ofHost());
+            return Optional.of(read.get());
         } catch (HypervisorException | CimException e) {
             return Optional.empty();
         }
     }
 
-    boolean migratesGpuPartitions() {
-        String build = windows.substring(windows.lastIndexOf('.') + 1);
-        return build.matches("\\d{1,9}") && Integer.parseInt(build) >= FIRST_WITH_GPU_MIGRATION;
-    }
-
     HostAbilities abilities() {
         Map<Need.Kind, Set<String>> offers = new EnumMap<>(Need.Kind.class);
-        offers.put(Need.Kind.HARDWARE, hardware);
+        hardware.ifPresent(own -> offers.put(Need.Kind.HARDWARE, own));
         guardians.ifPresent(own -> offers.put(Need.Kind.GUARDIAN, own));
         ConfigurationVersions.of(windows).ifPresent(versions -> offers.put(Need.Kind.VERSION, Set.copyOf(versions)));
         if (!processorMaker.isEmpty()) {

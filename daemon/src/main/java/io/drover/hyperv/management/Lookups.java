@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Lookups<V> {
     private static final Logger LOG = LoggerFactory.getLogger(Lookups.class);
-    private static final int AT_A_TIME = 50;
+    /** The most calls with which an agent's survey is delayed. */
+    static final int AT_A_TIME = 50;
 
     /** What is looked up changes rarely, and only by an administrator. */
     private static final Duration KEPT = Duration.ofHours(1);
@@ -27,6 +28,7 @@ final class Lookups<V> {
     private static final BackOff RETRY = new BackOff(Duration.ofSeconds(5), Duration.ofMinutes(5));
 
     private final Function<String, V> ask;
+    private final int atATime;
     private final Map<String, Answer<V>> answers = new ConcurrentHashMap<>();
     private final Set<String> missing = ConcurrentHashMap.newKeySet();
 
@@ -38,12 +40,24 @@ final class Lookups<V> {
     }
 
     /** Takes the call, which may throw {@link HypervisorException} or {@link CimException}. */
-    Lookups(Function<String, V> ask) {
+    Lookups(Function<String, V> ask, int atATime) {
         this.ask = ask;
+        this.atATime = atATime;
     }
 
     Optional<V> get(String key) {
         want(key);
+        return known(key);
+    }
+
+    /** Drops the answers that no longer hold. */
+    void forget(Predicate<String> isOutdated) {
+        answers.keySet().removeIf(isOutdated);
+        missing.removeIf(isOutdated);
+    }
+
+    /** Returns the last answer, without asking for a new one. */
+    Optional<V> known(String key) {
         return Optional.ofNullable(answers.get(key)).flatMap(Answer::value);
     }
 
@@ -71,7 +85,7 @@ final class Lookups<V> {
     void catchUp(Predicate<String> isSkipped) {
         missing.removeIf(isSkipped);
         answers.values().removeIf(answer -> answer.isOlderThan(KEPT));
-        for (String key : missing.stream().limit(AT_A_TIME).toList()) {
+        for (String key : missing.stream().limit(atATime).toList()) {
             missing.remove(key);
             try {
                 answers.put(key, new Answer<>(Optional.of(ask.apply(key)), System.nanoTime() + KEPT.toNanos(), 0));

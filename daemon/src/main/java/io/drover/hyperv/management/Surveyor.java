@@ -1,6 +1,7 @@
 package io.drover.hyperv.management;
 
 import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.calls.ReadAhead;
 import io.drover.hyperv.guests.AllSettings;
 import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Inventory;
@@ -8,6 +9,7 @@ import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.host.DiskReach;
 import io.drover.hyperv.setup.ConfigurationVersions;
 import io.drover.model.report.HostedVm;
+import io.drover.model.report.MoveFacts;
 import io.drover.model.report.Survey;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestState;
@@ -18,12 +20,14 @@ import io.drover.model.vm.VmTraits;
 import io.drover.model.windows.WindowsRole;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +48,10 @@ public final class Surveyor {
     private final Lookups<Long> sizes;
     private final Lookups<List<String>> guardians;
     private final Guardians keys;
+    private final MoveFactsReader moveFacts;
     private final ReplicationReader replication;
     private volatile @Nullable HostOffers offers;
+    private volatile MoveFacts factsOfHost = MoveFacts.UNREAD;
     private long offersAt;
 
     /** Takes a test for the GUIDs of the replicas that Drover itself is testing. */
@@ -55,20 +61,41 @@ public final class Surveyor {
             Connections connections,
             FailoverCluster cluster,
             Predicate<String> isTesting) {
+        this(calls, inventory, connections, cluster, isTesting, Lookups.AT_A_TIME);
+    }
+
+    /** Returns a surveyor for a single survey, which therefore leaves nothing to the next. */
+    public static Surveyor once(
+            HostCalls calls, Inventory inventory, Connections connections, FailoverCluster cluster) {
+        return new Surveyor(calls, inventory, connections, cluster, _ -> false, Integer.MAX_VALUE);
+    }
+
+    private Surveyor(
+            HostCalls calls,
+            Inventory inventory,
+            Connections connections,
+            FailoverCluster cluster,
+            Predicate<String> isTesting,
+            int lookupsAtATime) {
         this.calls = calls;
         this.inventory = inventory;
         this.connections = connections;
         this.cluster = cluster;
-        this.parents = new Lookups<>(new DiskReach(calls)::parentOf);
-        this.sizes = new Lookups<>(new DiskReach(calls)::sizeOf);
+        this.parents = new Lookups<>(new DiskReach(calls)::parentOf, lookupsAtATime);
+        this.sizes = new Lookups<>(new DiskReach(calls)::sizeOf, lookupsAtATime);
         this.keys = new Guardians(calls);
-        this.guardians = new Lookups<>(keys::of);
+        this.guardians = new Lookups<>(keys::of, lookupsAtATime);
+        this.moveFacts = new MoveFactsReader(calls, lookupsAtATime);
         this.replication = new ReplicationReader(calls, sizes, isTesting);
     }
 
     /** See {@link HostManagement#survey}. */
     public Survey survey(boolean withGuests) {
-        List<SystemFacts> systems = inventory.reported();
+        return survey(inventory.reported(), withGuests);
+    }
+
+    /** Describes VMs that the caller has just listed. */
+    public Survey survey(List<SystemFacts> systems, boolean withGuests) {
         HostOffers host = offers();
         AllSettings settings = new AllSettings(calls);
         Map<String, Set<String>> switches = connections.byVm();
@@ -77,6 +104,7 @@ public final class Surveyor {
         // Without its guardians, a VM that is new here would pass for one that can start anywhere.
         systems.forEach(system -> settings.tpm(system.guid()).ifPresent(guardians::want));
         guardians.catchUp();
+        moveFacts.catchUp(systems);
         List<HostedVm> vms = new ArrayList<>();
         for (SystemFacts system : systems) {
             String guid = system.guid();
@@ -102,9 +130,17 @@ public final class Surveyor {
                 .filter(vm -> vm.traits().isKnown() && !isUnderstood(vm, settings))
                 .map(HostedVm::hypervisorId)
                 .collect(Collectors.toSet());
+        Map<String, MoveFacts.Vm> facts = new HashMap<>();
+        vms.stream()
+                .filter(vm -> vm.traits().isKnown())
+                .forEach(vm -> facts.put(
+                        vm.hypervisorId(),
+                        moveFacts.ofVm(
+                                vm, settings.disks(vm.hypervisorId()).stream().map(this::base), settings)));
         return new Survey(
                 vms,
                 host.abilities()
+                        .withMoveFacts(factsOfHost.withVms(facts))
                         .withUnread(unread)
                         .withReplications(replication.read(systems, settings, switches, roles.keySet())),
                 false,
@@ -144,7 +180,9 @@ public final class Surveyor {
 
     private synchronized HostOffers offers() {
         if (offers == null || System.nanoTime() - offersAt > OFFERS_KEPT.toNanos()) {
+            Supplier<MoveFacts> facts = ReadAhead.of(moveFacts::ofHost);
             offers = HostOffers.read(calls, keys);
+            factsOfHost = facts.get().withWindows(offers.windows());
             offersAt = System.nanoTime();
         }
         return offers;
@@ -192,7 +230,7 @@ public final class Surveyor {
                 !Shares.isShared(settings.definition(guid))
                         || !settings.disks(guid).stream().map(this::base).allMatch(Shares::isShared),
                 MobilityLimit.GPU_PARTITION,
-                settings.hasGpuPartition(guid) && !host.migratesGpuPartitions(),
+                settings.hasGpuPartition(guid) && !factsOfHost.migratesGpuPartitions(),
                 MobilityLimit.SHARED_DISK,
                 settings.hasSharedDisk(guid));
         return new VmTraits(

@@ -6,7 +6,7 @@ import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.calls.JobView;
 import io.drover.hyperv.guests.SystemFacts;
-import io.drover.hyperv.moves.CompatibilityVectors.Vector;
+import io.drover.hyperv.host.CompatibilityVectors;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimResult;
@@ -16,6 +16,7 @@ import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.model.event.Severity;
+import io.drover.model.vm.ProcessorVector;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
@@ -247,8 +248,8 @@ final class MoveCheck {
             return Optional.empty();
         }
         try {
-            List<Vector> needed = CompatibilityVectors.read(source.calls(), HostCalls.vm(guid));
-            return CompatibilityVectors.misfit(needed, CompatibilityVectors.parse(processors))
+            List<ProcessorVector> needed = CompatibilityVectors.read(source.calls(), HostCalls.vm(guid));
+            return ProcessorVector.misfit(needed, CompatibilityVectors.parse(processors))
                     .map(each -> ErrorCodes.finding(
                             HypervProblem.INCOMPATIBLE_CPU,
                             "vector " + each.id() + " of the virtual machine is " + Long.toHexString(each.bits())

@@ -7,6 +7,7 @@ import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.host.Capacity;
 import io.drover.hyperv.host.Capacity.Memory;
+import io.drover.hyperv.host.CompatibilityVectors;
 import io.drover.hyperv.host.MigrationService;
 import io.drover.hyperv.host.MigrationService.State;
 import io.drover.hypervisor.HypervisorException;

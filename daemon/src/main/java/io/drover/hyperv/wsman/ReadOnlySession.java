@@ -15,6 +15,7 @@ public final class ReadOnlySession implements CimSession {
             "MSFT_HgsKeyProtector.ConvertToByRawBytes",
             "Msvm_SecurityService.GetKeyProtector",
             "Msvm_VirtualSystemManagementService.GetSummaryInformation",
+            "Msvm_VirtualSystemMigrationService.GetSystemCompatibilityVectors",
             "StdRegProv.EnumKey",
             "StdRegProv.GetBinaryValue");
 

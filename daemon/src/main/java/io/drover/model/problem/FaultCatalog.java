@@ -337,6 +337,19 @@ public final class FaultCatalog {
         return Fault.of(FaultKind.VM_HUNG, vm, "VM " + vm + " is " + how).because(cause);
     }
 
+    /** Takes the obstacle of each role or VM that would stay. The first has the remedy. */
+    public static Fault undrainable(NodeId host, List<Obstacle> staying) {
+        List<VmId> vms =
+                staying.stream().flatMap(obstacle -> obstacle.vm().stream()).toList();
+        return Fault.of(
+                        FaultKind.NODE_UNDRAINABLE,
+                        host,
+                        "node " + host + " could not be drained: "
+                                + Obstacles.vmsStay(host, staying).why())
+                .affecting(List.of(), vms)
+                .withToDo(staying.getFirst().remedy());
+    }
+
     public static Fault vmUnsafe(VmId vm, String why) {
         return Fault.of(FaultKind.VM_UNSAFE, vm, "VM " + vm + " could not fail over: " + why)
                 .because(Cause.NO_CAPACITY);

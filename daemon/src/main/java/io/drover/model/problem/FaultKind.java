@@ -92,6 +92,9 @@ public enum FaultKind implements Labelled {
     /** A VM would not be able to fail over if its host failed now. */
     VM_UNSAFE(Severity.WARNING, FaultRemedy.VALIDATE),
 
+    /** A drain of a host would leave roles or VMs behind that are meant to migrate. */
+    NODE_UNDRAINABLE(Severity.WARNING, FaultRemedy.VALIDATE),
+
     /** A host has a registration of a VM that has failed over to another host, and cannot take that VM. */
     STALE_REGISTRATION(Severity.WARNING, FaultRemedy.NONE),
 

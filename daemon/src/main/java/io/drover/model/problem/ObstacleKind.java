@@ -48,6 +48,9 @@ public enum ObstacleKind implements Labelled {
     NO_HOST,
     /** The VM cannot be live migrated. If the reason is in its configuration, the cause says what, such as shared-disk. */
     NOT_LIVE,
+    /** Live migration is off on a host, or the two hosts cannot authenticate to or reach each other. */
+    NO_MIGRATION,
+
     /** Hyper-V cannot save the VM. */
     NOT_SAVABLE,
 

@@ -4,11 +4,10 @@ import io.drover.model.NodeId;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Summaries;
-import io.drover.model.windows.Concern;
-import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.RoleAnswer;
 import io.drover.model.windows.RoleOrder;
 import io.drover.model.windows.RoleState;
+import io.drover.model.windows.WindowsNodeState;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -16,13 +15,12 @@ import java.util.stream.Collectors;
 public final class RoleObstacles {
     private RoleObstacles() {}
 
-    // Why one host does not take a role, worded to follow the host's name.
-
     /** Takes the host's state, worded to follow its name. */
     public static Obstacle closed(String state, NodeId host) {
-        return of(ObstacleKind.HOST_CLOSED, state, Remedy.of(ActionKind.SHOW_NODE, host));
+        return of(ObstacleKind.HOST_CLOSED, host + " " + state, Remedy.of(ActionKind.SHOW_NODE, host));
     }
 
+    /** Is worded to follow the host's name, as is the next. */
     public static Obstacle notAnOwner() {
         return of(
                 ObstacleKind.NOT_AN_OWNER,
@@ -30,11 +28,26 @@ public final class RoleObstacles {
                 "add a possible owner to the role's resources in Failover Cluster Manager");
     }
 
-    public static Obstacle noMemory() {
-        return of(ObstacleKind.NO_MEMORY, "has too little free memory", "free memory on another node");
+    /** Takes what is unread, in the plural, and why; that may be empty. */
+    public static Obstacle unread(String what, String trouble) {
+        return of(
+                ObstacleKind.NOT_KNOWN,
+                what + " have not been read" + (trouble.isEmpty() ? "" : ": " + trouble),
+                Remedy.NONE);
     }
 
-    /** Sums up why none of these hosts takes a role. Each obstacle names its host. */
+    public static Obstacle notUp(WindowsNodeState state) {
+        return of(
+                ObstacleKind.HOST_CLOSED,
+                "is " + (state.isPaused() ? "paused" : state.text()) + " in its Windows cluster",
+                "bring another possible owner up, or resume it: Get-ClusterNode");
+    }
+
+    public static Obstacle noOtherNode() {
+        return of(ObstacleKind.NOT_AN_OWNER, "has no other node", "add a node to its Windows cluster");
+    }
+
+    /** Sums up why none of these hosts takes a role. Each obstacle's words are a sentence. */
     public static Obstacle noHost(List<Obstacle> ofHosts) {
         if (ofHosts.isEmpty()) {
             return of(
@@ -42,20 +55,17 @@ public final class RoleObstacles {
                     "no other node of its Windows cluster has an agent",
                     "move it in Failover Cluster Manager");
         }
-        String why = ofHosts.stream()
-                .limit(Summaries.NAMES_LISTED)
-                .map(each -> each.host().orElseThrow() + " " + each.why())
-                .collect(Collectors.joining(", "));
+        List<String> all = ofHosts.stream().map(Obstacle::why).distinct().toList();
+        String why = all.stream().limit(Summaries.NAMES_LISTED).collect(Collectors.joining(", "));
         return of(
                 ObstacleKind.CLUSTER_ROLE,
-                ofHosts.size() == 1 ? why : "no host takes it: " + why,
+                all.size() == 1 ? why : "no host takes it: " + why,
                 ofHosts.get(0).remedy());
     }
 
-    /** Takes why a role fits on no other node. */
-    public static Obstacle of(Concern concern) {
-        Obstacle alike = concern.kind() == ConcernKind.ROLE_PINNED ? notAnOwner() : noMemory();
-        return of(ObstacleKind.CLUSTER_ROLE, concern.why(), alike.remedy());
+    /** Takes why a role fits on no other node, and files that as an obstacle of a role. */
+    public static Obstacle staying(Obstacle why) {
+        return of(ObstacleKind.CLUSTER_ROLE, why.why(), why.remedy());
     }
 
     public static Obstacle notOnline(RoleState state) {

@@ -55,6 +55,8 @@ public final class SignalFaults {
                     SIGNAL_UNKNOWN,
                     ROLE_PINNED,
                     ROLE_WITHOUT_MEMORY,
+                    ROLE_HELD_UP,
+                    ROLE_BUSY,
                     ROLE_UNKNOWN -> Optional.empty();
         };
     }

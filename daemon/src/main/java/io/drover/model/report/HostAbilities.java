@@ -5,13 +5,11 @@ import io.drover.model.problem.Doubt;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.vm.GuestWork;
-import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.Need;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.Shares;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmSpec;
-import io.drover.model.vm.VmTraits;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +20,7 @@ import java.util.Set;
 
 /**
  * What a host has to offer to VMs. What is unknown rules nothing out, because the hosts check again at every start
- * and move. It is a {@link Doubt}.
+ * and move, and it earns no yes.
  *
  * @param computer its computer name; empty if unknown
  * @param offers what it has of each kind; a kind that is missing is unknown
@@ -54,7 +52,8 @@ public record HostAbilities(
         Map<String, Replication> replications,
         Set<VmId> lostConfigurations,
         List<ReplicaResult> replicaResults,
-        boolean hasTestedPlannedFailover)
+        boolean hasTestedPlannedFailover,
+        MoveFacts moveFacts)
         implements HostAbilitiesBuilder.With {
     public static final HostAbilities UNKNOWN = new HostAbilities(
             "",
@@ -70,7 +69,8 @@ public record HostAbilities(
             Map.of(),
             Set.of(),
             List.of(),
-            false);
+            false,
+            MoveFacts.UNREAD);
 
     public HostAbilities {
         offers = Map.copyOf(offers);
@@ -85,30 +85,6 @@ public record HostAbilities(
         replicaResults = List.copyOf(replicaResults);
     }
 
-    /** Returns why the host cannot run a VM, or empty if it can as far as is known. */
-    public Optional<Obstacle> lack(VmSpec vm) {
-        if (copies.contains(vm.id())) {
-            return Optional.of(retired.containsKey(vm.id()) ? Obstacles.staleRegistration() : Obstacles.otherCopy());
-        }
-        VmTraits traits = vm.traits();
-        Optional<Obstacle> noRoom = traits.carriedBytes() > 0 ? lackOfRoom(traits.carriedBytes()) : Optional.empty();
-        if (noRoom.isPresent()) {
-            return noRoom;
-        } else if (!traits.isKnown()) {
-            return storage(vm);
-        }
-        Optional<MobilityLimit> pin = traits.pin();
-        if (pin.isPresent() && !traits.host().equalsIgnoreCase(computer)) {
-            return Optional.of(Obstacles.pinned(vm.id(), pin.get(), traits.host()));
-        }
-        return traits.needs().stream()
-                .filter(need -> !has(need))
-                .map(need -> Obstacles.unmet(vm.id(), need))
-                .findFirst()
-                .or(() -> missingParent(traits))
-                .or(() -> storage(vm));
-    }
-
     /** Returns the host as if nothing were known about what it {@linkplain Need.Kind#mayBeUnlisted may not list}. */
     public HostAbilities withoutSuspicions() {
         Map<Need.Kind, Set<String>> certain = new HashMap<>(offers);
@@ -121,28 +97,17 @@ public record HostAbilities(
         return bytes == 0 ? this : withLocalFolder(localFolder.map(folder -> folder.after(bytes)));
     }
 
-    private Optional<Obstacle> lackOfRoom(long bytes) {
+    /** Returns why the host cannot take this many bytes of local files. */
+    public Optional<Obstacle> lackOfRoom(long bytes) {
         return localFolder.isEmpty()
                 ? Optional.of(Obstacles.noLocalFolder())
                 : localFolder.get().lackOfRoom(bytes);
-    }
-
-    private Optional<Obstacle> missingParent(VmTraits traits) {
-        return traits.localParents().stream()
-                .filter(parent ->
-                        access(parent) == DiskAccess.MISSING && !traits.host().equalsIgnoreCase(computer))
-                .findFirst()
-                .map(Obstacles::noParentDisk);
     }
 
     /** Returns false only if the host is known not to meet a need. */
     public boolean has(Need need) {
         Set<String> offered = offers.get(need.kind());
         return offered == null || need.anyOf().stream().anyMatch(offered::contains);
-    }
-
-    private Optional<Obstacle> storage(VmSpec vm) {
-        return lostStorage(vm).map(Obstacles::noStorage);
     }
 
     /** Returns a share of the VM that the host does not reach, or else such a disk. */
@@ -197,21 +162,26 @@ public record HostAbilities(
         return doubts;
     }
 
-    /** Returns why it is not known that this host can start a VM, although it may lack nothing. */
-    public Optional<Doubt> doubtAsTarget(VmSpec vm) {
-        boolean needsKeys = vm.traits().needs().stream().anyMatch(need -> need.kind() == Need.Kind.GUARDIAN);
-        return sharesOf(vm).stream()
-                .flatMap(share -> doubtOfShare(share).stream())
-                .findFirst()
-                .or(() -> Optional.of(Doubt.KEYS).filter(keys -> needsKeys && !offers.containsKey(Need.Kind.GUARDIAN)));
+    /** Returns a share of the VM of which the host cannot tell whether it reaches it. */
+    public Optional<Doubt> doubtOfShares(VmSpec vm) {
+        for (String share : shares.keySet()) {
+            if (doubtOfShare(share).isPresent()) {
+                return sharesOf(vm).stream()
+                        .flatMap(used -> doubtOfShare(used).stream())
+                        .findFirst();
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns why it is not known that any other host can start a VM that this one has. */
     public Optional<Doubt> doubtAsOwner(VmSpec vm) {
-        return unread.stream()
-                .filter(vm.hypervisorId()::equalsIgnoreCase)
-                .findAny()
-                .map(own -> new Doubt(Doubt.Kind.NEEDS, own));
+        return unread.isEmpty()
+                ? Optional.empty()
+                : unread.stream()
+                        .filter(vm.hypervisorId()::equalsIgnoreCase)
+                        .findAny()
+                        .map(own -> new Doubt(Doubt.Kind.NEEDS, own));
     }
 
     private Optional<Doubt> doubtOfShare(String share) {

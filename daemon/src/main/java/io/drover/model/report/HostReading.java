@@ -13,6 +13,7 @@ import java.util.Optional;
  *
  * @param name its full name, or its address if it has not told that
  * @param memoryFree the bytes that more VMs could have
+ * @param cpus its logical processors
  * @param abilities has its computer name, unless it was not read at all
  * @param checks what an agent's health checks would find
  * @param gaps the parts that were not read, and are therefore empty or 0
@@ -21,6 +22,7 @@ public record HostReading(
         String name,
         List<GuestReport> guests,
         long memoryFree,
+        int cpus,
         List<String> switches,
         List<HostedVm> surveyed,
         HostAbilities abilities,
@@ -59,6 +61,7 @@ public record HostReading(
         return new HostReading(
                 address,
                 List.of(),
+                0,
                 0,
                 List.of(),
                 List.of(),

@@ -44,10 +44,14 @@ public enum ConcernKind {
     NEEDED_SIGNAL_UNKNOWN(UNCHECKED, UNCHECKED, UNCHECKED),
     /** Another signal is unknown, or one is ignored. */
     SIGNAL_UNKNOWN(WARNS, NONE, NONE),
-    /** None of a role's other possible owners is up. */
+    /** No other node that is up suits a role. */
     ROLE_PINNED(DEFEATS, NONE, DEFEATS),
     ROLE_WITHOUT_MEMORY(DEFEATS, NONE, DEFEATS),
-    /** A role's possible owners are unknown, or the memory of one that it needs. */
+    /** A role is paused for its storage, or the nodes that suit it cannot reach that storage. */
+    ROLE_HELD_UP(DEFEATS, NONE, DEFEATS),
+    /** A backup or another job has to end before a role can leave. A drain waits for that. */
+    ROLE_BUSY(DEFEATS, NONE, NONE),
+    /** Something is unread that a yes for a role needs. */
     ROLE_UNKNOWN(UNCHECKED, NONE, UNCHECKED);
 
     /** What a concern does to an action. */

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import io.drover.api.StatusResponses;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
+import io.drover.engine.placement.SoundHosts;
 import io.drover.engine.windows.PictureDraft;
 import io.drover.model.NodeId;
 import io.drover.model.vm.GuestState;
@@ -80,6 +81,7 @@ public final class WindowsModel {
         for (FakeHost host : cluster.hosts().values()) {
             if (host.id().value().equalsIgnoreCase(owner)) {
                 host.guest(name, state == RoleState.ONLINE ? GuestState.RUNNING : GuestState.OFF, 1)
+                        .identifies(name, name)
                         .listed(name, false);
             } else {
                 host.forget(name);
@@ -147,6 +149,9 @@ public final class WindowsModel {
         cluster.hosts().forEach((id, host) -> {
             String self = id.value().toUpperCase(Locale.ROOT);
             WindowsCluster seen = nodes.get(self).isOut() ? WindowsCluster.unknown(self, "no service") : seenBy(self);
+            host.offers(host.abilities()
+                    .withComputer(self)
+                    .withMoveFacts(SoundHosts.facts(self, List.copyOf(roles.keySet()))));
             host.windows(new WindowsMembership(
                     seen,
                     Optional.ofNullable(obeyed.get(id)),

@@ -1,9 +1,14 @@
 package io.drover.engine.windows;
 
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.HostBuilder;
+import io.drover.engine.placement.SoundHosts;
+import io.drover.model.VmId;
 import io.drover.model.settings.IgnoredSignals;
 import io.drover.model.settings.Signal;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
+import io.drover.model.windows.RoleFacts;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.SignalReport;
@@ -14,6 +19,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -86,7 +92,10 @@ public final class PictureDraft {
                 .filter(part -> part.state().signal() == signal && trouble.isEmpty())
                 .toList();
         Set<PartState> lasting = found.stream().map(ObservedPart::state).collect(Collectors.toSet());
-        return new SignalReport(new SignalReading(signal, found, trouble), "", lasting, course);
+        Map<String, RoleFacts> facts = found.stream()
+                .filter(part -> part.state() == PartState.ROLE_OWNERS)
+                .collect(Collectors.toMap(ObservedPart::name, _ -> RoleFacts.USUAL));
+        return new SignalReport(new SignalReading(signal, found, trouble).withRoles(facts), "", lasting, course);
     }
 
     public WindowsPicture picture() {
@@ -97,9 +106,29 @@ public final class PictureDraft {
                 new WindowsCluster("", "CL", states, roles, List.of(), List.of(), ""),
                 states.stream()
                         .filter(node -> !node.state().isOut() && !withoutAgent.contains(node.name()))
-                        .map(node -> new WindowsPicture.Member(node.name(), 64L << 30, reports(), List.of()))
+                        .map(node -> member(node.name()))
                         .toList(),
                 List.copyOf(nodes.keySet()),
                 ignored);
+    }
+
+    private WindowsPicture.Member member(String node) {
+        List<VmId> own = roles.stream()
+                .filter(role -> role.owner().equals(node))
+                .map(WindowsCluster.Role::vm)
+                .toList();
+        Host host = HostBuilder.builder(Host.unread(node))
+                .memoryTotal(64L << 30)
+                .memoryFree(64L << 30)
+                .cpusPerVm(16)
+                .abilities(
+                        SoundHosts.abilities(node, own.stream().map(VmId::value).toList()))
+                .build();
+        return new WindowsPicture.Member(
+                node,
+                host,
+                vm -> Optional.of(SoundHosts.guest(vm)).filter(_ -> own.contains(vm)),
+                reports(),
+                List.of());
     }
 }

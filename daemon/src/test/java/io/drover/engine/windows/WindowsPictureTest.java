@@ -2,6 +2,7 @@ package io.drover.engine.windows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.placement.Host;
 import io.drover.model.settings.IgnoredSignals;
 import io.drover.model.settings.Signal;
 import io.drover.model.windows.DrainMove;
@@ -33,7 +34,11 @@ class WindowsPictureTest {
     private static WindowsPicture.Member member(String node, VolumeState state, Map<String, RoleFacts> roles) {
         SignalReading reading = SignalReading.of(Signal.OWNERS, List.of()).withRoles(roles);
         return new WindowsPicture.Member(
-                node, 0, List.of(SignalHistory.ifItLasted(reading, List.of())), List.of(new Volume(VOLUME, state)));
+                node,
+                Host.unread(node),
+                _ -> Optional.empty(),
+                List.of(SignalHistory.ifItLasted(reading, List.of())),
+                List.of(new Volume(VOLUME, state)));
     }
 
     private RoleFacts factsOnHv2(String group) {

@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.scheduling.targets.FailoverRules;
 import io.drover.engine.coordinator.scheduling.targets.StartPolicy;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HostSuitability;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.PowerReadings;
@@ -248,8 +249,8 @@ public final class SilentHost {
         // No host is powered off for a start that is expected to fail.
         return answer instanceof Starts.Answer.Place place
                 && view.node(place.choice().target())
-                        .flatMap(target -> target.abilities().lack(released.spec()))
-                        .isEmpty();
+                        .filter(target -> HostSuitability.mayStart(target, released.spec()))
+                        .isPresent();
     }
 
     private Round trial() {

@@ -5,13 +5,13 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HostSuitability;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.Grade;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmRecord;
-import io.drover.model.vm.VmSpec;
 
 /** Makes a VM highly available as soon as it qualifies, if its lower protection level was chosen automatically. */
 public final class ProtectionUpgrades {
@@ -32,12 +32,15 @@ public final class ProtectionUpgrades {
 
     /** A protected VM is paused with its lease, so it takes another host that is known to lack nothing. */
     private static boolean couldStart(NodeView host, VmRecord vm, ClusterView view) {
-        VmSpec spec = vm.spec();
-        return vm.phase().node().filter(own -> !own.equals(host.id())).isPresent()
-                && NodeStates.closed(host, view).isEmpty()
-                && spec.mayRunOn(host.id())
-                && HostSuitability.lack(host.report().orElseThrow(), spec).isEmpty()
-                && host.abilities().doubtAsTarget(spec).isEmpty();
+        return NodeStates.closed(host, view).isEmpty()
+                && vm.phase()
+                        .node()
+                        .filter(own -> !own.equals(host.id()))
+                        .flatMap(view::node)
+                        .filter(owner -> HostSuitability.forFailover(vm.spec(), owner, host)
+                                        .grade()
+                                == Grade.YES)
+                        .isPresent();
     }
 
     private static void raise(Round round, VmRecord vm, NodeView host) {

@@ -99,7 +99,11 @@ final class RoleRequests {
         }
         MovePlanner.Target target = (MovePlanner.Target) decision;
         Plan plan = Plan.EMPTY.withRoles(List.of(new Plan.RoleMove(
-                step, Optional.of(target.node()), targets.memory(step), "a Windows role; " + target.why())));
+                step,
+                Optional.of(MoveKind.LIVE),
+                Optional.of(target.node()),
+                targets.memory(step),
+                "a Windows role; " + target.why())));
         Operation operation = Operation.begun(
                         OperationHistory.nextOperation(view), OperationKind.MIGRATE, Purpose.REQUEST, view.now())
                 .vm(role.vm())

@@ -19,6 +19,7 @@ import io.drover.model.update.Immovable;
 import io.drover.model.vm.MoveKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -69,7 +70,13 @@ final class UpdatePreview {
                         : staying(vm.id(), host, policy.immovable()));
         Stream<Reason> others = OtherVms.left(view, host).stream()
                 .map(other -> staying(other.vm().orElseThrow(), host, Immovable.RUN));
-        return Stream.of(restarted, kept, others).flatMap(Function.identity());
+        Stream<Reason> roles = drain.roles().stream()
+                .filter(Plan.RoleMove::stopsGuest)
+                .map(move -> stop(
+                        move.step().step().vm(),
+                        (move.kind().equals(Optional.of(MoveKind.QUICK)) ? "is saved" : "is stopped")
+                                + " by Windows when " + host + " is drained, and goes on elsewhere"));
+        return Stream.of(restarted, roles, kept, others).flatMap(Function.identity());
     }
 
     private static Reason staying(VmId vm, NodeId host, Immovable immovable) {

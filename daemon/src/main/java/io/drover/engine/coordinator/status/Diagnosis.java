@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What is wrong with the cluster now. It is healthy if there are no problems. The cluster accepts each action that it
@@ -76,8 +77,9 @@ public record Diagnosis(
         problems.addAll(ClusterProblems.ofRollingUpdate(view));
 
         Offers offers = new Offers(view);
-
-        List<Remedy> advice = Advice.of(view).stream()
+        WindowsClusters windows = new WindowsClusters(view);
+        DrainProblems drains = new DrainProblems(view, validation, windows);
+        List<Remedy> advice = Stream.concat(Advice.of(view).stream(), drains.advice().stream())
                 .map(offers::of)
                 .filter(each -> !each.isEmpty())
                 .toList();
@@ -110,7 +112,7 @@ public record Diagnosis(
         problems.addAll(GuestProblems.of(view));
         problems.addAll(new Replications(view).problems());
         problems.addAll(VmProblems.ofUnsafeVms(view, validation));
-        WindowsClusters windows = new WindowsClusters(view);
+        problems.addAll(drains.problems());
         problems.addAll(WindowsProblems.of(view, windows));
         news.addAll(FailoverNews.after(view.now().minus(RECENT), view, windows, conditions, failovers));
         view.settings()

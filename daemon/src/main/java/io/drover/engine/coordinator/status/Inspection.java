@@ -4,27 +4,35 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.engine.placement.MoveAnswer;
+import io.drover.engine.placement.MoveVerdict;
 import io.drover.engine.windows.Clearance;
 import io.drover.engine.windows.RoleFit;
 import io.drover.model.Grade;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.HostReading;
 import io.drover.model.report.HostReading.Part;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.MoveCondition;
 import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.PartLabels;
 import io.drover.model.windows.Ruling;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -47,14 +55,34 @@ public final class Inspection {
         UNREACHABLE
     }
 
-    /** An answer with its reasons, which are empty for a yes. */
-    public record Answer(Grade grade, List<String> reasons) {
+    /**
+     * An answer with its reasons, which are empty for a yes.
+     *
+     * @param causes the conditions of moves that the reasons are about; for a yes, whether a role would be saved
+     */
+    public record Answer(Grade grade, List<String> reasons, Set<MoveCondition> causes) {
+
         private static final Answer YES = new Answer(Grade.YES, List.of());
 
-        private static Answer of(Ruling ruling) {
+        private Answer(Grade grade, List<String> reasons) {
+            this(grade, reasons, Set.of());
+        }
+
+        /** Takes the roles that the ruling is about. */
+        private static Answer of(Ruling ruling, List<RoleFit> roles) {
+            Set<String> parts = ruling.reasons().stream().map(Concern::part).collect(Collectors.toSet());
+            Set<MoveCondition> causes = EnumSet.noneOf(MoveCondition.class);
+            roles.stream()
+                    .filter(fit -> parts.contains(PartLabels.role(fit.role().group())))
+                    .forEach(fit -> causes.addAll(fit.causes().keySet()));
             return new Answer(
                     ruling.grade(),
-                    ruling.reasons().stream().map(InspectionFindings::why).toList());
+                    ruling.reasons().stream().map(InspectionFindings::why).toList(),
+                    causes);
+        }
+
+        private Answer with(MoveCondition cause, boolean holds) {
+            return holds ? and(new Answer(grade, List.of(), Set.of(cause))) : this;
         }
 
         private static Answer unless(boolean isKnown, String why) {
@@ -68,7 +96,8 @@ public final class Inspection {
             }
             return new Answer(
                     grade,
-                    Stream.concat(reasons.stream(), other.reasons.stream()).toList());
+                    Stream.concat(reasons.stream(), other.reasons.stream()).toList(),
+                    Stream.concat(causes.stream(), other.causes.stream()).collect(Collectors.toSet()));
         }
     }
 
@@ -135,6 +164,19 @@ public final class Inspection {
                 .toList();
     }
 
+    /** Returns whether a VM could migrate live from its host to another. The hosts must have been read. */
+    public Answer liveMove(String host, String vm, String target) {
+        MoveVerdict verdict = new InspectedMoves(view, windows)
+                .live(
+                        view.node(NodeId.ofComputer(host)).orElseThrow(),
+                        VmId.of(vm),
+                        view.node(NodeId.ofComputer(target)).orElseThrow());
+        return new Answer(
+                verdict.grade(),
+                verdict.causes().values().stream().map(MoveAnswer::why).toList(),
+                verdict.causes().keySet());
+    }
+
     private Host unread(HostReading host) {
         String computer = host.name().split("[.:]", 2)[0];
         Optional<WindowsNodeState> state = windows.all().stream()
@@ -181,31 +223,25 @@ public final class Inspection {
         }
         Clearance clearance = windows.clearance(node).orElseThrow();
         OptionalLong free = freeElsewhere(cluster.get(), node);
-        Answer room = Answer.unless(
-                clearance.roles().isEmpty() || !lacksMemoryOfOther(id), "the free memory of another node is not known");
-        boolean areRolesKnown = clearance.roles().stream()
-                .flatMap(fit -> fit.concern().stream())
-                .map(Concern::kind)
-                .noneMatch(ConcernKind.ROLE_UNKNOWN::equals);
+        boolean areRolesKnown =
+                clearance.roles().stream().noneMatch(fit -> fit.memoryBytes() == 0 && fit.is(ConcernKind.ROLE_UNKNOWN));
         long needed = clearance.roles().stream().mapToLong(RoleFit::memoryBytes).sum();
+        Answer drain = Answer.of(clearance.canBeEmptied(), clearance.roles())
+                .with(
+                        MoveCondition.PAUSE,
+                        !clearance.onDrain(ConcernKind.Effect.BLOCKS).isEmpty())
+                .with(MoveCondition.SAVED_MOVE, !clearance.stoppedByDrain().isEmpty());
         return new Host(
                 id.value(),
                 windows.stateOf(node),
-                Answer.of(clearance.canBeEmptied()).and(ofVms).and(room),
-                Answer.of(clearance.mayGoDown()),
-                Optional.of(Answer.of(clearance.allFailOver()).and(room)),
+                drain.and(ofVms),
+                Answer.of(clearance.mayGoDown(), List.of()),
+                Optional.of(Answer.of(clearance.allFailOver(), clearance.failovers())),
                 running,
                 free.stream()
                         .filter(_ -> areRolesKnown)
                         .map(bytes -> bytes - needed)
                         .findFirst());
-    }
-
-    private boolean lacksMemoryOfOther(NodeId id) {
-        return read.readings().entrySet().stream()
-                .anyMatch(host -> !host.getKey().equals(id)
-                        && host.getValue().windows().isPresent()
-                        && !host.getValue().has(Part.MEMORY));
     }
 
     /** Returns the free bytes of the other nodes that take roles, if all of them have told. */

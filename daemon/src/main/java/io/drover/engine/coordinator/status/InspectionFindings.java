@@ -15,8 +15,8 @@ import io.drover.model.node.HostFinding;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
-import io.drover.model.problem.RoleObstacles;
 import io.drover.model.problem.SignalFaults;
 import io.drover.model.report.FoundVm;
 import io.drover.model.report.HostReading;
@@ -38,6 +38,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -121,6 +122,7 @@ public final class InspectionFindings {
             case HOST -> "";
             case VMS -> "the VMs of ";
             case MEMORY -> "the memory of ";
+
             case WINDOWS_CLUSTER -> "the Windows cluster of ";
             case REPLICATION -> "replication on ";
             case HARDWARE -> "the hardware of ";
@@ -153,28 +155,65 @@ public final class InspectionFindings {
         return concern.kind() == ConcernKind.NODE_PAUSED ? concern.part() + " is paused" : concern.why();
     }
 
+    /** Roles of which the same is said share a finding. */
     private void addRoles(NodeId host, Clearance clearance) {
-        Map<String, List<RoleFit>> byWhy = clearance.roles().stream()
-                .filter(fit -> fit.concern().isPresent())
-                .collect(Collectors.groupingBy(
-                        fit -> fit.concern().orElseThrow().why(), LinkedHashMap::new, Collectors.toList()));
-        byWhy.forEach((why, fits) -> {
-            Concern concern = fits.get(0).concern().orElseThrow();
-            String roles = (fits.size() == 1 ? "role " : "each of the roles ")
-                    + Summaries.names(
-                            fits.stream().map(fit -> fit.role().name()).toList());
-            if (concern.kind() == ConcernKind.ROLE_UNKNOWN) {
-                add(Level.NOT_CHECKED, "signal", host, "whether " + roles + " can leave " + host + ": " + why, "");
+        record Fate(boolean isKnown, boolean leaves, boolean failsOver, String why) {}
+        Map<WindowsCluster.Role, RoleFit> failovers =
+                clearance.failovers().stream().collect(Collectors.toMap(RoleFit::role, fit -> fit));
+        Map<Fate, List<RoleFit>> byFate = new LinkedHashMap<>();
+        for (RoleFit drain : clearance.roles()) {
+            RoleFit failover = Objects.requireNonNull(failovers.get(drain.role()));
+            RoleFit worse = isRefused(drain) || failover.concern().isEmpty() ? drain : failover;
+            worse.concern()
+                    .filter(_ -> !drain.role().state().isAtRest())
+                    .ifPresent(concern -> byFate.computeIfAbsent(
+                                    new Fate(isRefused(worse), !isRefused(drain), !isRefused(failover), concern.why()),
+                                    _ -> new ArrayList<>())
+                            .add(worse));
+        }
+        byFate.forEach((fate, fits) -> {
+            Obstacle obstacle = fits.getFirst().obstacle().orElseThrow();
+            String roles = roles(fits.stream().map(RoleFit::role).toList());
+            String cannot = fate.leaves()
+                    ? " cannot fail over from " + host
+                    : fate.failsOver()
+                            ? " cannot leave " + host + " in a drain"
+                            : " can neither leave " + host + " nor fail over";
+            if (fate.isKnown()) {
+                // A nightly backup is no fault, although the host could not be drained at once.
+                add(
+                        fits.getFirst().is(ConcernKind.ROLE_BUSY) ? Level.ADVICE : Level.WARNING,
+                        obstacle.kind().label(),
+                        host,
+                        roles + cannot + ": " + fate.why(),
+                        obstacle.remedy().withoutActions());
             } else {
                 add(
-                        Level.WARNING,
-                        (concern.kind() == ConcernKind.ROLE_PINNED ? ObstacleKind.NOT_AN_OWNER : ObstacleKind.NO_MEMORY)
-                                .label(),
+                        Level.NOT_CHECKED,
+                        "signal",
                         host,
-                        roles + " can neither leave " + host + " nor fail over: " + why,
-                        RoleObstacles.of(concern).remedy().withoutActions());
+                        "whether " + roles + " can leave " + host + ": " + fate.why(),
+                        "");
             }
         });
+        if (!clearance.stoppedByDrain().isEmpty()) {
+            add(
+                    Level.ADVICE,
+                    ObstacleKind.NOT_LIVE.label(),
+                    host,
+                    "a drain of " + host + " would save or stop " + roles(clearance.stoppedByDrain())
+                            + " instead of migrating it live, which disconnects users",
+                    "raise the role's priority, or see MoveTypeThreshold and DefaultMoveType: Get-ClusterParameter");
+        }
+    }
+
+    private static boolean isRefused(RoleFit fit) {
+        return fit.concern().isPresent() && !fit.is(ConcernKind.ROLE_UNKNOWN);
+    }
+
+    private static String roles(List<WindowsCluster.Role> roles) {
+        return (roles.size() == 1 ? "role " : "each of the roles ")
+                + Summaries.names(roles.stream().map(WindowsCluster.Role::name).toList());
     }
 
     private void addCheck(NodeId host, HostAspect aspect, HostFinding finding) {
@@ -210,10 +249,18 @@ public final class InspectionFindings {
                                 ObstacleKind.NOT_CLUSTERED.label(),
                                 host,
                                 Summaries.names(vms) + (vms.size() == 1 ? " is no role" : " are no roles")
-                                        + " of a Windows cluster, and would stop with " + host,
+                                        + " of a Windows cluster, and would stop with " + host
+                                        + (hasReplica ? "" : prospects(host, vms)),
                                 hasReplica
                                         ? "accept that downtime, or make a planned failover in Hyper-V Manager before the reboot"
                                         : "move or shut down before the reboot; in a Windows cluster: Add-ClusterVirtualMachineRole"));
+    }
+
+    private String prospects(NodeId host, List<VmId> vms) {
+        return new InspectedMoves(view, windows)
+                .ofUnclustered(view.node(host).orElseThrow(), vms)
+                .map(text -> "; " + text)
+                .orElse("");
     }
 
     /** Returns the records that a host's replicated VMs would have. A replica stands in for a primary that was not read. */

@@ -9,6 +9,7 @@ import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.report.AbilityReport;
+import io.drover.model.report.GuestReport;
 import io.drover.model.report.HealthReport;
 import io.drover.model.report.HostReading;
 import io.drover.model.report.LeaseReport;
@@ -20,7 +21,6 @@ import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -41,9 +41,8 @@ final class ReadHosts {
                 long namesakes = all.stream()
                         .filter(other -> other.abilities().computer().equalsIgnoreCase(computer))
                         .count();
-                String name = (namesakes > 1 ? host.name() : computer).toLowerCase(Locale.ROOT);
-                // A host may have a name that no node could have.
-                NodeId id = new NodeId(VmId.of(name).plain().value());
+                String name = namesakes > 1 ? host.name() : computer;
+                NodeId id = NodeId.ofComputer(name);
                 readings.put(id, host);
                 nodes.put(id, node(id, host, memoryReserve));
             }
@@ -62,7 +61,10 @@ final class ReadHosts {
 
     private NodeView node(NodeId id, HostReading host, long memoryReserve) {
         NodeRecord record = NodeRecord.unseen(id, false).joined();
-        // Unknown memory must not pass for a lack of it. Inspection gives no yes that depends on it.
+        // Unknown memory must not pass for a lack of it. Without a total, no move there is checked.
+        boolean hasResources = host.has(HostReading.Part.MEMORY) && host.has(HostReading.Part.SWITCHES);
+        long total = host.memoryFree()
+                + host.guests().stream().mapToLong(GuestReport::memory).sum();
         long available = host.has(HostReading.Part.MEMORY) ? host.memoryFree() - memoryReserve : Long.MAX_VALUE;
         NodeReport report = new NodeReport(
                 id,
@@ -71,7 +73,8 @@ final class ReadHosts {
                 host.guests(),
                 List.of(),
                 new TreeMap<>(),
-                new ResourceReport(0, available, 0, 0, host.switches(), Map.of()),
+                new ResourceReport(
+                        hasResources ? Math.max(1, total) : 0, available, host.cpus(), 0, host.switches(), Map.of()),
                 new LeaseReport(
                         LeaseState.HELD, Optional.empty(), VoterSet.NONE, 0, List.of(), 0, List.of(), 0, false, 0),
                 new HealthReport(List.of(), List.of(), false, Duration.ZERO, Map.of(), Map.of(), PollReport.CURRENT),

@@ -4,6 +4,8 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.automatic.MovePreview;
 import io.drover.engine.coordinator.scheduling.automatic.RoomMaking;
 import io.drover.engine.coordinator.scheduling.targets.FailoverRules;
+import io.drover.engine.coordinator.scheduling.targets.LiveChecks;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
 import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
@@ -17,17 +19,18 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.placement.Choice;
+import io.drover.engine.placement.MoveAnswer;
 import io.drover.engine.placement.StartRounds;
 import io.drover.engine.placement.WhatIf;
 import io.drover.engine.windows.Clearance;
+import io.drover.model.Grade;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.problem.Doubt;
+import io.drover.model.problem.MoveObstacles;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.problem.WindowsObstacles;
-import io.drover.model.report.HostAbilities;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Priority;
@@ -41,7 +44,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,7 +64,7 @@ public record Validation(
     public enum Finding {
         POSSIBLE,
 
-        /** It is a role, and its Windows cluster has a possible owner with the memory for it. */
+        /** It is a role, and its Windows cluster has a node that would take it. */
         BY_WINDOWS,
         /** The VM's own settings say that it does not fail over. */
         OPTED_OUT,
@@ -133,7 +135,7 @@ public record Validation(
         for (NodeView node : view.nodes().values()) {
             if (!node.record().witness()) {
                 failovers.putAll(failovers(round, node.id(), losses, estimator, windows));
-                drains.put(node.id(), drain(view, node, moves, new Protections(recoveries), windows));
+                drains.put(node.id(), drain(round, node, moves, new Protections(recoveries), windows));
             }
         }
         return new Validation(failovers, drains, recoveries);
@@ -204,7 +206,7 @@ public record Validation(
 
     /** Windows needs neither Drover's quorum nor its consent. */
     private static Outlook ofRole(VmId vm, Optional<Clearance> ofHost) {
-        return ofHost.map(clearance -> clearance.roles().stream()
+        return ofHost.map(clearance -> clearance.failovers().stream()
                         .filter(fit -> fit.role().vm().equals(vm))
                         .findFirst()
                         .map(fit -> objection(clearance.failsOver(fit))
@@ -293,17 +295,24 @@ public record Validation(
         NodeId target = ((Choice.Chosen) prospect.choice()).target();
         return prospect.rival()
                 .map(other -> Outlook.not(Finding.HOSTS_LACK, Obstacles.roomContested(vm, other)))
-                .or(() -> doubted(view, target, host -> host.doubtAsTarget(vm)))
-                .or(() -> doubted(view, owner, host -> host.doubtAsOwner(vm)))
+                .or(() -> doubted(view, vm, owner, target))
                 .orElseGet(() -> Outlook.possible(Optional.of(target)));
     }
 
-    private static Optional<Outlook> doubted(
-            ClusterView view, NodeId node, Function<HostAbilities, Optional<Doubt>> question) {
-        return view.node(node).map(NodeView::abilities).flatMap(question).map(doubt -> {
-            boolean isUntold =
-                    !doubt.isOfStorage() && view.findings().health().lasts(new HostDoubt(node, doubt), view.now());
-            return Outlook.not(isUntold ? Finding.HOSTS_LACK : Finding.NOT_KNOWN, Obstacles.notKnown(node, doubt));
+    /** The planner has chosen a host that it would try, which need not have earned a yes. */
+    private static Optional<Outlook> doubted(ClusterView view, VmSpec vm, NodeId owner, NodeId target) {
+        MoveAnswer answer = HostSuitability.forFailover(
+                vm, view.node(owner).orElseThrow(), view.node(target).orElseThrow());
+        return answer.obstacle().map(why -> {
+            boolean isUntold = answer.doubt()
+                    .filter(doubt -> !doubt.isOfStorage()
+                            && view.findings()
+                                    .health()
+                                    .lasts(new HostDoubt(why.host().orElseThrow(), doubt), view.now()))
+                    .isPresent();
+            return Outlook.not(
+                    isUntold ? Finding.HOSTS_LACK : Finding.NOT_KNOWN,
+                    answer.grade() == Grade.NO ? MoveObstacles.worded(why, answer.why()) : why);
         });
     }
 
@@ -330,8 +339,8 @@ public record Validation(
     }
 
     private static Outlook drain(
-            ClusterView view, NodeView node, WhatIf moves, Protections protections, WindowsClusters windows) {
-        if (!NodeStates.isHeard(node, view.now())) {
+            Round round, NodeView node, WhatIf moves, Protections protections, WindowsClusters windows) {
+        if (!NodeStates.isHeard(node, round.view().now())) {
             return Outlook.forbidden(Obstacles.outOfContact(node.id()));
         }
         Optional<Outlook> ofRoles = windows.clearance(node)
@@ -341,19 +350,26 @@ public record Validation(
         if (ofRoles.filter(outlook -> outlook.finding() != Finding.NOT_KNOWN).isPresent()) {
             return ofRoles.get();
         }
-        Outlook ofVms = drainOfVms(view, node, moves, protections);
+        Outlook ofVms = drainOfVms(round, node, moves, protections);
         return ofVms.finding() == Finding.HOSTS_LACK ? ofVms : ofRoles.orElse(ofVms);
     }
 
-    private static Outlook drainOfVms(ClusterView view, NodeView node, WhatIf moves, Protections protections) {
+    private static Outlook drainOfVms(Round round, NodeView node, WhatIf moves, Protections protections) {
+        ClusterView view = round.view();
         // A dry run asks every host about every VM, which is too slow for all hosts of a large cluster.
         boolean mayFailOver =
                 view.vms().placedOn(node.id()).stream().anyMatch(vm -> vm.spec().plannedFailover());
-        List<Obstacle> staying = !mayFailOver && moves.placesAllOf(node.id())
-                ? immovable(view, node.id())
-                : MovePreview.ofDrain(view, node.record()).blocked();
+        boolean isPlain = !mayFailOver
+                && moves.placesAllOf(node.id())
+                && leaving(view, node.id()).stream().allMatch(vm -> LiveChecks.isSureEverywhere(round, vm, node));
+        Plan plan =
+                isPlain ? new Plan(List.of(), immovable(view, node.id())) : MovePreview.ofDrain(view, node.record());
+        List<Obstacle> staying = plan.blocked();
         if (staying.isEmpty()) {
-            return Outlook.possible(Optional.empty());
+            List<Obstacle> doubts = LiveChecks.doubts(round, plan.moves());
+            return doubts.isEmpty()
+                    ? Outlook.possible(Optional.empty())
+                    : Outlook.not(Finding.NOT_KNOWN, MoveObstacles.mayStay(node.id(), doubts));
         }
         boolean areRecoverable = staying.stream()
                 .allMatch(obstacle -> obstacle.vm()

@@ -220,13 +220,7 @@ final class VmProblems {
      * stale registrations, or VMs are moving, that is expected, and the cause is told by itself.
      */
     static List<Fault> ofUnsafeVms(ClusterView view, Validation validation) {
-        boolean isAtRest = view.nodes().values().stream()
-                        .allMatch(node -> node.record().witness()
-                                || (NodeStates.closed(node, view).isEmpty()
-                                        && !node.abilities().retired().containsValue("")))
-                && view.findings().health().lostSince().isEmpty()
-                && hasNoRunningOperation(view);
-        if (!isAtRest) {
+        if (!isAtRest(view)) {
             return List.of();
         }
         Stream<Fault> ofFailovers = validation.failovers().entrySet().stream()
@@ -239,6 +233,16 @@ final class VmProblems {
         return Stream.concat(ofFailovers, ofReplicas)
                 .sorted(Comparator.comparing(Fault::subject))
                 .toList();
+    }
+
+    /** Returns whether all hosts take VMs and reach their storage, and no operation runs. */
+    static boolean isAtRest(ClusterView view) {
+        return view.nodes().values().stream()
+                        .allMatch(node -> node.record().witness()
+                                || (NodeStates.closed(node, view).isEmpty()
+                                        && !node.abilities().retired().containsValue("")))
+                && view.findings().health().lostSince().isEmpty()
+                && hasNoRunningOperation(view);
     }
 
     /** Whatever is wrong with the replica itself is a problem of its replication. */

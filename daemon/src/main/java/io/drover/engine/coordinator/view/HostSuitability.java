@@ -1,9 +1,13 @@
 package io.drover.engine.coordinator.view;
 
+import io.drover.engine.placement.Host;
+import io.drover.engine.placement.MoveAnswer;
+import io.drover.engine.placement.MoveQuestion;
+import io.drover.engine.placement.MoveRule;
 import io.drover.model.NodeId;
 import io.drover.model.problem.Obstacle;
-import io.drover.model.problem.Obstacles;
 import io.drover.model.report.NodeReport;
+import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,16 +32,36 @@ public final class HostSuitability {
         return lacks.stream().findFirst().map(first -> "no other host could start it: " + first);
     }
 
-    /** Returns the first thing that a host lacks, worded to follow its name. */
+    /** Returns the first thing that a host is known to lack for a VM's start, worded to follow its name. */
     public static Optional<String> lack(NodeReport host, VmSpec vm) {
-        if (vm.cpus() > host.cpusPerVm()) {
-            return Optional.of(
-                    Obstacles.tooFewProcessors(host.cpusPerVm(), vm.cpus()).why());
-        }
-        return vm.networks().stream()
-                .filter(network -> !host.resources().networks().contains(network))
-                .map(network -> "has no virtual switch '" + network + "'")
-                .findFirst()
-                .or(() -> host.abilities().host().lack(vm.atRest()).map(Obstacle::why));
+        return MoveRule.refusal(MoveQuestion.ofRecord(onAnyHost(vm.atRest())), Host.of(host))
+                .map(Obstacle::why);
+    }
+
+    /** Returns false if a host is known to lack something that a VM, as its record describes it, needs for a start. */
+    public static boolean mayStart(NodeView host, VmSpec vm) {
+        return host.report()
+                .flatMap(report -> MoveRule.refusal(MoveQuestion.ofRecord(vm), Host.of(report)))
+                .isEmpty();
+    }
+
+    /** Judges a host for the failover of a VM from its owner. */
+    public static MoveAnswer forFailover(VmSpec vm, NodeView owner, NodeView host) {
+        return MoveRule.suitability(question(vm.atRest(), MoveKind.RESTART, owner), of(host))
+                .worst();
+    }
+
+    /** Returns the question whether Drover can move a VM away from its owner. */
+    public static MoveQuestion question(VmSpec vm, MoveKind kind, NodeView owner) {
+        MoveQuestion.Source source = MoveQuestion.Source.of(owner.id(), owner.abilities(), owner.guest(vm.id()));
+        return new MoveQuestion(vm, kind, MoveQuestion.Standalone.DROVER, Optional.of(source));
+    }
+
+    private static Host of(NodeView host) {
+        return host.report().map(Host::of).orElseGet(() -> Host.unread(host.id().value()));
+    }
+
+    private static VmSpec onAnyHost(VmSpec vm) {
+        return vm.withOwners(vm.preferredOwners(), List.of());
     }
 }

@@ -48,8 +48,7 @@ public record LostDisks(VmSpec vm, NodeView owner, List<String> paths) {
         }
         return heldFile(host.abilities())
                 .map(file -> Obstacles.filesHeld(file, owner.id()))
-                .or(() -> host.abilities().doubtAsTarget(vm).map(doubt -> Obstacles.notKnown(host.id(), doubt)))
-                .or(() -> owner.abilities().doubtAsOwner(vm).map(doubt -> Obstacles.notKnown(owner.id(), doubt)));
+                .or(() -> HostSuitability.forFailover(vm, owner, host).obstacle());
     }
 
     /** A guest that stalls on the same share says more than a look that succeeds. */

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.view;
 
+import io.drover.engine.placement.Host;
 import io.drover.engine.windows.Clearance;
 import io.drover.engine.windows.WindowsPicture;
 import io.drover.model.VmId;
@@ -117,7 +118,8 @@ public final class WindowsClusters {
                                 !node.state().isOut() && answerOf(host, view).isPresent())
                         .ifPresent(report -> members.add(new WindowsPicture.Member(
                                 node.name(),
-                                report.resources().memoryAvailable(),
+                                Host.of(report),
+                                host::guest,
                                 report.windows().orElseThrow().signals(),
                                 report.windows().orElseThrow().cluster().volumes())));
             });

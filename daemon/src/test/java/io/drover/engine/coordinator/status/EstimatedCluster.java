@@ -3,10 +3,10 @@ package io.drover.engine.coordinator.status;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.placement.SoundHosts;
 import io.drover.model.NodeId;
 import io.drover.model.report.FailoverFacts;
 import io.drover.model.report.HandleAccess;
-import io.drover.model.report.HostAbilities;
 import io.drover.model.report.ShareReach;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.report.StorageFacts.ShareFacts;
@@ -14,6 +14,7 @@ import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,8 @@ public final class EstimatedCluster {
     public static VmSpec vm(String name) {
         return Specs.onlyOn(Specs.of(name, 2), "hv2", "hv3")
                 .withDisks(List.of(new DiskSpec(SHARE + "\\" + name + ".vhdx", "vhdx")))
-                .knownAs(name, new DefinitionPath(SHARE, name, "").file());
+                .knownAs(name, new DefinitionPath(SHARE, name, "").file())
+                .withTraits(VmTraits.UNKNOWN.withHost("hv2"));
     }
 
     public void run(VmSpec... vms) {
@@ -50,8 +52,7 @@ public final class EstimatedCluster {
 
     void report(FailoverFacts facts) {
         model.hosts()
-                .forEach((node, host) -> host.offers(HostAbilities.UNKNOWN
-                        .withComputer(node.value())
+                .forEach((node, host) -> host.offers(SoundHosts.abilities(node.value(), List.of())
                         .withShares(Map.of(SHARE, ShareReach.reachedIn(Duration.ofMillis(2))))
                         .withFailover(facts)));
     }

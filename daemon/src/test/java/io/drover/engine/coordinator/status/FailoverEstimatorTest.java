@@ -6,6 +6,7 @@ import static io.drover.engine.coordinator.status.EstimatedCluster.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.Specs;
+import io.drover.engine.placement.SoundHosts;
 import io.drover.model.problem.UnknownWait;
 import io.drover.model.report.FailoverFacts;
 import io.drover.model.report.HandleAccess;
@@ -117,7 +118,7 @@ class FailoverEstimatorTest {
 
     @Test
     void aTargetThatReportsNoFactsIsNotAssumedToCloseHandles() {
-        cluster.model.host("hv3").offers(HostAbilities.UNKNOWN.withComputer("hv3"));
+        cluster.model.host("hv3").offers(SoundHosts.abilities("hv3", List.of()));
 
         assertThat(estimate("a").total()).isEmpty();
         assertThat(advice()).extracting(FailoverAdvice::id).containsExactly("not_checked/fs");
@@ -140,7 +141,10 @@ class FailoverEstimatorTest {
                 .hosts()
                 .values()
                 .forEach(host -> host.offers(HostAbilities.UNKNOWN).runsQemu());
-        cluster.run(vm("diskless").withDisks(List.of()));
+        cluster.run(
+                vm("a").withDefinition(""),
+                vm("b").withDefinition(""),
+                vm("diskless").withDefinition("").withDisks(List.of()));
 
         assertThat(estimate("a").unknown()).containsExactly(UnknownWait.FILE_LOCKS);
         assertThat(estimate("diskless").total()).contains(Duration.ofMillis(14_350));

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.GiveUps;
+import io.drover.engine.coordinator.view.HostSuitability;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.placement.Choice;
@@ -100,8 +101,7 @@ public final class FailedVmRetries {
 
     private static boolean suits(NodeView host, VmRecord vm, ClusterView view) {
         return NodeStates.closed(host, view).isEmpty()
-                && vm.spec().mayRunOn(host.id())
                 && (vm.spec().isProtected() || vm.phase().node().equals(Optional.of(host.id())))
-                && host.abilities().lack(vm.spec()).isEmpty();
+                && HostSuitability.mayStart(host, vm.spec());
     }
 }

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.scheduling.automatic;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.LeavingSteps;
+import io.drover.engine.coordinator.scheduling.targets.LiveChecks;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Losses;
@@ -46,11 +47,20 @@ public final class MovePreview {
     public static Plan of(Round round, Operation asked) {
         Operation operation = asked.emptiesNode() ? LeavingSteps.withLeavingVms(round, asked) : asked;
         Trial trial = Trial.of(round.result(), operation);
-        Plan plan = new Plan(trial.moves(), trial.blocked(), Losses.between(round.view(), trial.after()));
+        Plan plan = new Plan(trial.moves(), trial.blocked(), Losses.between(round.view(), trial.after()))
+                .withFurtherNotes(doubts(round, trial.moves()));
         return operation.emptiesNode()
                 ? new MovePreview(round, operation)
                         .withOthers(plan, operation.node().orElseThrow())
                 : plan;
+    }
+
+    private static List<String> doubts(Round round, List<Plan.Move> moves) {
+        return Obstacles.vmsByReason(LiveChecks.doubts(round, moves)).entrySet().stream()
+                .limit(Summaries.NAMES_LISTED)
+                .map(doubt ->
+                        "not certain to move now: " + Summaries.names(doubt.getValue()) + " (" + doubt.getKey() + ")")
+                .toList();
     }
 
     /** Returns a drain or evacuation whose steps note the hosts of its plan. {@link JointPlan} keeps to them. */

@@ -77,7 +77,7 @@ public final class MovePlanner {
     /** Chooses a target. It is the reserved one, unless that has no room and none is being made. */
     private static Decision choose(
             Round round,
-            List<Host> hosts,
+            List<Host> offered,
             Operation operation,
             OperationStep step,
             NodeId source,
@@ -92,6 +92,7 @@ public final class MovePlanner {
             return new Blocked(staysOff.get());
         }
         VmRecord vm = stored.withSpec(moving(stored.spec(), step));
+        List<Host> hosts = LiveChecks.closing(round.view(), offered, vm.spec(), step.kind(), source);
         if (reserved.isPresent()
                 && Destinations.toMove(round, hosts, vm, source, List.of(), reserved) instanceof Choice.Chosen there) {
             String why = reserved.equals(step.previewed()) ? "as previewed" : Destinations.RESERVED;

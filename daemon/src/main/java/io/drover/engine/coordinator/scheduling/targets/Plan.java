@@ -67,10 +67,16 @@ public record Plan(
     /**
      * The planned move of a role.
      *
+     * @param kind empty if it is unread how Windows moves the role
      * @param target empty if Windows chooses it
      * @param memory in bytes
      */
-    public record RoleMove(RoleStep step, Optional<NodeId> target, long memory, String why) {}
+    public record RoleMove(RoleStep step, Optional<MoveKind> kind, Optional<NodeId> target, long memory, String why) {
+
+        public boolean stopsGuest() {
+            return kind.filter(known -> known != MoveKind.LIVE).isPresent();
+        }
+    }
 
     /**
      * A planned move.

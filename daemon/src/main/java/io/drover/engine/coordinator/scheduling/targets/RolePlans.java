@@ -12,6 +12,8 @@ import io.drover.model.operation.RoleStep;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.WindowsCluster.Role;
 import io.drover.model.windows.WindowsNodeState;
 import java.util.ArrayList;
@@ -114,19 +116,35 @@ public final class RolePlans {
             if (obstacle.isPresent()) {
                 blocked.add(obstacle.get().holding(step.step().vm()));
             } else {
-                String why = home.isPresent() ? "a Windows role that was there before" : whyLeaving(targets, step);
-                moves.add(new Plan.RoleMove(step, home.map(NodeView::id), targets.memory(step), why));
+                String why = home.map(host -> "a Windows role that was there before" + targets.doubt(step, host))
+                        .orElseGet(() -> whyLeaving(targets, step));
+                // A drain is Windows' own, and follows the role's settings. Drover asks only for live migrations.
+                Optional<MoveKind> kind = home.isPresent() ? Optional.of(MoveKind.LIVE) : targets.kindInDrain(step);
+                moves.add(new Plan.RoleMove(step, kind, home.map(NodeView::id), targets.memory(step), why));
                 home.ifPresent(host -> targets.reserve(step, host.id()));
             }
         }
-        return plan.withRoles(moves).withBlocked(blocked);
+        return plan.withRoles(moves).withBlocked(blocked).withFurtherNotes(interruptions(moves));
+    }
+
+    private static List<String> interruptions(List<Plan.RoleMove> moves) {
+        List<VmId> stopped = moves.stream()
+                .filter(Plan.RoleMove::stopsGuest)
+                .map(move -> move.step().step().vm())
+                .toList();
+        return stopped.isEmpty()
+                ? List.of()
+                : List.of(
+                        "Windows saves or stops " + Summaries.names(stopped)
+                                + " instead of a live migration, which disconnects users; MoveTypeThreshold and DefaultMoveType decide that");
     }
 
     private static String whyLeaving(RoleTargets targets, RoleStep step) {
         return "a Windows role; Windows chooses the host"
                 + targets.inDrain(step)
                         .flatMap(RoleFit::concern)
-                        .map(concern -> "; not checked, because " + concern.why())
+                        .map(concern -> (concern.kind() == ConcernKind.ROLE_BUSY ? "; " : "; not checked, because ")
+                                + concern.why())
                         .orElse("");
     }
 }

@@ -6,15 +6,20 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.view.WindowsHost;
-import io.drover.engine.windows.Clearance;
+import io.drover.engine.placement.MoveRule;
+import io.drover.engine.placement.MoveVerdict;
 import io.drover.engine.windows.RoleFit;
+import io.drover.engine.windows.RoleQuestions;
+import io.drover.model.Grade;
 import io.drover.model.NodeId;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.RoleStep;
+import io.drover.model.problem.MoveObstacles;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.RoleObstacles;
 import io.drover.model.report.NodeReport;
-import io.drover.model.windows.Concern;
+import io.drover.model.vm.MoveCondition;
+import io.drover.model.vm.MoveKind;
 import io.drover.model.windows.ConcernKind;
 import io.drover.model.windows.WindowsCluster.Role;
 import io.drover.model.windows.WindowsMembership;
@@ -25,10 +30,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * Chooses the host to which Drover has Windows live migrate a role. Only hosts with an agent count, because the health of
- * the others is unknown. {@link RoleFit} says whether a role fits. Where it cannot tell, Windows is left to refuse.
+ * the others is unknown. {@link MoveRule} judges them, and a host that is not checked comes last.
  */
 public final class RoleTargets {
     private final ClusterView view;
@@ -37,8 +44,6 @@ public final class RoleTargets {
 
     /** The bytes of the roles that are on their way to each host. */
     private final Map<NodeId, Long> arriving = new HashMap<>();
-
-    private final Map<NodeId, List<RoleFit>> drains = new HashMap<>();
 
     public RoleTargets(Round round, WindowsClusters windows) {
         this.view = round.view();
@@ -57,10 +62,7 @@ public final class RoleTargets {
 
     /** Returns the bytes that a role's guest takes; 0 if that is unknown. */
     public long memory(RoleStep step) {
-        return view.node(step.source())
-                .flatMap(host -> fit(step, host))
-                .map(RoleFit::memoryBytes)
-                .orElse(0L);
+        return ask(step, RoleQuestions::memory).orElse(0L);
     }
 
     /** Returns where a role goes if it is asked for now, or why it cannot be. */
@@ -85,7 +87,8 @@ public final class RoleTargets {
                 .map(said -> RoleObstacles.oldAgent(step.source()));
     }
 
-    /** Returns the host with the most free memory of those that take a role. One that has failed to comes last. */
+    /** Returns the host with the most free memory of those that take a role. One that has failed to comes last. Windows itself
+     * makes a role wait for a backup. */
     private MovePlanner.Decision place(RoleStep step, Optional<NodeId> wanted) {
         List<NodeView> hosts = wanted.map(node -> view.node(node).stream())
                 .orElseGet(() -> view.node(step.source()).stream()
@@ -95,74 +98,86 @@ public final class RoleTargets {
         List<NodeView> taking = new ArrayList<>();
         for (NodeView host : hosts) {
             objection(step, host)
-                    .or(() -> lackOfMemory(step, host))
-                    .ifPresentOrElse(why -> obstacles.add(why.at(host.id())), () -> taking.add(host));
+                    .or(() -> refusal(step, host, MoveCondition.BACKUP::equals))
+                    .ifPresentOrElse(why -> obstacles.add(why), () -> taking.add(host));
         }
         return taking.stream()
                 .min(Comparator.comparing(
                                 (NodeView host) -> step.step().refusedBy().contains(host.id()))
+                        .thenComparing(host ->
+                                verdict(step, host).map(MoveVerdict::grade).orElse(Grade.NOT_CHECKED))
                         .thenComparingLong(host -> -free(host)))
                 .<MovePlanner.Decision>map(host -> new MovePlanner.Target(
-                        host.id(), wanted.isPresent() ? "as requested" : "it has the most free memory"))
+                        host.id(),
+                        (wanted.isPresent() ? "as requested" : "it has the most free memory") + doubt(step, host)))
                 .orElseGet(() -> new MovePlanner.Blocked(RoleObstacles.noHost(obstacles)));
     }
 
-    /** Returns why a host must not be given a role, whatever memory it has. */
+    /** Returns why a host must not be given a role, whatever memory it has. The obstacle's words are a sentence. */
     public Optional<Obstacle> objection(RoleStep step, NodeView host) {
         return whyClosed(step, host)
                 .map(why -> RoleObstacles.closed(why, host.id()))
-                .or(() -> notAnOwner(step, host));
+                .or(() -> refusal(step, host, condition -> condition.isAwaited() || condition == MoveCondition.MEMORY));
     }
 
     /** Returns why a role could not go to a host even once that is back in service. */
     Optional<Obstacle> misfit(RoleStep step, NodeView host) {
-        return notAnOwner(step, host)
-                .or(() -> lackOfMemory(step, host))
-                .map(why -> RoleObstacles.noHost(List.of(why.at(host.id()))));
+        return refusal(step, host, MoveCondition.BACKUP::equals).map(why -> RoleObstacles.noHost(List.of(why)));
     }
 
     /** Returns what is known to keep a role on its host in a drain. */
     public Optional<Obstacle> whyStaying(RoleStep step) {
         return inDrain(step)
-                .flatMap(RoleFit::concern)
-                .filter(concern -> concern.kind().onDrain() == ConcernKind.Effect.DEFEATS)
-                .map(RoleObstacles::of);
+                .filter(fit -> !fit.is(ConcernKind.ROLE_UNKNOWN) && !fit.is(ConcernKind.ROLE_BUSY))
+                .flatMap(RoleFit::obstacle)
+                .map(RoleObstacles::staying);
     }
 
     /** Returns how a role fares if all roles leave its host. */
     Optional<RoleFit> inDrain(RoleStep step) {
-        return drains
-                .computeIfAbsent(
-                        step.source(),
-                        node -> view.node(node)
-                                .flatMap(windows::clearance)
-                                .map(Clearance::roles)
-                                .orElse(List.of()))
-                .stream()
+        return view.node(step.source()).flatMap(windows::clearance).stream()
+                .flatMap(clearance -> clearance.roles().stream())
                 .filter(fit -> fit.role().group().equals(step.group()))
                 .findFirst();
     }
 
-    private Optional<Obstacle> notAnOwner(RoleStep step, NodeView host) {
-        return concern(step, host, ConcernKind.ROLE_PINNED).map(_ -> RoleObstacles.notAnOwner());
+    /** Returns how a drain by Windows moves a role; empty if that is unread. */
+    Optional<MoveKind> kindInDrain(RoleStep step) {
+        return ask(step, RoleQuestions::kindInDrain).flatMap(kind -> kind);
     }
 
-    private Optional<Obstacle> lackOfMemory(RoleStep step, NodeView host) {
-        return concern(step, host, ConcernKind.ROLE_WITHOUT_MEMORY).map(_ -> RoleObstacles.noMemory());
+    /** Returns, as a further clause, why a live migration to a host has earned no yes; empty if it has. */
+    String doubt(RoleStep step, NodeView host) {
+        return verdict(step, host)
+                .map(MoveVerdict::worst)
+                .filter(answer -> answer.grade() != Grade.YES)
+                .map(answer -> (answer.grade() == Grade.NO ? "; but " : "; not checked, because ") + answer.why())
+                .orElse("");
     }
 
-    private Optional<Concern> concern(RoleStep step, NodeView host, ConcernKind kind) {
-        return fit(step, host).flatMap(RoleFit::concern).filter(concern -> concern.kind() == kind);
+    private Optional<Obstacle> refusal(RoleStep step, NodeView host, Predicate<MoveCondition> isLeftOut) {
+        return verdict(step, host)
+                .map(all -> all.apartFrom(isLeftOut).worst())
+                .filter(answer -> !answer.isTried())
+                .flatMap(answer -> answer.obstacle().map(cause -> MoveObstacles.worded(cause, answer.why())));
     }
 
-    private Optional<RoleFit> fit(RoleStep step, NodeView host) {
-        return windows.of(host)
-                .flatMap(cluster -> windows.role(step.role(), host)
-                        .map(role -> RoleFit.on(
-                                windows.picture(cluster),
-                                role,
-                                WindowsClusters.nameOf(host),
-                                arriving.getOrDefault(host.id(), 0L))));
+    /** Judges a live migration to a host as if that were in service. */
+    private Optional<MoveVerdict> verdict(RoleStep step, NodeView host) {
+        long taken = arriving.getOrDefault(host.id(), 0L);
+        return ask(
+                step,
+                (questions, role) -> MoveRule.judge(
+                        questions.of(role, MoveKind.LIVE),
+                        questions.host(WindowsClusters.nameOf(host)).opened().less(taken)));
+    }
+
+    private <T> Optional<T> ask(RoleStep step, BiFunction<RoleQuestions, Role, T> question) {
+        return view.node(step.source())
+                .flatMap(source -> windows.of(source)
+                        .flatMap(cluster -> windows.role(step.role(), source)
+                                .map(role ->
+                                        question.apply(windows.picture(cluster).questions(), role))));
     }
 
     private Optional<String> whyClosed(RoleStep step, NodeView host) {

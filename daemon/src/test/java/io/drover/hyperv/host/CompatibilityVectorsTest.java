@@ -1,10 +1,10 @@
-package io.drover.hyperv.moves;
+package io.drover.hyperv.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.drover.hyperv.moves.CompatibilityVectors.Vector;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.model.vm.ProcessorVector;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -22,21 +22,23 @@ class CompatibilityVectorsTest {
         "10, 1, 1, false"
     })
     void vectorsAreComparedWithTheVmOnTheLeft(int operation, long vm, long host, boolean fits) {
-        Optional<Vector> misfit = CompatibilityVectors.misfit(
-                List.of(new Vector(1, operation, vm)), List.of(new Vector(1, operation, host)));
+        Optional<ProcessorVector> misfit = ProcessorVector.misfit(
+                List.of(new ProcessorVector(1, operation, vm)), List.of(new ProcessorVector(1, operation, host)));
         assertThat(misfit.isEmpty()).isEqualTo(fits);
-        assertThat(CompatibilityVectors.misfit(List.of(new Vector(2, operation, vm)), List.of(new Vector(1, 0, host))))
+        assertThat(ProcessorVector.misfit(
+                        List.of(new ProcessorVector(2, operation, vm)), List.of(new ProcessorVector(1, 0, host))))
                 .isPresent();
     }
 
     @Test
     void vectorsGoToAnotherHostAndBackAsText() {
-        List<Vector> vectors = List.of(new Vector(1, 0, 0x756E6547L), new Vector(65535, 2, -1));
+        List<ProcessorVector> vectors =
+                List.of(new ProcessorVector(1, 0, 0x756E6547L), new ProcessorVector(65535, 2, -1));
         String text = CompatibilityVectors.text(vectors);
         assertThat(text).isEqualTo("hyperv-vectors:1/0/756e6547,65535/2/ffffffffffffffff");
         assertThat(CompatibilityVectors.parse(text)).isEqualTo(vectors);
         assertThat(CompatibilityVectors.text(List.of())).isEmpty();
-        assertThat(CompatibilityVectors.text(Collections.nCopies(65, new Vector(1, 0, 1))))
+        assertThat(CompatibilityVectors.text(Collections.nCopies(65, new ProcessorVector(1, 0, 1))))
                 .isEmpty();
     }
 
