@@ -13,6 +13,7 @@ import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Explanation;
 import io.drover.engine.coordinator.status.FailoverAdvice;
 import io.drover.engine.coordinator.status.HostAfterUpdate;
+import io.drover.engine.coordinator.status.LastMigrations;
 import io.drover.engine.coordinator.status.NodeMessages;
 import io.drover.engine.coordinator.status.PausedHosts;
 import io.drover.engine.coordinator.status.QuorumView;
@@ -69,6 +70,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -122,6 +124,7 @@ public final class StatusResponses {
             answer.getQuorumBuilder().setUnneeded(true);
         }
         RemainingVms remaining = new RemainingVms(view);
+        Map<NodeId, Instant> arrived = LastMigrations.of(view);
         view.nodes().values().forEach(node -> {
             NodeStatus.Builder status = node(node, view);
             remaining
@@ -130,6 +133,7 @@ public final class StatusResponses {
                             status.addRemainingVmsBuilder().setName(vm.value()).setNote(note));
             since.apply("node/" + node.id()).ifPresent(at -> status.setSince(Times.toProto(at)));
             Optional.ofNullable(validation.drains().get(node.id())).ifPresent(drain -> status.setDrain(toProto(drain)));
+            Optional.ofNullable(arrived.get(node.id())).ifPresent(at -> status.setLastMigrationAt(Times.toProto(at)));
             ReversalSteps.of(node, view).forEach(script -> status.addReversal(ReplicationResponses.of(script)));
             Optional.ofNullable(diagnosis.nodeRemedies().get(node.id()))
                     .ifPresent(remedy ->

@@ -237,6 +237,7 @@ public final class ValidateCommand extends BaseCommand.Client {
                 lines.addAll(table.lines(program().printer().colours()));
             }
         }
+        lines.addAll(lastMigrations(hosts));
         if (vms.stream().anyMatch(VmStatus::hasReplication)) {
             lines.add("");
             lines.addAll(ReplicationView.table(vms, program().printer().colours()));
@@ -312,6 +313,20 @@ public final class ValidateCommand extends BaseCommand.Client {
                     drain.getWhy());
         }
         return table;
+    }
+
+    /** No reading shows a firewall or a missing delegation, but a recent migration rules those out. */
+    private List<String> lastMigrations(List<NodeStatus> hosts) {
+        List<String> arrivals = hosts.stream()
+                .filter(NodeStatus::hasLastMigrationAt)
+                .map(host -> host.getName() + " at "
+                        + Quantities.date(
+                                host.getLastMigrationAt(),
+                                program().surroundings().zone()))
+                .toList();
+        return arrivals.isEmpty()
+                ? List.of()
+                : List.of("", "the last live migration arrived on " + String.join(", on ", arrivals));
     }
 
     private static Table rebootTable(List<NodeStatus> hosts) {

@@ -284,6 +284,14 @@ public enum Assumption {
             "MSCluster_ResourceToDiskPartition joins a disk in a role's group to partitions whose Path or MountPoints"
                     + " give its drive letter. A pass-through disk has none.",
             "A role whose disks move with it counts as unable to move, or as not checked."),
+    WINDOWS_SHARED_DISK(
+            Coverage.WINDOWS_CLUSTER,
+            "A role with a shared virtual disk can be live migrated.",
+            "A drain fails although its preview said yes."),
+    PROCESSOR_VECTORS(
+            Coverage.CLUSTER,
+            "A running VM can migrate to a host that satisfies its compatibility vectors, or those of its own host.",
+            "A VM is said to be able to move when it is not, or Drover refuses a move that would work."),
     WINDOWS_VOLUME_ACCESS(
             Coverage.WINDOWS_CLUSTER,
             "A shared volume's Name is its mount path, and its FaultState says whether the node that is asked can use it.",

@@ -287,7 +287,7 @@ public final class FakeHost {
     }
 
     /** Reports the hypervisor's identifier of a guest. */
-    FakeHost identifies(String vm, String identifier) {
+    public FakeHost identifies(String vm, String identifier) {
         identifiers.put(new VmId(vm), identifier);
         return this;
     }

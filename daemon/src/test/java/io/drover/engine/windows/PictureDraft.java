@@ -6,6 +6,8 @@ import io.drover.engine.placement.SoundHosts;
 import io.drover.model.VmId;
 import io.drover.model.settings.IgnoredSignals;
 import io.drover.model.settings.Signal;
+import io.drover.model.windows.DrainMove;
+import io.drover.model.windows.GroupDisks;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
 import io.drover.model.windows.RoleFacts;
@@ -34,6 +36,7 @@ public final class PictureDraft {
     private final Set<String> withoutAgent = new HashSet<>();
     private SignalReport.Course course = SignalReport.Course.CHANGING;
     private IgnoredSignals ignored = IgnoredSignals.NONE;
+    private DrainMove drainMove = DrainMove.LIVE;
 
     public PictureDraft(String... names) {
         Stream.of(names).forEach(name -> nodes.put(name, WindowsNodeState.UP));
@@ -76,6 +79,11 @@ public final class PictureDraft {
         return this;
     }
 
+    public PictureDraft drainMove(DrainMove ofAllRoles) {
+        drainMove = ofAllRoles;
+        return this;
+    }
+
     public PictureDraft ignoring(Signal signal) {
         ignored = new IgnoredSignals(Set.of(signal));
         return this;
@@ -94,7 +102,8 @@ public final class PictureDraft {
         Set<PartState> lasting = found.stream().map(ObservedPart::state).collect(Collectors.toSet());
         Map<String, RoleFacts> facts = found.stream()
                 .filter(part -> part.state() == PartState.ROLE_OWNERS)
-                .collect(Collectors.toMap(ObservedPart::name, _ -> RoleFacts.USUAL));
+                .collect(Collectors.toMap(
+                        ObservedPart::name, _ -> new RoleFacts(drainMove, Optional.of(GroupDisks.NONE), "")));
         return new SignalReport(new SignalReading(signal, found, trouble).withRoles(facts), "", lasting, course);
     }
 

@@ -13,7 +13,10 @@ import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.problem.ObstacleKind;
+import io.drover.model.problem.Obstacles;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.text.Summaries;
 import io.drover.model.update.DrainPolicy;
 import io.drover.model.update.Immovable;
 import io.drover.model.vm.MoveKind;
@@ -42,6 +45,17 @@ final class UpdatePreview {
                     .ifPresent(why -> obstacles.add(host + ": its update would wait, because " + why));
             Previews.ofDrain(view, host, policy).ifPresent(drain -> {
                 effects.addAll(downtime(view, host, policy, drain).toList());
+                Obstacles.vmsByReason(drain.doubts().stream()
+                                .filter(doubt -> doubt.kind() != ObstacleKind.BUSY)
+                                .toList())
+                        .forEach((why, vms) -> obstacles.add(host + ": " + Summaries.names(vms) + " may stay: " + why));
+                drain.doubts().stream()
+                        .filter(doubt -> doubt.kind() == ObstacleKind.BUSY)
+                        .forEach(doubt -> effects.add(Reason.of(
+                                Severity.INFO,
+                                EventKind.VM,
+                                doubt.vm().orElseThrow(),
+                                "could not leave " + host + " at once: " + doubt.why())));
                 drain.blocked()
                         .forEach(each ->
                                 obstacles.add(host + ": " + each.vm().orElseThrow() + " would stay: " + each.why()));

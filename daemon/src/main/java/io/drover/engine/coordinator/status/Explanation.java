@@ -2,9 +2,16 @@ package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
+import io.drover.engine.coordinator.scheduling.targets.LiveChecks;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.Host;
+import io.drover.engine.placement.MoveAnswer;
+import io.drover.model.Grade;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Obstacle;
@@ -57,7 +64,7 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
                 + (condition.message().isEmpty() ? "" : ": " + condition.message()));
         if (vm.spec().isRole()) {
             sentences.add("it is a role of a Windows failover cluster, which places it and fails it over");
-            return new Explanation(sentences, List.of());
+            return new Explanation(sentences, candidatesOfRole(vm.id(), view));
         }
         new Arrivals(view).of(vm).ifPresent(arrival -> sentences.add(arrival.why()));
         sentences.addAll(preferences(vm, view));
@@ -139,10 +146,44 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
                 candidates.add(new Candidate(host.id(), Optional.empty(), "it is there"));
                 continue;
             }
-            Optional<Obstacle> objection = obstacle(round, vm, host.id());
+            Optional<Obstacle> objection = obstacle(round, vm, host.id()).or(() -> doubt(round, vm, host.id()));
             candidates.add(new Candidate(
                     host.id(), objection, objection.map(Obstacle::why).orElseGet(() -> speaksFor(vm, host))));
         }
+        return candidates;
+    }
+
+    /** Returns why a live migration has not earned a yes, although the host could start the VM. */
+    private static Optional<Obstacle> doubt(Round round, VmRecord vm, NodeId host) {
+        return vm.phase() instanceof Phase.Placed placed
+                        && vm.spec().leavesLive()
+                        && Reports.isRunningOn(round.view(), vm.id(), placed.owner())
+                ? LiveChecks.doubts(round, List.of(new Plan.Move(vm.id(), MoveKind.LIVE, placed.owner(), host, 0, "")))
+                        .stream()
+                        .findFirst()
+                        .map(why -> why.at(host))
+                : Optional.empty();
+    }
+
+    /** Judges a live migration to each other node that has an agent. */
+    private static List<Candidate> candidatesOfRole(VmId vm, ClusterView view) {
+        WindowsClusters windows = new WindowsClusters(view);
+        List<Candidate> candidates = new ArrayList<>();
+        windows.role(vm)
+                .filter(role -> role.state().isMovable())
+                .ifPresent(role -> windows.host(role.owner()).ifPresent(owner -> {
+                    for (NodeView host : view.nodes().values()) {
+                        if (!host.id().equals(owner.id()) && windows.of(host).equals(windows.of(owner))) {
+                            MoveAnswer answer = new LiveMoves(view, windows)
+                                    .live(owner, vm, host)
+                                    .worst();
+                            candidates.add(new Candidate(
+                                    host.id(),
+                                    answer.obstacle(),
+                                    answer.grade() == Grade.YES ? "it could migrate there" : answer.why()));
+                        }
+                    }
+                }));
         return candidates;
     }
 

@@ -166,7 +166,7 @@ public final class Inspection {
 
     /** Returns whether a VM could migrate live from its host to another. The hosts must have been read. */
     public Answer liveMove(String host, String vm, String target) {
-        MoveVerdict verdict = new InspectedMoves(view, windows)
+        MoveVerdict verdict = new LiveMoves(view, windows)
                 .live(
                         view.node(NodeId.ofComputer(host)).orElseThrow(),
                         VmId.of(vm),

@@ -257,7 +257,7 @@ public final class InspectionFindings {
     }
 
     private String prospects(NodeId host, List<VmId> vms) {
-        return new InspectedMoves(view, windows)
+        return new LiveMoves(view, windows)
                 .ofUnclustered(view.node(host).orElseThrow(), vms)
                 .map(text -> "; " + text)
                 .orElse("");

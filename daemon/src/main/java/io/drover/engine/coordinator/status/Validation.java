@@ -366,7 +366,7 @@ public record Validation(
                 isPlain ? new Plan(List.of(), immovable(view, node.id())) : MovePreview.ofDrain(view, node.record());
         List<Obstacle> staying = plan.blocked();
         if (staying.isEmpty()) {
-            List<Obstacle> doubts = LiveChecks.doubts(round, plan.moves());
+            List<Obstacle> doubts = plan.doubts();
             return doubts.isEmpty()
                     ? Outlook.possible(Optional.empty())
                     : Outlook.not(Finding.NOT_KNOWN, MoveObstacles.mayStay(node.id(), doubts));

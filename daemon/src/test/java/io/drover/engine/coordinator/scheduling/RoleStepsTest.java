@@ -19,14 +19,17 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
+import io.drover.model.problem.Fault;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.vm.MoveKind;
+import io.drover.model.windows.DrainMove;
 import io.drover.model.windows.RoleAnswer;
 import io.drover.model.windows.RoleOrder;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
@@ -98,6 +101,36 @@ class RoleStepsTest {
         windows.node("HV1", WindowsNodeState.DRAINED);
         assertThat(cluster.end(drain).message()).isEqualTo("1 of 1 moved");
         assertThat(onlyRole(drain).target()).contains(new NodeId("hv3"));
+    }
+
+    @Test
+    void aPreviewSaysWhichRoleWindowsWouldSaveAndLeavesAnUnreadKindOpen() {
+        windows.signals(read -> read.drainMove(DrainMove.SAVE));
+        Plan saving = preview(Requests.drain("hv1"));
+        assertThat(saving.roles()).extracting(Plan.RoleMove::kind).containsExactly(Optional.of(MoveKind.QUICK));
+        assertThat(saving.notes()).anyMatch(note -> note.startsWith("Windows saves or stops r1"));
+
+        windows.signals(read -> read.drainMove(DrainMove.UNKNOWN));
+        Plan unread = preview(Requests.drain("hv1"));
+        assertThat(unread.roles()).extracting(Plan.RoleMove::kind).containsExactly(Optional.empty());
+        assertThat(unread.doubts())
+                .extracting(Obstacle::why)
+                .containsExactly("the settings for its moves have not been read");
+    }
+
+    @Test
+    void aRoleThatCannotLeaveIsAProblemWhileAllNodesAreUp() {
+        windows.possibleOwners("r1", "HV1");
+        cluster.ticks(2);
+        assertThat(FaultMessages.problems(windows.status()))
+                .extracting(Fault::key, Fault::text)
+                .containsExactly(tuple(
+                        "node_undrainable/hv1",
+                        "node hv1 could not be drained: r1 would stay: HV1 is its only possible owner"));
+
+        windows.role("r1", "HV1", RoleState.OFFLINE);
+        cluster.ticks(2);
+        assertThat(FaultMessages.problems(windows.status())).isEmpty();
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.Purpose;
 import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.report.NodeReport;
 import io.drover.model.text.Summaries;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Words what a {@link Trial} of a new operation has found. Single use. */
@@ -47,19 +49,23 @@ public final class MovePreview {
     public static Plan of(Round round, Operation asked) {
         Operation operation = asked.emptiesNode() ? LeavingSteps.withLeavingVms(round, asked) : asked;
         Trial trial = Trial.of(round.result(), operation);
-        Plan plan = new Plan(trial.moves(), trial.blocked(), Losses.between(round.view(), trial.after()))
-                .withFurtherNotes(doubts(round, trial.moves()));
-        return operation.emptiesNode()
+        Plan plan = new Plan(trial.moves(), trial.blocked(), Losses.between(round.view(), trial.after()));
+        List<Obstacle> doubts = LiveChecks.doubts(round, trial.moves());
+        Plan whole = operation.emptiesNode()
                 ? new MovePreview(round, operation)
                         .withOthers(plan, operation.node().orElseThrow())
                 : plan;
+        return whole.withFurtherDoubts(doubts).withFurtherNotes(notes(doubts));
     }
 
-    private static List<String> doubts(Round round, List<Plan.Move> moves) {
-        return Obstacles.vmsByReason(LiveChecks.doubts(round, moves)).entrySet().stream()
-                .limit(Summaries.NAMES_LISTED)
-                .map(doubt ->
-                        "not certain to move now: " + Summaries.names(doubt.getValue()) + " (" + doubt.getKey() + ")")
+    private static List<String> notes(List<Obstacle> doubts) {
+        Map<Boolean, List<Obstacle>> byIsUnread =
+                doubts.stream().collect(Collectors.partitioningBy(doubt -> doubt.kind() == ObstacleKind.NOT_KNOWN));
+        return byIsUnread.entrySet().stream()
+                .flatMap(alike -> Obstacles.vmsByReason(alike.getValue()).entrySet().stream()
+                        .limit(Summaries.NAMES_LISTED)
+                        .map(doubt -> (alike.getKey() ? "not checked: " : "may wait or fail: ")
+                                + Summaries.names(doubt.getValue()) + " (" + doubt.getKey() + ")"))
                 .toList();
     }
 

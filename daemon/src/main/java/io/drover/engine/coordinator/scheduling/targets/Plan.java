@@ -17,13 +17,16 @@ import java.util.stream.Stream;
  * @param notes what else the operator should know, one sentence each
  * @param replicas the VMs of a failover to replicas, or of a test of those
  * @param roles the roles that a Windows failover cluster is to move
+ * @param doubts why each planned move that has not earned a yes may fail or wait; each names its VM
  */
 public record Plan(
         List<Move> moves,
         List<Obstacle> blocked,
         List<String> notes,
         List<ReplicaRecovery> replicas,
-        List<RoleMove> roles) {
+        List<RoleMove> roles,
+        List<Obstacle> doubts) {
+
     public static final Plan EMPTY = new Plan(List.of(), List.of());
 
     public Plan {
@@ -32,11 +35,12 @@ public record Plan(
         notes = List.copyOf(notes);
         replicas = List.copyOf(replicas);
         roles = List.copyOf(roles);
+        doubts = List.copyOf(doubts);
     }
 
     /** Creates a plan of moves. */
     public Plan(List<Move> moves, List<Obstacle> blocked, List<String> notes) {
-        this(moves, blocked, notes, List.of(), List.of());
+        this(moves, blocked, notes, List.of(), List.of(), List.of());
     }
 
     /** Creates a plan without notes. */
@@ -45,7 +49,7 @@ public record Plan(
     }
 
     public Plan withNotes(List<String> notes) {
-        return new Plan(moves, blocked, notes, replicas, roles);
+        return new Plan(moves, blocked, notes, replicas, roles, doubts);
     }
 
     public Plan withFurtherNotes(List<String> further) {
@@ -53,15 +57,25 @@ public record Plan(
     }
 
     public Plan withReplicas(List<ReplicaRecovery> replicas) {
-        return new Plan(moves, blocked, notes, replicas, roles);
+        return new Plan(moves, blocked, notes, replicas, roles, doubts);
     }
 
     public Plan withRoles(List<RoleMove> roles) {
-        return new Plan(moves, blocked, notes, replicas, roles);
+        return new Plan(moves, blocked, notes, replicas, roles, doubts);
+    }
+
+    public Plan withFurtherDoubts(List<Obstacle> further) {
+        return new Plan(
+                moves,
+                blocked,
+                notes,
+                replicas,
+                roles,
+                Stream.concat(doubts.stream(), further.stream()).toList());
     }
 
     public Plan withBlocked(List<Obstacle> blocked) {
-        return new Plan(moves, blocked, notes, replicas, roles);
+        return new Plan(moves, blocked, notes, replicas, roles, doubts);
     }
 
     /**

@@ -109,6 +109,7 @@ public final class RolePlans {
         Optional<NodeView> home =
                 operation.node().filter(_ -> !operation.emptiesNode()).flatMap(round.view()::node);
         List<Plan.RoleMove> moves = new ArrayList<>();
+        List<Obstacle> doubts = new ArrayList<>();
         List<Obstacle> blocked = new ArrayList<>(plan.blocked());
         for (RoleStep step : operation.roles()) {
             Optional<Obstacle> obstacle =
@@ -121,10 +122,17 @@ public final class RolePlans {
                 // A drain is Windows' own, and follows the role's settings. Drover asks only for live migrations.
                 Optional<MoveKind> kind = home.isPresent() ? Optional.of(MoveKind.LIVE) : targets.kindInDrain(step);
                 moves.add(new Plan.RoleMove(step, kind, home.map(NodeView::id), targets.memory(step), why));
+                targets.inDrain(step)
+                        .filter(_ -> home.isEmpty())
+                        .flatMap(RoleFit::obstacle)
+                        .ifPresent(doubts::add);
                 home.ifPresent(host -> targets.reserve(step, host.id()));
             }
         }
-        return plan.withRoles(moves).withBlocked(blocked).withFurtherNotes(interruptions(moves));
+        return plan.withRoles(moves)
+                .withBlocked(blocked)
+                .withFurtherDoubts(doubts)
+                .withFurtherNotes(interruptions(moves));
     }
 
     private static List<String> interruptions(List<Plan.RoleMove> moves) {

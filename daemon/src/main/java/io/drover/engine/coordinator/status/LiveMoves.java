@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Asks {@link MoveRule} where the VMs of inspected hosts could migrate live. Pure. */
-final class InspectedMoves {
+/** Asks {@link MoveRule} where roles and unclustered VMs could migrate live. Pure. */
+final class LiveMoves {
 
     private final ClusterView view;
     private final WindowsClusters windows;
 
-    InspectedMoves(ClusterView view, WindowsClusters windows) {
+    LiveMoves(ClusterView view, WindowsClusters windows) {
         this.view = view;
         this.windows = windows;
     }
