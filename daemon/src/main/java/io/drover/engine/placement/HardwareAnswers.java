@@ -45,9 +45,16 @@ final class HardwareAnswers {
         } else if (!atMost.isEmpty() && ProcessorVector.misfit(atMost, offered).isEmpty()) {
             return MoveAnswer.YES;
         }
-        return ofGuest.isEmpty()
-                ? move.unread("its processor's features")
-                : MoveAnswer.no(host, MoveObstacles.noProcessorFeatures());
+        if (ofGuest.isEmpty()) {
+            return move.unread("its processor's features");
+        }
+        // Vectors that do not even fit the host on which the guest runs may be misread, and must not bar every move.
+        boolean isPlausible = ProcessorVector.misfit(
+                        ofGuest, move.factsOfSource().processor())
+                .isEmpty();
+        return isPlausible
+                ? MoveAnswer.no(host, MoveObstacles.noProcessorFeatures())
+                : MoveAnswer.rather(host, MoveObstacles.noProcessorFeatures());
     }
 
     static MoveAnswer processorCount(MoveQuestion move, Host host) {

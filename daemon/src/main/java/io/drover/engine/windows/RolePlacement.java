@@ -129,7 +129,10 @@ final class RolePlacement {
             String why = "none of its other possible owners is up";
             return unfit(role, ConcernKind.ROLE_PINNED, causes(owners, MoveCondition.TARGET_STATE::equals), why);
         } else if (suitable.isEmpty()) {
-            return unfit(role, ConcernKind.ROLE_PINNED, causes(up, RolePlacement::isLasting), sentences(up));
+            // An administrator who ignores the owners distrusts what is read about roles, and leaves the decision to
+            // Windows.
+            ConcernKind kind = questions.areOwnersIgnored() ? ConcernKind.ROLE_UNKNOWN : ConcernKind.ROLE_PINNED;
+            return unfit(role, kind, causes(up, RolePlacement::isLasting), sentences(up));
         } else if (roomy.isEmpty()) {
             String why = "none of its other possible owners" + (suitable.size() < up.size() ? " that suit it" : "")
                     + " has " + SizeText.format(questions.memory(role)) + " of memory left for it";

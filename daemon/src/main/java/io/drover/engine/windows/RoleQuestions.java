@@ -42,7 +42,7 @@ public final class RoleQuestions {
                 .map(SignalReport::reading);
     }
 
-    private boolean areOwnersIgnored() {
+    boolean areOwnersIgnored() {
         return picture.ignored().has(Signal.OWNERS);
     }
 

@@ -150,8 +150,7 @@ public final class MoveObstacles {
                 .limit(Summaries.NAMES_LISTED)
                 .map(reason -> Summaries.names(reason.getValue()) + " may stay: " + reason.getKey())
                 .collect(Collectors.joining("; "));
-        return Obstacles.of(ObstacleKind.NOT_KNOWN, "", why, ofVms.getFirst().remedy())
-                .at(host);
+        return worded(ofVms.getFirst(), why).at(host);
     }
 
     /** Returns an obstacle with a whole sentence in place of its words. */

@@ -118,6 +118,15 @@ class MoveRuleTest {
     }
 
     @Test
+    void featuresThatTheGuestsOwnHostSeemsToLackAreNoYesAndNoRefusal() {
+        ofGuest = List.of(new ProcessorVector(99, 0, 1));
+
+        assertThat(judge(MoveKind.LIVE, SOUND).grade()).isEqualTo(Grade.NO);
+        assertThat(MoveRule.refusal(question(MoveKind.LIVE), host("HV2", 8, SOUND)))
+                .isEmpty();
+    }
+
+    @Test
     void aLocalImageBarsOnlyTheLiveMigration() {
         images = List.of("D:\\setup.iso");
 

@@ -311,9 +311,14 @@ public record Validation(
                                     .lasts(new HostDoubt(why.host().orElseThrow(), doubt), view.now()))
                     .isPresent();
             return Outlook.not(
-                    isUntold ? Finding.HOSTS_LACK : Finding.NOT_KNOWN,
+                    isUntold ? Finding.HOSTS_LACK : unlessKnown(why),
                     answer.grade() == Grade.NO ? MoveObstacles.worded(why, answer.why()) : why);
         });
+    }
+
+    /** Files why a move that would be tried has earned no yes. A known cause, such as a backup or a lost link, shows by itself. */
+    private static Finding unlessKnown(Obstacle doubt) {
+        return doubt.kind() == ObstacleKind.NOT_KNOWN ? Finding.NOT_KNOWN : Finding.CLUSTER_FORBIDS;
     }
 
     /** A VM waits for one that it starts after, if that is waiting already or would be left without a host. */
@@ -369,7 +374,7 @@ public record Validation(
             List<Obstacle> doubts = plan.doubts();
             return doubts.isEmpty()
                     ? Outlook.possible(Optional.empty())
-                    : Outlook.not(Finding.NOT_KNOWN, MoveObstacles.mayStay(node.id(), doubts));
+                    : Outlook.not(unlessKnown(doubts.getFirst()), MoveObstacles.mayStay(node.id(), doubts));
         }
         boolean areRecoverable = staying.stream()
                 .allMatch(obstacle -> obstacle.vm()
