@@ -32,6 +32,7 @@ final class WindowsCodec {
                         .addAllAnswers(
                                 answers.stream().map(WindowsCodec::toProto).toList()));
         membership.obeyed().map(WindowsCodec::toProto).ifPresent(message::setObeyed);
+        membership.late().map(WindowsCodec::toProto).ifPresent(message::setLate);
         return message.build();
     }
 
@@ -59,7 +60,8 @@ final class WindowsCodec {
                 Optional.of(message.getRoleAnswers().getAnswersList().stream()
                                 .map(WindowsCodec::fromProto)
                                 .toList())
-                        .filter(_ -> message.hasRoleAnswers()));
+                        .filter(_ -> message.hasRoleAnswers()),
+                fromProto(message.getLate()));
     }
 
     private static io.drover.proto.v1.RoleAnswer toProto(RoleAnswer answer) {

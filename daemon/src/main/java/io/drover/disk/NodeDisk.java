@@ -1,6 +1,7 @@
 package io.drover.disk;
 
 import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.windows.UnansweredCalls;
 import io.drover.node.port.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +23,8 @@ public final class NodeDisk implements Disk, AutoCloseable {
     private final VoterFile voter;
     private final LeaseFile lease;
     private final ClusteredFile clustered;
+    private final WindowsCallsFile windowsCalls;
+    private final UnansweredCalls unansweredCalls;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "drover-disk");
         thread.setDaemon(true);
@@ -42,6 +45,8 @@ public final class NodeDisk implements Disk, AutoCloseable {
         this.lease = new LeaseFile(dataDirectory, boot);
         this.clustered = new ClusteredFile(watchdogFolder);
         this.guests = clustered.read();
+        this.windowsCalls = new WindowsCallsFile(dataDirectory);
+        this.unansweredCalls = windowsCalls.read();
     }
 
     /**
@@ -67,6 +72,19 @@ public final class NodeDisk implements Disk, AutoCloseable {
     public void keep(LeaseRecord record) {
         var _ = write(() -> lease.write(record)).exceptionally(failure -> {
             LOG.warn("the node's lease settings cannot be saved: {}", failure.toString());
+            return null;
+        });
+    }
+
+    @Override
+    public UnansweredCalls unansweredCalls() {
+        return unansweredCalls;
+    }
+
+    @Override
+    public void keep(UnansweredCalls calls) {
+        var _ = write(() -> windowsCalls.write(calls)).exceptionally(failure -> {
+            LOG.warn("the unanswered calls to the Windows cluster cannot be saved: {}", failure.toString());
             return null;
         });
     }

@@ -19,6 +19,7 @@
  *       makes them from the records before it joins.
  *   <li>{@code registrations}: on Hyper-V, the definitions of the host's VMs, removals that may still take effect, and
  *       whether it has stopped {@code vmms}.
+ *   <li>{@code windows-calls}: the pauses and resumes that its Windows cluster has not answered.
  *   <li>{@code replica-test}: the test copy of a replica that it has asked Hyper-V for, until that is removed.
  *   <li>{@code rehearsal}: what a test failover has made or changed on this host.
  *   <li>{@code rehearsed}, {@code rehearsed-planned-failover}, {@code rehearsed-removal}: the results of its last test failovers.

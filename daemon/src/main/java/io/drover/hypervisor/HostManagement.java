@@ -105,7 +105,12 @@ public interface HostManagement {
     /** Returns the Windows failover cluster that the host is in, or may be in. Does not throw. */
     Optional<WindowsCluster> windowsCluster();
 
-    /** Asks that cluster to drain or resume this host, and returns without waiting for the roles to move. */
+    /**
+     * Asks that cluster to drain or resume this host, and returns without waiting for the roles to move.
+     *
+     * @throws HypervisorException of the kind {@code REFUSED} if Windows gives a reason against it, and {@code TIMEOUT} if
+     *     it does not answer. A call that fails may still take effect, which only a later poll shows.
+     */
     void obey(WindowsOrder order);
 
     /** Reads one signal of that cluster. Does not throw. A {@linkplain Signal#isSlow slow} one may block for minutes. */
@@ -117,7 +122,7 @@ public interface HostManagement {
      *
      * @param group the role's name in the cluster
      * @param node the target's name there
-     * @throws HypervisorException if Windows refuses
+     * @throws HypervisorException as {@link #obey} does
      */
     void migrateRole(String group, String node);
 

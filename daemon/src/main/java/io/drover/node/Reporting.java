@@ -135,7 +135,8 @@ final class Reporting {
                 self.id(), loop, ports.power(), node -> neighbours.address(node).isPresent());
         this.windows = ports.guests()
                 .management()
-                .map(host -> new WindowsNode(self.id(), loop, host, ports.log(), this::windowsChanged, this::changed));
+                .map(host -> new WindowsNode(
+                        self.id(), loop, host, lease.disk(), ports.log(), this::windowsChanged, this::changed));
         this.replicas = ports.guests()
                 .replicas()
                 .map(host -> new ReplicaTasks(self.id(), loop, host, ports.log(), this::replicaChanged));

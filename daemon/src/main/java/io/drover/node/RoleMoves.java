@@ -7,7 +7,6 @@ import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
-import io.drover.node.port.Failures;
 import io.drover.node.port.Loop;
 import io.drover.node.port.Management;
 import java.time.Duration;
@@ -17,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Asks the Windows failover cluster for the live migrations that the coordinator orders, and finds out why a role has
- * stayed. It goes by {@link WindowsNode}'s polls, which none of its calls delays. Runs on the node's loop.
+ * stayed. It goes by {@link WindowsNode}'s polls, which none of its calls delays. A call's fault is only
+ * the reason to give if those show no migration. Runs on the node's loop.
  */
 final class RoleMoves {
     /** The coordinator repeats an order every second. One that it has not repeated may name a host that is failing now. */
@@ -29,6 +30,12 @@ final class RoleMoves {
 
     /** Until Windows has begun a migration, Hyper-V still has the error of the one before. */
     private static final Duration TO_BEGIN = Duration.ofSeconds(8);
+
+    /** How long the polls look for a migration after a fault that names its reason. A role is listed for one more poll. */
+    private static final Duration AFTER_A_REFUSAL = Duration.ofSeconds(5);
+
+    /** The same after any other fault. WinRM may drop the code of a refusal, so that it looks like an accepted move. */
+    private static final Duration AFTER_A_FAULT = Duration.ofSeconds(30);
 
     /** A role that neither moves nor has an error may be waiting for a migration slot. */
     private static final Duration QUEUED_MAX = Duration.ofMinutes(1);
@@ -45,10 +52,11 @@ final class RoleMoves {
     private static final class Attempt {
         private RoleAnswer answer;
 
-        /** When Windows accepted the call, or the role was last seen moving. */
+        /** When the call ended, or the role was last seen moving. */
         private Instant movedAt;
 
         private boolean hasBegun;
+        private CallAnswer call = CallAnswer.of(null);
 
         Attempt(String group, Optional<RoleOrder> order, Instant now) {
             this.answer = new RoleAnswer(group, order, Course.OPEN, "");
@@ -117,11 +125,7 @@ final class RoleMoves {
             loop.when(host.migrateRole(order.group(), order.node()), (done, failure) -> {
                 isCalling = false;
                 attempt.movedAt = loop.instant();
-                if (failure != null) {
-                    attempt.end(
-                            Course.REFUSED,
-                            String.valueOf(Failures.cause(failure).getMessage()));
-                }
+                attempt.call = CallAnswer.of(failure);
             });
         }
     }
@@ -131,8 +135,14 @@ final class RoleMoves {
         if (state == RoleState.PENDING) {
             attempt.hasBegun = true;
             attempt.movedAt = loop.instant();
+            attempt.call = CallAnswer.of(null);
+        } else if (state != RoleState.UNKNOWN && attempt.call.kind() == CallAnswer.Kind.REFUSAL) {
+            if (!isWithin(attempt.movedAt, AFTER_A_REFUSAL)) {
+                attempt.end(Course.REFUSED, attempt.call.fault());
+            }
         } else if (state != RoleState.UNKNOWN && (attempt.hasBegun || !isWithin(attempt.movedAt, TO_BEGIN))) {
-            readError(attempt, attempt.hasBegun || !isWithin(attempt.movedAt, QUEUED_MAX));
+            Duration patience = attempt.call.kind() == CallAnswer.Kind.FAULT ? AFTER_A_FAULT : QUEUED_MAX;
+            readError(attempt, attempt.hasBegun || !isWithin(attempt.movedAt, patience));
         }
     }
 
@@ -167,7 +177,11 @@ final class RoleMoves {
             isCalling = false;
             Optional<String> error = failure == null ? found : Optional.empty();
             if (isOver || error.isPresent()) {
-                attempt.end(Course.STAYED, error.orElse(""));
+                attempt.end(
+                        Course.STAYED,
+                        Stream.of(error.orElse(""), attempt.call.fault())
+                                .filter(text -> !text.isEmpty())
+                                .collect(Collectors.joining("; ")));
             }
             readDrainErrors();
         });

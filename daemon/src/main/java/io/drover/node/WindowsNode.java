@@ -1,14 +1,12 @@
 package io.drover.node;
 
 import io.drover.model.NodeId;
-import io.drover.model.event.EventKind;
-import io.drover.model.event.Reason;
-import io.drover.model.event.Severity;
 import io.drover.model.windows.RoleOrder;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsOrder;
+import io.drover.node.port.Disk;
 import io.drover.node.port.Failures;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
@@ -22,8 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Follows the Windows failover cluster that this host is in, and passes the coordinator's orders on to it. One call is
- * made at a time, so what is reported with an order was read after it. Runs on the node's loop.
+ * Follows the Windows failover cluster that this host is in, and passes the coordinator's orders on to it. No such call
+ * delays a poll. Runs on the node's loop.
  */
 final class WindowsNode {
     private static final Duration AS_MEMBER = Duration.ofSeconds(2);
@@ -33,32 +31,25 @@ final class WindowsNode {
 
     private static final Duration IDLE_AFTER = Duration.ofMinutes(1);
     private static final Duration AS_OUTSIDER = Duration.ofSeconds(15);
-    private static final Duration REPEAT_AFTER = Duration.ofSeconds(15);
 
-    private final NodeId self;
     private final Loop loop;
     private final Management host;
-    private final Log log;
     private final Runnable onChange;
     private final SignalReader signals;
     private final RoleMoves moves;
+    private final NodePauses pauses;
     private Optional<WindowsMembership> membership = Optional.empty();
-    private Optional<WindowsOrder> wanted = Optional.empty();
-    private Optional<WindowsOrder> obeyed = Optional.empty();
-    private String refusal = "";
-    private boolean isRepeatDue;
     private Instant changedAt = Instant.MIN;
     private Instant polledAt = Instant.MIN;
     private List<WindowsCluster.Role> lastRoles = List.of();
 
-    WindowsNode(NodeId self, Loop loop, Management host, Log log, Runnable onChange, Runnable onSignal) {
+    WindowsNode(NodeId self, Loop loop, Management host, Disk disk, Log log, Runnable onChange, Runnable onSignal) {
         this.signals = new SignalReader(loop, host::readSignal, onSignal);
         this.moves = new RoleMoves(loop, host);
         this.onChange = onChange;
-        this.self = self;
+        this.pauses = new NodePauses(self, loop, host, disk, log);
         this.loop = loop;
         this.host = host;
-        this.log = log;
     }
 
     void start() {
@@ -67,7 +58,7 @@ final class WindowsNode {
 
     /** Notes the coordinator's standing order. */
     void orderIs(Optional<WindowsOrder> order) {
-        wanted = order;
+        pauses.orderIs(order);
     }
 
     /** Notes the roles that the coordinator wants migrated. */
@@ -91,7 +82,7 @@ final class WindowsNode {
 
     private boolean mayRest() {
         Instant now = loop.instant();
-        return wanted.isEmpty()
+        return !pauses.hasOrder()
                 && !moves.hasOrders()
                 && now.isAfter(changedAt.plus(IDLE_AFTER))
                 && now.isBefore(polledAt.plus(WHILE_IDLE));
@@ -103,44 +94,8 @@ final class WindowsNode {
             loop.pollAfter(AS_MEMBER, this::next);
             return;
         }
-        if (wanted.isEmpty() || (wanted.equals(obeyed) && !isRepeatDue) || membership.isEmpty()) {
-            poll();
-            return;
-        }
-        WindowsOrder order = wanted.get();
-        String cmdlet = order.cmdlet(membership.get().cluster().self());
-        isRepeatDue = false;
-        loop.when(host.obey(order), (done, failure) -> {
-            String answer = failure == null ? "" : text(failure);
-            if (!obeyed.equals(Optional.of(order)) || !answer.equals(refusal)) {
-                log.tell(event(order, answer, cmdlet));
-            }
-            obeyed = Optional.of(order);
-            refusal = answer;
-            if (failure != null) {
-                loop.after(REPEAT_AFTER, () -> allowRepeat(order));
-            }
-            poll();
-        });
-    }
-
-    /** The coordinator has to give the order again. Without one, this may be the last node that can run roles. */
-    private void allowRepeat(WindowsOrder order) {
-        if (obeyed.equals(Optional.of(order)) && !refusal.isEmpty()) {
-            isRepeatDue = true;
-            wanted = Optional.empty();
-        }
-    }
-
-    private Reason event(WindowsOrder order, String answer, String cmdlet) {
-        String what = "its Windows cluster was asked to " + (order.failback().isEmpty() ? "drain" : "resume") + " it";
-        return answer.isEmpty()
-                ? Reason.of(Severity.INFO, EventKind.DRAIN, self, what)
-                : Reason.of(
-                        Severity.WARNING,
-                        EventKind.DRAIN,
-                        self,
-                        what + ", and refused: " + answer + "; run: " + cmdlet);
+        membership.map(WindowsMembership::cluster).ifPresent(pauses::callIfDue);
+        poll();
     }
 
     private static String text(Throwable failure) {
@@ -148,11 +103,12 @@ final class WindowsNode {
     }
 
     private void poll() {
+        Instant from = loop.instant();
         loop.when(host.windowsCluster(), (found, failure) -> {
             Optional<WindowsMembership> before = membership;
             if (failure == null) {
-                membership = found.map(cluster -> new WindowsMembership(withLeaving(cluster), obeyed, refusal));
-                found.ifPresent(cluster -> moves.clusterIs(cluster, obeyed));
+                membership = found.map(cluster -> pauses.clusterIs(withLeaving(cluster), from));
+                found.ifPresent(cluster -> moves.clusterIs(cluster, membership.flatMap(WindowsMembership::obeyed)));
                 lastRoles = found.map(WindowsCluster::roles).orElse(List.of());
             } else {
                 // The last answer must not pass for the present state.

@@ -2,6 +2,7 @@ package io.drover.node;
 
 import io.drover.engine.lease.VoterMemory;
 import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.windows.UnansweredCalls;
 import io.drover.node.port.Disk;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ public final class TestDisk implements Disk {
     private final List<CompletableFuture<Void>> writing = new ArrayList<>();
     private VoterRecord voter = new VoterRecord(VoterMemory.EMPTY, Duration.ZERO);
     private Optional<ProtectedGuests> clustered = Optional.empty();
+    private UnansweredCalls calls = UnansweredCalls.NONE;
     private boolean isSlow;
 
     /** An empty one. */
@@ -50,6 +52,16 @@ public final class TestDisk implements Disk {
 
     @Override
     public void keep(LeaseRecord record) {}
+
+    @Override
+    public UnansweredCalls unansweredCalls() {
+        return calls;
+    }
+
+    @Override
+    public void keep(UnansweredCalls next) {
+        calls = next;
+    }
 
     @Override
     public Optional<ProtectedGuests> protectedGuests() {

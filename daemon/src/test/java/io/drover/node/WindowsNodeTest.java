@@ -3,6 +3,7 @@ package io.drover.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hypervisor.Announcer;
+import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -36,6 +37,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How an agent follows its Windows failover cluster and passes orders on. */
 class WindowsNodeTest {
@@ -46,8 +49,9 @@ class WindowsNodeTest {
     private final TestLog log = new TestLog();
     private final Host host = new Host();
     private final AtomicInteger changes = new AtomicInteger();
+    private final TestDisk disk = new TestDisk();
     private final WindowsNode node =
-            new WindowsNode(new NodeId("hv1"), loop, host, log, changes::incrementAndGet, () -> {});
+            new WindowsNode(new NodeId("hv1"), loop, host, disk, log, changes::incrementAndGet, () -> {});
 
     private static final class Host implements Management {
         int polls;
@@ -222,6 +226,63 @@ class WindowsNodeTest {
 
         assertThat(host.orders).hasSize(3);
         assertThat(log.texts()).hasSize(1);
+    }
+
+    private void drainFailsWith(HypervisorException.Kind kind) {
+        host.has(WindowsNodeState.UP, "role");
+        host.answer.completeExceptionally(new HypervisorException(kind, "a fault", ""));
+        node.start();
+        node.orderIs(Optional.of(DRAIN));
+        loop.pass(LOOK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REFUSED, 2", "FAILED, 12", "TIMEOUT, 50"})
+    void aFaultIsNotToldIfThePollsShowTheDrain(HypervisorException.Kind kind, int seconds) {
+        drainFailsWith(kind);
+        loop.pass(Duration.ofSeconds(seconds));
+        assertThat(reported().obeyed()).isEmpty();
+
+        host.has(WindowsNodeState.DRAINING, "role");
+        loop.pass(LOOK);
+
+        assertThat(reported().obeyed()).contains(DRAIN);
+        assertThat(reported().refusal()).isEmpty();
+        assertThat(reported().late()).isEmpty();
+        assertThat(log.texts()).singleElement().asString().doesNotContain("a fault");
+    }
+
+    @Test
+    void aSuccessWithoutAnEffectIsNoSuccess() {
+        host.has(WindowsNodeState.UP, "role");
+        host.answer.complete(null);
+        node.start();
+        node.orderIs(Optional.of(DRAIN));
+
+        loop.pass(Duration.ofMinutes(2));
+
+        assertThat(reported().refusal()).isEqualTo("the call succeeded, but the node is up");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "TIMEOUT, 10, DRAINED, true",
+        "TIMEOUT, 20, DRAINED, false",
+        "TIMEOUT, 1, PAUSED, false",
+        "REFUSED, 1, DRAINED, false",
+        "FAILED, 1, DRAINED, false"
+    })
+    void onlyARecentCallWithoutAnAnswerExplainsALaterDrain(
+            HypervisorException.Kind kind, int minutes, WindowsNodeState state, boolean isOwn) {
+        drainFailsWith(kind);
+        node.orderIs(Optional.of(new WindowsOrder(DRAIN.operation(), Optional.of(FailbackMode.NONE))));
+        loop.pass(Duration.ofMinutes(minutes));
+
+        host.has(state);
+        loop.pass(LOOK);
+
+        assertThat(reported().late()).isEqualTo(Optional.of(DRAIN).filter(_ -> isOwn));
+        assertThat(disk.unansweredCalls().late()).isEqualTo(reported().late());
     }
 
     @Test

@@ -33,7 +33,8 @@ public enum Excuse {
     STRICT_FENCING(
             "a VM waits for the handles of a dead host without a fencing device, if fencing is strict or no probe is known to reach it"),
     SWITCHED_OFF("a person switches on a host that the cluster cannot or must not power on again"),
-    PAUSED_BY_BOTH("a person pauses a node in Windows while Drover is about to, so that the pause passes for Drover's"),
+    PAUSED_BY_BOTH(
+            "a person pauses a node in Windows while Drover is about to, or after a call without an answer, so that the pause passes for Drover's"),
     DRAINED_BY_A_PERSON(
             "a host counts as updated and stays paused in Windows, because a person has drained it in Drover"),
     PROBLEM_OF_THE_SETUP("a problem lasts that the hosts' room, a rule or a VM's ties really cause"),

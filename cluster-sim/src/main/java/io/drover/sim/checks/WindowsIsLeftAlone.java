@@ -1,6 +1,7 @@
 package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
+import io.drover.model.OperationId;
 import io.drover.model.node.NodeRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
@@ -8,9 +9,11 @@ import io.drover.sim.world.GuestEvent;
 import io.drover.sim.world.SimWindowsCluster;
 import io.drover.sim.world.Truth;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Drover never starts or stops a role, or moves one other than through Windows, and never resumes a node that a person has paused in Windows. */
 final class WindowsIsLeftAlone extends Invariant {
@@ -18,6 +21,8 @@ final class WindowsIsLeftAlone extends Invariant {
 
     /** Since when each node's record has said that Drover pauses it in Windows. */
     private final Map<NodeId, Long> orderedAt = new HashMap<>();
+
+    private final Set<OperationId> pausing = new HashSet<>();
 
     WindowsIsLeftAlone(SimCluster cluster, Judgements judgements) {
         super("Windows is left alone", cluster, judgements);
@@ -29,7 +34,10 @@ final class WindowsIsLeftAlone extends Invariant {
     void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
         for (Ensemble.Changed change : changed) {
             if (change.after() instanceof NodeRecord node && node.windowsPause().isPresent()) {
-                orderedAt.putIfAbsent(node.id(), cluster.world().kernel().now());
+                // Drover may take a pause for that of an earlier operation only if a call has gone unanswered.
+                if (pausing.add(node.windowsPause().get()) || windows.answers().hasUnanswered(node.id())) {
+                    orderedAt.putIfAbsent(node.id(), cluster.world().kernel().now());
+                }
             } else if (change.after() instanceof NodeRecord node) {
                 orderedAt.remove(node.id());
             }

@@ -13,11 +13,13 @@ import io.drover.sim.scenario.Scenario;
 import io.drover.sim.scenario.WindowsActs;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.world.Outsider;
+import io.drover.sim.world.WindowsAnswers;
 import io.drover.sim.world.WindowsParts;
 import io.drover.sim.world.WindowsRoles;
 import io.drover.sim.world.WindowsSignals;
 import io.drover.sim.world.WindowsStorage;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -32,7 +34,7 @@ final class WindowsTroubles {
         this.windows = windows;
     }
 
-    /** Returns one trouble that begins at this virtual time in nanoseconds. */
+    /** Returns one trouble that begins at this virtual time in nanoseconds. Some meet a call that is answered badly. */
     List<Scenario.Moment> one(long at) {
         NodeId node = any(windows.nodes());
         Duration length = Duration.ofSeconds(dice.between(10, 400));
@@ -46,9 +48,25 @@ final class WindowsTroubles {
             case 4, 5 -> ofParts(node);
             default -> ofStorage(node, length);
         };
-        return acts.size() == 1
-                ? List.of(at(at, acts.get(0)))
-                : List.of(at(at, acts.get(0)), at(at + length.toNanos(), acts.get(1)));
+        List<Scenario.Moment> moments = new ArrayList<>(List.of(at(at, acts.get(0))));
+        if (acts.size() > 1) {
+            moments.add(at(at + length.toNanos(), acts.get(1)));
+        }
+        if (dice.chance(0.4)) {
+            moments.add(at(dice.between(0, at), ofCall(node)));
+        }
+        return moments;
+    }
+
+    /** Only a call without an answer takes effect much later. */
+    private Act ofCall(NodeId node) {
+        WindowsAnswers.Answer answer = any(List.of(WindowsAnswers.Answer.values()));
+        long delay = dice.between(1, answer == WindowsAnswers.Answer.LOST ? 200 : 10);
+        return new WindowsActs.CallFault(
+                node,
+                any(List.of(WindowsAnswers.Call.values())),
+                answer,
+                Duration.ofSeconds(dice.chance(0.5) ? 0 : delay));
     }
 
     private List<Act> ofNode(NodeId node) {

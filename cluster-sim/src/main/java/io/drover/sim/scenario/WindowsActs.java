@@ -5,6 +5,7 @@ import io.drover.model.VmId;
 import io.drover.model.settings.Signal;
 import io.drover.model.windows.VolumeState;
 import io.drover.sim.world.SimWindowsCluster;
+import io.drover.sim.world.WindowsAnswers;
 import io.drover.sim.world.WindowsParts;
 import io.drover.sim.world.WindowsRoles;
 import io.drover.sim.world.WindowsSignals;
@@ -165,6 +166,15 @@ public final class WindowsActs {
             node.map(List::of)
                     .orElseGet(windows::nodes)
                     .forEach(each -> windows.signals().respond(each, signal, answer, delay.toNanos()));
+        }
+    }
+
+    /** A node's next call of one kind ends in this way, and takes effect after a delay. */
+    public record CallFault(NodeId node, WindowsAnswers.Call call, WindowsAnswers.Answer answer, Duration delay)
+            implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.answers().next(node, call, answer, delay.toNanos());
         }
     }
 

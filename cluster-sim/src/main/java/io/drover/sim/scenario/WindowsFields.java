@@ -8,6 +8,7 @@ import io.drover.model.settings.Signal;
 import io.drover.model.text.SizeText;
 import io.drover.model.windows.VolumeState;
 import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.world.WindowsAnswers;
 import io.drover.sim.world.WindowsParts;
 import io.drover.sim.world.WindowsRoles;
 import io.drover.sim.world.WindowsSignals;
@@ -83,6 +84,14 @@ final class WindowsFields {
                 firstOf("answer", WindowsSignals.Answer.values()),
                 Field.optional("takes", ScenarioValues.MOMENT, Duration.ZERO),
                 Field.optional("node", node));
+        add(
+                table,
+                "windowsCall",
+                WindowsActs.CallFault.class,
+                member,
+                oneOf("call", WindowsAnswers.Call.values()),
+                oneOf("answer", WindowsAnswers.Answer.values()),
+                Field.optional("effectAfter", ScenarioValues.MOMENT, Duration.ZERO));
         add(table, "possibleOwners", WindowsActs.PossibleOwners.class, vm, Field.list("nodes", node));
         add(table, "role", WindowsActs.RoleFault.class, vm, Field.required("failed", ValueKind.TRUTH));
         add(

@@ -2,6 +2,7 @@ package io.drover.sim.shell;
 
 import io.drover.engine.lease.VoterMemory;
 import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.windows.UnansweredCalls;
 import io.drover.node.port.Disk;
 import io.drover.sim.world.SimDisk;
 import java.util.Optional;
@@ -27,6 +28,16 @@ record AgentDisk(SimDisk disk, Defects defects) implements Disk {
     @Override
     public void keep(LeaseRecord record) {
         disk.keep(record);
+    }
+
+    @Override
+    public UnansweredCalls unansweredCalls() {
+        return disk.unansweredCalls();
+    }
+
+    @Override
+    public void keep(UnansweredCalls next) {
+        disk.keep(next);
     }
 
     @Override

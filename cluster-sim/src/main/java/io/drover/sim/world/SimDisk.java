@@ -2,6 +2,7 @@ package io.drover.sim.world;
 
 import io.drover.engine.lease.VoterMemory;
 import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.windows.UnansweredCalls;
 import io.drover.node.port.Disk;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
@@ -32,6 +33,7 @@ public final class SimDisk implements Disk {
     private int leaseCycle;
     private Optional<Writing> writing = Optional.empty();
     private Optional<ProtectedGuests> guests = Optional.empty();
+    private UnansweredCalls calls = UnansweredCalls.NONE;
     private long writes;
     private boolean isWiped;
     private long slower;
@@ -181,6 +183,16 @@ public final class SimDisk implements Disk {
     }
 
     @Override
+    public UnansweredCalls unansweredCalls() {
+        return calls;
+    }
+
+    @Override
+    public void keep(UnansweredCalls next) {
+        unlessFrozen(() -> calls = isWell() ? next : calls);
+    }
+
+    @Override
     public Optional<ProtectedGuests> protectedGuests() {
         return guests;
     }
@@ -194,6 +206,7 @@ public final class SimDisk implements Disk {
     public void wipe() {
         writing = Optional.empty();
         isWiped = true;
+        calls = UnansweredCalls.NONE;
         // On Windows, the list lies in the data folder.
         guests = Optional.empty();
         voter = new VoterRecord(VoterMemory.EMPTY, Duration.ZERO);

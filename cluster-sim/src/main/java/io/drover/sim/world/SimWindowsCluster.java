@@ -37,6 +37,7 @@ public final class SimWindowsCluster {
     private final WindowsStorage storage;
     private final WindowsParts parts;
     private final WindowsSignals signals;
+    private final WindowsAnswers answers;
     private final Map<NodeId, Long> isolatedUntil = new TreeMap<>();
     private final Set<NodeId> quarantined = new TreeSet<>();
     private final Map<NodeId, Pause> pauses = new TreeMap<>();
@@ -68,6 +69,7 @@ public final class SimWindowsCluster {
         this.quorum = new WindowsQuorum(world);
         this.roles = new WindowsRoles(world, this, quorum, dice);
         this.signals = new WindowsSignals(this);
+        this.answers = new WindowsAnswers(world);
         this.storage = new WindowsStorage(world, this);
         this.parts = new WindowsParts(this);
     }
@@ -97,6 +99,10 @@ public final class SimWindowsCluster {
 
     public WindowsSignals signals() {
         return signals;
+    }
+
+    public WindowsAnswers answers() {
+        return answers;
     }
 
     public WindowsStorage storage() {
@@ -208,18 +214,17 @@ public final class SimWindowsCluster {
         return node.value().toUpperCase(Locale.ROOT);
     }
 
-    /** Carries out an agent's order. The call can fail or hang like any other on its host. */
+    /** Carries out an agent's order. */
     public void obey(NodeId node, Program caller, WindowsOrder order, SimHypervisor.Done done) {
-        HypervisorCalls calls = world.machine(node).hypervisor().calls();
-        calls.call(caller, calls.quickTime(), done, () -> {
+        WindowsAnswers.Call call = order.isDrain() ? WindowsAnswers.Call.PAUSE : WindowsAnswers.Call.RESUME;
+        answers.call(node, call, caller, done, () -> {
             if (!answersOn(node)) {
-                return SimHypervisor.failure(
-                        HypervisorException.Kind.UNREACHABLE, "the cluster service is not running");
+                return SimHypervisor.failure(HypervisorException.Kind.REFUSED, "the cluster service is not running");
             }
             Optional<String> refusal = order.failback().isEmpty() ? pauseRefusal(node) : Optional.empty();
             listeners.forEach(listener -> listener.ordered(node, order, refusal.isPresent()));
             if (refusal.isPresent()) {
-                return SimHypervisor.failure(HypervisorException.Kind.FAILED, refusal.get());
+                return SimHypervisor.failure(HypervisorException.Kind.REFUSED, refusal.get());
             }
             order.failback()
                     .ifPresentOrElse(mode -> resume(node, mode == FailbackMode.IMMEDIATE), () -> drain(node, true));
@@ -229,16 +234,14 @@ public final class SimWindowsCluster {
 
     /** Carries out an agent's request to live migrate a role of its host. A degraded storage does not hinder that. */
     public void migrateRole(NodeId node, Program caller, String group, String to, SimHypervisor.Done done) {
-        HypervisorCalls calls = world.machine(node).hypervisor().calls();
-        calls.call(caller, calls.quickTime(), done, () -> {
+        answers.call(node, WindowsAnswers.Call.MOVE, caller, done, () -> {
             Optional<VmId> role =
                     roles.inGroup(group).filter(vm -> roles.owner(vm).equals(node));
             Optional<NodeId> target = nodes().stream()
                     .filter(other -> computer(other).equalsIgnoreCase(to))
                     .findFirst();
             if (!answersOn(node)) {
-                return SimHypervisor.failure(
-                        HypervisorException.Kind.UNREACHABLE, "the cluster service is not running");
+                return SimHypervisor.failure(HypervisorException.Kind.REFUSED, "the cluster service is not running");
             } else if (role.isEmpty() || target.isEmpty()) {
                 return SimHypervisor.failure(HypervisorException.Kind.REFUSED, "the group or node was not found");
             }
@@ -248,7 +251,7 @@ public final class SimWindowsCluster {
                 roles.send(role.get(), target.get());
                 note("the role " + role.get() + " is to migrate to " + target.get());
             }
-            return refusal.flatMap(why -> SimHypervisor.failure(HypervisorException.Kind.FAILED, why));
+            return refusal.flatMap(why -> SimHypervisor.failure(HypervisorException.Kind.REFUSED, why));
         });
     }
 
@@ -345,6 +348,7 @@ public final class SimWindowsCluster {
         storage.mend();
         parts.mend();
         signals.mend();
+        answers.mend();
     }
 
     /** Called when a host's operating system ends, or has started. */

@@ -119,7 +119,10 @@ class PlantedMistakesTest {
                 // An update waits for a repair before it asks, so random histories hardly ever meet a refusal.
                 Arguments.of(
                         new PlantedMistake(
-                                "a refused pause is not repeated", "node.WindowsNode", "isRepeatDue = true;", ""),
+                                "a refused pause is not repeated",
+                                "node.NodePauses",
+                                "current.repeatAt = loop.instant().plus(REPEAT_AFTER);",
+                                ""),
                         "windows/refused-pause-is-repeated.yaml"));
     }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.Inventory;
+import io.drover.hypervisor.HypervisorException;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.node.HealthLevel;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,7 +147,11 @@ class FailoverClusterTest extends EstateFixture {
         cluster().setResiliency(Duration.ZERO);
         Instant booted = site.hosts.now();
 
-        management(site.one).migrateRole(ROLE, "hv2");
+        if (takesControlCode) {
+            management(site.one).migrateRole(ROLE, "hv2");
+        } else {
+            assertFault(() -> management(site.one).migrateRole(ROLE, "hv2"), HypervisorException.Kind.FAILED);
+        }
 
         awaitOwner("HV2");
         assertThat(site.hosts.truth().restarts(GUID)).isZero();
@@ -157,6 +163,25 @@ class FailoverClusterTest extends EstateFixture {
         site.hosts.powerOff("HV2");
         awaitOwner("HV1");
         assertThat(uptimeOn("HV1")).isLessThanOrEqualTo(Duration.between(died, site.hosts.now()));
+    }
+
+    private static void assertFault(ThrowingCallable call, HypervisorException.Kind kind) {
+        assertThatThrownBy(call)
+                .isInstanceOfSatisfying(
+                        HypervisorException.class,
+                        fault -> assertThat(fault.kind()).isEqualTo(kind));
+    }
+
+    @Test
+    void onlyAFaultWithTheCodeOfAReasonIsARefusal() {
+        role(new RolePolicy(2000, List.of(), List.of("hv1"), List.of(), false));
+        site.hosts.misbehave("HV1", Misbehaviour.CLUSTER_PAUSE_FAILS_FALSELY, true);
+        site.hosts.misbehave("HV1", Misbehaviour.FAULTS_WITH_EXTENDED_STATUS, true);
+
+        assertFault(() -> management(site.one).migrateRole(ROLE, "hv2"), HypervisorException.Kind.REFUSED);
+        assertFault(() -> management(site.one).obey(DRAIN), HypervisorException.Kind.FAILED);
+
+        awaitState(WindowsNodeState.DRAIN_FAILED);
     }
 
     private void awaitOwner(String host) {
@@ -195,7 +220,7 @@ class FailoverClusterTest extends EstateFixture {
         awaitState(WindowsNodeState.DRAIN_FAILED);
         assertThat(management(site.one).roleMigrationError(ROLE))
                 .hasValueSatisfying(error -> assertThat(error).startsWith("No such account (0x80070534)"));
-        management(site.one).migrateRole(ROLE, "hv2");
+        assertFault(() -> management(site.one).migrateRole(ROLE, "hv2"), HypervisorException.Kind.FAILED);
         awaitOwner("HV2");
         assertThat(management(site.one).roleMigrationError(ROLE)).isEmpty();
     }

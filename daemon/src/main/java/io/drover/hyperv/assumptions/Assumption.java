@@ -319,6 +319,10 @@ public enum Assumption {
             Coverage.WINDOWS_CLUSTER,
             "The WMI method Pause is refused during a storage repair, as Suspend-ClusterNode is, and may be repeated.",
             "An evacuation during a repair pauses the node, and from Windows Server 2022 on takes its disks out."),
+    WINDOWS_CALLS_END(
+            Coverage.WINDOWS_CLUSTER,
+            "A Pause or Resume takes effect within 15 s of its answer, and within 15 minutes if it gets none.",
+            "Drover takes a later pause for a person's. Use Resume-ClusterNode."),
     WINDOWS_PAUSE_KEPT(
             Coverage.WINDOWS_CLUSTER,
             "A paused node is still paused after its reboot.",

@@ -23,6 +23,12 @@ record ClusterCalls(HostCalls calls) {
     static final String VM_RESOURCES =
             "SELECT Name,OwnerGroup,PrivateProperties FROM MSCluster_Resource WHERE Type = 'Virtual Machine'";
 
+    /** The upper half of a Win32 error as an HRESULT. */
+    private static final long WIN32_ERRORS = 0x8007;
+
+    /** ERROR_IO_PENDING, with which Windows accepts a drain or a move. */
+    private static final long IO_PENDING = 0x800703E5L;
+
     List<CimInstance> list(String wql) {
         return calls.list("the Windows cluster", query(wql));
     }
@@ -97,8 +103,33 @@ record ClusterCalls(HostCalls calls) {
         }
     }
 
+    /**
+     * Makes a call whose outcome only the polls can show, and returns its fault. The kind is {@code REFUSED} if the fault
+     * says why nothing was done, {@code TIMEOUT} if no answer has arrived, and otherwise {@code FAILED}.
+     */
+    Optional<HypervisorException> request(CimInvocation call) {
+        try {
+            var _ = calls.callOrThrow(call);
+            return Optional.empty();
+        } catch (CimException e) {
+            HypervisorException worded = refusal(call, e);
+            return Optional.of(
+                    new HypervisorException(kindOf(e), String.valueOf(worded.getMessage()), worded.remedy(), e));
+        }
+    }
+
+    private static HypervisorException.Kind kindOf(CimException fault) {
+        long code = fault.wmiCode().orElse(0);
+        if (!fault.isOutcomeUnknown() || (code >>> 16 == WIN32_ERRORS && code != IO_PENDING)) {
+            return HypervisorException.Kind.REFUSED;
+        }
+        return fault.kind() == CimException.Kind.INTERNAL_ERROR
+                ? HypervisorException.Kind.FAILED
+                : HypervisorException.Kind.TIMEOUT;
+    }
+
     /** Puts Windows' own reason first, because a status shows only the beginning of a long message. */
-    static HypervisorException refusal(CimInvocation invocation, CimException fault) {
+    private static HypervisorException refusal(CimInvocation invocation, CimException fault) {
         HypervisorException failure = ErrorCodes.exception(invocation + " failed", fault);
         long code = fault.wmiCode().orElse(0);
         String call = invocation + (code == 0 ? "" : ", WMI code 0x" + Long.toHexString(code));

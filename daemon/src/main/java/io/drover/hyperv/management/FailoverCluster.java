@@ -239,15 +239,21 @@ public final class FailoverCluster {
                 .map(FailoverCluster::nodeState)
                 .orElse(WindowsNodeState.UNKNOWN);
         if (order.failback().isEmpty() && needsDrain(state)) {
-            windows.invoke(CimInvocation.of(node, "Pause").number("DrainType", DRAIN));
+            request(CimInvocation.of(node, "Pause").number("DrainType", DRAIN));
         } else if (order.failback().isPresent() && state != WindowsNodeState.UP) {
             int type = switch (order.failback().get()) {
                 case NONE -> 0;
                 case IMMEDIATE -> 1;
                 case POLICY -> 2;
             };
-            windows.invoke(CimInvocation.of(node, "Resume").number("FailbackType", type));
+            request(CimInvocation.of(node, "Resume").number("FailbackType", type));
         }
+    }
+
+    private void request(CimInvocation.Builder call) {
+        windows.request(call.build()).ifPresent(fault -> {
+            throw fault;
+        });
     }
 
     /** A paused node that owns nothing needs none, and the storage repair after its own reboot would refuse it. */

@@ -4,7 +4,6 @@ import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.ErrorCodes.HostError;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.JobView;
-import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimQuery;
@@ -59,20 +58,22 @@ record RoleMigrations(HostCalls calls) {
                 .bytes("Parameters", liveFor("Virtual Machine", "Virtual Machine Configuration"))
                 .number("Flags", RETURN_TO_SOURCE_ON_ERROR | QUEUE)
                 .build();
-        refusalOf(control).flatMap(_ -> refusalOf(move)).ifPresent(refusal -> {
-            throw refusal;
-        });
+        ClusterCalls windows = new ClusterCalls(calls);
+        Optional<HypervisorException> fault = windows.request(control)
+                .flatMap(first -> first.kind() == HypervisorException.Kind.TIMEOUT
+                        ? Optional.of(first)
+                        : windows.request(move).map(second -> combined(first, second)));
+        if (fault.isPresent()) {
+            throw fault.get();
+        }
     }
 
-    /** A call whose answer is late or lost may have begun the migration, which only a poll can show. */
-    private Optional<HypervisorException> refusalOf(CimInvocation call) {
-        try {
-            var _ = calls.callOrThrow(call);
-            return Optional.empty();
-        } catch (CimException e) {
-            boolean isUnanswered = e.kind() == CimException.Kind.TIMED_OUT || e.kind() == CimException.Kind.TRANSPORT;
-            return isUnanswered && e.isOutcomeUnknown() ? Optional.empty() : Optional.of(ClusterCalls.refusal(call, e));
-        }
+    /** A control code that has failed without a reason may have begun the migration, and so caused the move's refusal. */
+    private static HypervisorException combined(HypervisorException ofControl, HypervisorException ofMove) {
+        return ofMove.kind() == HypervisorException.Kind.REFUSED
+                ? new HypervisorException(
+                        ofControl.kind(), String.valueOf(ofMove.getMessage()), ofMove.remedy(), ofMove)
+                : ofMove;
     }
 
     /** Returns the cluster property list that asks each of these resource types for a live migration. */

@@ -19,7 +19,7 @@ public record RoleAnswer(String group, Optional<RoleOrder> order, Course course,
     public enum Course implements WindowsState {
         /** It may still succeed, or its error is being read. */
         OPEN,
-        /** Windows has refused the call. */
+        /** Windows has answered the call with a reason against it, and the role has not moved. */
         REFUSED,
         /** The role is still on the host, and is not moving. */
         STAYED

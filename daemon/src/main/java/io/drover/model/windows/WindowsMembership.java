@@ -7,17 +7,19 @@ import java.util.Optional;
 /**
  * What a node reports about the Windows failover cluster that its host is in.
  *
- * @param obeyed the last order that was carried out before the cluster was read
- * @param refusal why that order was refused; empty if it was not
+ * @param obeyed the last order whose outcome the polls have shown
+ * @param refusal the likely reason why that order has had no effect; empty if it has had one
  * @param signals those that have been read, at times of their own
  * @param roleAnswers empty from an agent up to release 0.7.0, which migrates no single role
+ * @param late the order whose call has paused or resumed the node after the order was over
  */
 public record WindowsMembership(
         WindowsCluster cluster,
         Optional<WindowsOrder> obeyed,
         String refusal,
         List<SignalReport> signals,
-        Optional<List<RoleAnswer>> roleAnswers) {
+        Optional<List<RoleAnswer>> roleAnswers,
+        Optional<WindowsOrder> late) {
     public WindowsMembership {
         refusal = Printable.line(refusal);
         signals = List.copyOf(signals);
@@ -25,14 +27,18 @@ public record WindowsMembership(
 
     /** Describes what a poll has found, without any signal. */
     public WindowsMembership(WindowsCluster cluster, Optional<WindowsOrder> obeyed, String refusal) {
-        this(cluster, obeyed, refusal, List.of(), Optional.empty());
+        this(cluster, obeyed, refusal, List.of(), Optional.empty(), Optional.empty());
     }
 
     public WindowsMembership withSignals(List<SignalReport> read) {
-        return new WindowsMembership(cluster, obeyed, refusal, read, roleAnswers);
+        return new WindowsMembership(cluster, obeyed, refusal, read, roleAnswers, late);
     }
 
     public WindowsMembership withRoleAnswers(List<RoleAnswer> answers) {
-        return new WindowsMembership(cluster, obeyed, refusal, signals, Optional.of(List.copyOf(answers)));
+        return new WindowsMembership(cluster, obeyed, refusal, signals, Optional.of(List.copyOf(answers)), late);
+    }
+
+    public WindowsMembership withLate(Optional<WindowsOrder> order) {
+        return new WindowsMembership(cluster, obeyed, refusal, signals, roleAnswers, order);
     }
 }

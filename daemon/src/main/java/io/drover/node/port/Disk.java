@@ -6,6 +6,7 @@ import io.drover.model.node.VoterPath;
 import io.drover.model.node.VoterSet;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.windows.UnansweredCalls;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +29,12 @@ public interface Disk {
 
     /** Replaces the list of protected guests. Once this returns, the watchdog process and the next process use it. */
     void keep(ProtectedGuests guests);
+
+    /** Returns what the last {@link #keep(UnansweredCalls)} of an earlier process has stored. */
+    UnansweredCalls unansweredCalls();
+
+    /** Persists the calls that the node's Windows cluster may still carry out, without waiting. */
+    void keep(UnansweredCalls calls);
 
     /** Returns a reason to refuse new guests while that list cannot be written. Does not block. */
     default Optional<String> listTrouble() {

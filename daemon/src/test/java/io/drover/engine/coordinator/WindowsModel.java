@@ -157,7 +157,8 @@ public final class WindowsModel {
                     Optional.ofNullable(obeyed.get(id)),
                     refusals.getOrDefault(id, ""),
                     signals.reports(),
-                    Optional.of(answers)));
+                    Optional.of(answers),
+                    Optional.empty()));
         });
     }
 

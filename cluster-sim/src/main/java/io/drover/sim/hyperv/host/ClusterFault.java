@@ -2,6 +2,7 @@ package io.drover.sim.hyperv.host;
 
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.ProviderFault;
+import java.util.Map;
 
 /** The refusals of a Windows cluster, with their Win32 errors. */
 enum ClusterFault {
@@ -29,6 +30,14 @@ enum ClusterFault {
 
     ProviderFault fault() {
         return new ProviderFault(WIN32_FAILURE | error, text);
+    }
+
+    /** Answers a method that has taken effect, with a fault if the host misbehaves in this way. */
+    static Map<String, Object> accepted(EmulatedHost host, Misbehaviour failsFalsely) {
+        if (host.has(failsFalsely)) {
+            throw new ProviderFault(ProviderFault.FAILED, "Generic failure");
+        }
+        return Map.of();
     }
 
     /** Throws if the host refuses every method that changes its cluster. */

@@ -1,5 +1,6 @@
 package io.drover.sim.hyperv.host;
 
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.ProviderFault;
 import java.util.Map;
@@ -32,7 +33,7 @@ final class ClusterMethods {
             throw refusal.fault();
         });
         cluster().pause(node(target), drains);
-        return Map.of();
+        return ClusterFault.accepted(host, Misbehaviour.CLUSTER_PAUSE_FAILS_FALSELY);
     }
 
     private Map<String, Object> resume(CimObject target, Map<String, Object> inputs) {
@@ -41,7 +42,7 @@ final class ClusterMethods {
             throw ClusterFault.NODE_NOT_PAUSED.fault();
         }
         cluster().resume(node(target), failback);
-        return Map.of();
+        return ClusterFault.accepted(host, Misbehaviour.CLUSTER_PAUSE_FAILS_FALSELY);
     }
 
     private Map<String, Object> isNeeded(CimObject target, Map<String, Object> inputs) {

@@ -39,7 +39,8 @@ record RoleMigrationMethods(EmulatedHost host) {
             throw ClusterFault.INVALID_STATE.fault();
         }
         ByteBuffer name = bytes(inputs, "InputBuffer");
-        return queue(role, text(name, name.remaining()));
+        queue(role, text(name, name.remaining()));
+        return Map.of();
     }
 
     private Map<String, Object> move(CimObject group, Map<String, Object> inputs) {
@@ -48,10 +49,11 @@ record RoleMigrationMethods(EmulatedHost host) {
                 .equals(Map.of(ClusterObjects.VM, LIVE, ClusterObjects.CONFIGURATION, LIVE))) {
             throw invalid("Parameters (expected: a live migration for both resource types).");
         }
-        return queue(host.site().cluster().role(group.text("Name")), HostMethods.text(inputs, "NodeName"));
+        queue(host.site().cluster().role(group.text("Name")), HostMethods.text(inputs, "NodeName"));
+        return ClusterFault.accepted(host, Misbehaviour.CLUSTER_MOVE_FAILS_FALSELY);
     }
 
-    private Map<String, Object> queue(ClusterRole role, String node) {
+    private void queue(ClusterRole role, String node) {
         EmulatedCluster cluster = host.site().cluster();
         EmulatedHost target =
                 host.site().find(node).filter(cluster::has).orElseThrow(ClusterFault.NODE_NOT_FOUND::fault);
@@ -63,7 +65,6 @@ record RoleMigrationMethods(EmulatedHost host) {
             throw ClusterFault.NO_POSSIBLE_OWNER.fault();
         }
         role.target = Optional.of(target);
-        return Map.of();
     }
 
     /** Reads a cluster property list of numbers. */

@@ -149,6 +149,10 @@ public enum Misbehaviour {
     CLUSTER_REFUSES,
     /** A VM's resource starts a live migration by its control code, which MS-CMRP advises servers to reject. */
     CLUSTER_TAKES_MIGRATION_CODE,
+    /** MoveToNewNodeParams begins the move, and answers with WMI's generic failure, as os-win found. On by default. */
+    CLUSTER_MOVE_FAILS_FALSELY,
+    /** Pause and Resume take effect, and answer with WMI's generic failure. */
+    CLUSTER_PAUSE_FAILS_FALSELY,
     /** The resources of the cluster come without their private properties. */
     CLUSTER_HIDES_PROPERTIES,
     /** The GUID of a role is in the property VmId and in lower case, instead of in VmID. */

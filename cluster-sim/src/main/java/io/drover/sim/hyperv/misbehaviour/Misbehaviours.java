@@ -44,5 +44,6 @@ public final class Misbehaviours {
         missing = Set.of();
         on.clear();
         on.add(Misbehaviour.COPIED_KEYS_UNLISTED);
+        on.add(Misbehaviour.CLUSTER_MOVE_FAILS_FALSELY);
     }
 }

@@ -2,6 +2,9 @@ package io.drover.sim.hyperv.repository;
 
 /** A failure of a WMI provider, which reaches the caller as a fault instead of a return value. */
 public final class ProviderFault extends RuntimeException {
+    /** WBEM_E_FAILED. */
+    public static final long FAILED = 0x80041001L;
+
     /** WBEM_E_INVALID_NAMESPACE. */
     public static final long INVALID_NAMESPACE = 0x8004100EL;
 

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /**
  * Has a Windows failover cluster move its own roles off a node that Drover empties. The node's record notes that Drover
  * paused it there before the order is given, so that any later coordinator resumes it, and none resumes a node that a
- * person had paused.
+ * person had paused. A pause that Windows carries out only after the resume is noted again, and so is lifted again.
  */
 public final class WindowsDrains {
     /** How long an operation waits for a Windows cluster that does not answer. */
@@ -94,7 +94,8 @@ public final class WindowsDrains {
                         .filter(order -> order.failback().isPresent())
                         .map(WindowsOrder::operation)
                         .equals(record.windowsPause());
-                Optional<OperationId> next = record.windowsPause();
+                Optional<OperationId> next = record.windowsPause()
+                        .or(() -> windows.late().filter(WindowsOrder::isDrain).map(WindowsOrder::operation));
                 if (emptying.isPresent() && (isUp || next.isPresent())) {
                     next = emptying.map(Operation::id);
                 } else if (isUp && isResumed) {
@@ -124,7 +125,7 @@ public final class WindowsDrains {
                     .map(WindowsOrder::drain);
         }
         // Until it is paused, Windows may give roles to a host that has been evacuated without a pause.
-        if (state == WindowsNodeState.UP && isEvacuated(view, node)) {
+        if (state == WindowsNodeState.UP && (isEvacuated(view, node) || isResumedLate(node, windows))) {
             return pause.map(WindowsOrder::drain);
         }
         // A refused resume is repeated after its operation has ended, with the same failback.
@@ -133,6 +134,12 @@ public final class WindowsDrains {
         return pause.filter(_ -> isInService(node, view)
                         && resume.filter(WindowsDrains::isMoving).isEmpty())
                 .map(id -> new WindowsOrder(id, Optional.of(failback)));
+    }
+
+    /** Returns whether the call of an earlier resume has opened a node that is drained. */
+    private static boolean isResumedLate(NodeView node, WindowsMembership windows) {
+        return node.record().isDrained()
+                && windows.late().filter(order -> !order.isDrain()).isPresent();
     }
 
     private static boolean isEvacuated(ClusterView view, NodeView node) {
