@@ -72,6 +72,7 @@ public final class VmCodec {
             message.setReplica(ReplicationCodec.toProto(vm.replica()));
         }
         vm.reopenedBy().stream().sorted().forEach(message::addReopenedBy);
+        vm.missingSince().ifPresent(since -> message.setMissingSince(Times.toProto(since)));
         vm.otherCopies().forEach(copy -> message.addOtherCopies(toProto(copy)));
         if (!vm.savedState().equals(SavedState.UNKNOWN)) {
             message.setSavedState(toProto(vm.savedState(), vm.revision()));
@@ -106,7 +107,8 @@ public final class VmCodec {
                 message.getShutdownPending(),
                 ReplicationCodec.fromProto(message.getReplica()),
                 Set.copyOf(message.getReopenedByList()),
-                fromProto(message.getOwnSettings()));
+                fromProto(message.getOwnSettings()),
+                message.hasMissingSince() ? Optional.of(Times.fromProto(message.getMissingSince())) : Optional.empty());
     }
 
     private static io.drover.proto.v1.OwnSettings.Builder toProto(OwnSettings own) {
@@ -261,6 +263,9 @@ public final class VmCodec {
         if (spec.isLeaseSuspended()) {
             message.setLeaseSuspended(true);
         }
+        if (spec.isDiscovered()) {
+            message.setDiscovered(true);
+        }
         if (spec.isUnleased()) {
             message.setUnleased(true);
         }
@@ -290,7 +295,7 @@ public final class VmCodec {
                                 ? Optional.of(DeviceCodec.fromProto(message.getMachine()))
                                 : Optional.empty())
                 .build();
-        return VmSpec.SETTINGS.with(hardware, FIELDS.read(message));
+        return VmSpec.SETTINGS.with(hardware, FIELDS.read(message)).withIsDiscovered(message.getDiscovered());
     }
 
     public static io.drover.proto.v1.MigrationResult toProto(MigrationResult result) {

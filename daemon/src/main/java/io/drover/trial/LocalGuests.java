@@ -2,6 +2,7 @@ package io.drover.trial;
 
 import io.drover.client.ClusterClient;
 import io.drover.proto.v1.AddVmRequest;
+import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.FailbackMode;
@@ -55,9 +56,9 @@ final class LocalGuests {
         client.write(stub -> stub.addVm(request));
     }
 
-    /** Turns off every guest that is not already off. */
+    /** Turns off every guest that is not already off. The roles of an emulated Windows cluster end with its hosts. */
     static void turnOff(ClusterClient client, String account) {
-        for (VmStatus vm : client.status().getVmsList()) {
+        for (VmStatus vm : managed(client.status())) {
             if (vm.getDesired() != DesiredState.DESIRED_STATE_OFF || vm.getState() != VmState.VM_STATE_OFF) {
                 StopVmRequest request = StopVmRequest.newBuilder()
                         .setContext(context(account))
@@ -79,8 +80,12 @@ final class LocalGuests {
         return notIn(VmState.VM_STATE_OFF, "is not off", status);
     }
 
+    private static List<VmStatus> managed(GetStatusResponse status) {
+        return status.getVmsList().stream().filter(vm -> vm.getCare() != Care.CARE_WATCHED).toList();
+    }
+
     private static Optional<String> notIn(VmState state, String what, GetStatusResponse status) {
-        List<String> missing = status.getVmsList().stream()
+        List<String> missing = managed(status).stream()
                 .filter(vm -> vm.getState() != state)
                 .map(vm -> vm.getName() + " " + what + (vm.getMessage().isEmpty() ? "" : ": " + vm.getMessage()))
                 .toList();

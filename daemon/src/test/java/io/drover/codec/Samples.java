@@ -160,7 +160,8 @@ final class Samples {
                         List.of("D:\\images\\base.vhdx")),
                 true,
                 true,
-                true);
+                true,
+                false);
     }
 
     static VmRecord vm(Phase phase) {
@@ -203,7 +204,8 @@ final class Samples {
                         true,
                         List.of("D:\\logs.vhdx")),
                 Set.of("HV2", "HV3"),
-                new OwnSettings(new BootValues(3, 4, Optional.of(Duration.ofMinutes(2))), true));
+                new OwnSettings(new BootValues(3, 4, Optional.of(Duration.ofMinutes(2))), true),
+ Optional.of(AT));
     }
 
     static VmRecord givenUpVm() {

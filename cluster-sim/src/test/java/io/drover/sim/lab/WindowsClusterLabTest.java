@@ -70,6 +70,10 @@ class WindowsClusterLabTest {
                 .containsPattern("role +role-5 +online")
                 .doesNotContain("unclustered"));
 
+        cluster.awaitRunning("role-1", "node2");
+        assertThat(cluster.run("uptime")).contains("role-1");
+        assertThat(cluster.tryRun("vm set role-* priority=low").all()).contains("skips the roles");
+        cluster.run("vm set role-1 priority=low");
         assertThat(cluster.tryRun("vm add role-0").all()).contains("only one manager", "--adopt");
         assertThat(cluster.run("vm add --all"))
                 .containsPattern("role-0 +LeftOut")

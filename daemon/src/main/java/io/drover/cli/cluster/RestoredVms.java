@@ -46,6 +46,7 @@ final class RestoredVms {
         for (VmSpec vm : inStartOrder(missing.getVmsList())) {
             // Unless records were lost, somebody has removed the VM, and it may now run in another cluster.
             boolean mayStart = BackupCommand.isInSafeMode(status)
+                    && !vm.getDiscovered()
                     && !stopped.contains(vm.getName())
                     && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
             (!mayStart ? asTheyAre : running.contains(vm.getName()) ? runningAlready : toStart).add(vm);

@@ -108,4 +108,12 @@ public final class Lookup {
                 .flatMap(node -> node.getOtherVmsList().stream())
                 .collect(Collectors.toSet());
     }
+
+    /** Returns the names of the VMs, without the roles that nobody has added. */
+    public static List<String> added(GetStatusResponse status) {
+        return status.getVmsList().stream()
+                .filter(vm -> !vm.getSpec().getDiscovered())
+                .map(VmStatus::getName)
+                .toList();
+    }
 }

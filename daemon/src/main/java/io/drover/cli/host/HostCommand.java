@@ -226,9 +226,7 @@ public final class HostCommand {
                 }
                 VerifyHostsRequest request = VerifyHostsRequest.newBuilder()
                         .setNode(only)
-                        .addAllVms(status.getVmsList().stream()
-                                .map(VmStatus::getName)
-                                .toList())
+                        .addAllVms(Lookup.added(status))
                         .build();
                 HostVerification found = client.write(
                         stub -> VerificationServiceGrpc.newBlockingStub(stub.getChannel())

@@ -1,5 +1,6 @@
 package io.drover.cli.host;
 
+import io.drover.cli.command.Lookup;
 import io.drover.cli.command.RootCommand;
 import io.drover.client.ClusterClient;
 import io.drover.proto.v1.HostAccess;
@@ -129,7 +130,7 @@ final class HostOptions {
                 HostRequest.newBuilder().setAccess(access.form()).setWanted(wanted.form());
         if (!wanted.isWithoutVms) {
             try (ClusterClient client = program.client()) {
-                client.status().getVmsList().stream().map(VmStatus::getName).forEach(request::addVms);
+                request.addAllVms(Lookup.added(client.status()));
             } catch (CommandException e) {
                 program.note("the automatic start actions of VMs are skipped, because no agent provided the list"
                         + " of clustered VMs: " + e.getMessage());

@@ -58,7 +58,7 @@ final class VmAddCommand extends WriteCommand {
     @Option(
             names = "--all",
             description =
-                    "Add all VMs on the hosts, except replicas, copies and roles of a Windows failover cluster. With --protection monitor-only, the roles are added too, and all these VMs are monitor only.")
+                    "Add all VMs on the hosts, except replicas, copies and roles of a Windows failover cluster, which are monitored anyway. With --protection monitor-only, the roles are added too, and all these VMs are monitor only.")
     private boolean all;
 
     @Mixin

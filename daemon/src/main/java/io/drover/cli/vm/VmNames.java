@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** The VMs that a command line names, one by one or by patterns with * and ?. */
+/** The VMs that a command changes, named one by one or by patterns with * and ?. A pattern skips discovered roles. */
 record VmNames(List<String> given) {
     /** No VM's name in the cluster has these characters. */
     private static boolean isPattern(String text) {
@@ -91,13 +91,16 @@ record VmNames(List<String> given) {
         if (!isPattern(text) || Lookup.byNameOnHost(status, text).isPresent()) {
             return List.of(Lookup.vm(status, text).getName());
         }
-        List<String> names = status.getVmsList().stream()
+        Predicate<String> matches = matcher(text);
+        List<VmStatus> matching = status.getVmsList().stream().filter(vm -> matches.test(vm.getName())).toList();
+        List<String> names = matching.stream()
+                .filter(vm -> !vm.getSpec().getDiscovered())
                 .map(VmStatus::getName)
-                .filter(matcher(text))
                 .toList();
         if (names.isEmpty()) {
+            String why = matching.isEmpty() ? "" : "a pattern skips the roles that nobody has added; give their names";
             throw CommandException.of(
-                    ExitCode.USAGE, "no VM matches '" + text + "'", "", "list them with: drover vm list");
+                    ExitCode.USAGE, "no VM matches '" + text + "'", why, "list them with: drover vm list");
         }
         return names;
     }

@@ -107,6 +107,9 @@ public final class Descriptions {
 
     /** Returns the event for a change, or an empty string if it is not worth one. */
     private static String news(VmSpec before, VmSpec after) {
+        if (before.isDiscovered() && !before.traits().isKnown()) {
+            return "";
+        }
         if (after.effectiveLevel() != before.effectiveLevel()) {
             return after.traits()
                     .pin()

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.requests.RoleRecords;
 import io.drover.engine.coordinator.failover.Failover;
 import io.drover.engine.coordinator.failover.Fencing;
 import io.drover.engine.coordinator.failover.HostIdentities;
@@ -121,6 +122,7 @@ public final class Coordinator {
         UnmanagedGuestNotes.advance(round);
         HostIdentities.advance(round);
         RoleNotes.advance(round);
+        RoleRecords.advance(round);
         OperationHistory.forgetOld(round);
         return round.proposals();
     }

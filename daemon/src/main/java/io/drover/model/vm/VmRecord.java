@@ -32,6 +32,7 @@ import java.util.Set;
  * @param reopenedBy the computers that were presumed dead, and have opened its files again after their handles were
  *     closed; empty once it runs on its owner
  * @param own what Hyper-V would do with it when its host boots or shuts down
+ * @param missingSince since when no node of its Windows cluster has had a discovered role
  */
 @RecordBuilder
 public record VmRecord(
@@ -54,7 +55,8 @@ public record VmRecord(
         boolean isShutdownPending,
         ReplicaRecord replica,
         Set<String> reopenedBy,
-        OwnSettings own) {
+        OwnSettings own,
+        Optional<Instant> missingSince) {
 
     /** Failures that a record keeps. */
     public static final int FAILURES_KEPT = 20;
@@ -102,7 +104,8 @@ public record VmRecord(
                 false,
                 ReplicaRecord.NONE,
                 Set.of(),
-                OwnSettings.UNKNOWN);
+                OwnSettings.UNKNOWN,
+                Optional.empty());
     }
 
     /** A VM that has just been added and runs nowhere. */
@@ -396,6 +399,10 @@ public record VmRecord(
                 .filter(OtherCopy::isInConflict)
                 .map(OtherCopy::node)
                 .toList();
+    }
+
+    public VmRecord withMissingSince(Optional<Instant> missingSince) {
+        return next().missingSince(missingSince).build();
     }
 
     public VmRecord withFailed(boolean failed) {

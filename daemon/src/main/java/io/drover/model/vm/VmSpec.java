@@ -1,5 +1,6 @@
 package io.drover.model.vm;
 
+import java.util.Map;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.report.LocalFolder;
@@ -31,6 +32,7 @@ import java.util.Optional;
  *     about it. Anybody may set this. Only the owner clears it, after it has put the guest under its lease
  * @param isLeaseSuspended whether it is unleased only because its agent stopped in a disarmed cluster. Its host is then
  *     still set up not to start it at boot. Never true unless {@code isUnleased}
+ * @param isDiscovered whether it is a role that nobody has added. Never true unless it is monitor only
  */
 @RecordBuilder
 public record VmSpec(
@@ -153,7 +155,8 @@ public record VmSpec(
         VmTraits traits,
         boolean isProtectionLevelProvisional,
         boolean isUnleased,
-        boolean isLeaseSuspended)
+        boolean isLeaseSuspended,
+        boolean isDiscovered)
         implements VmSpecBuilder.With {
 
     /** Orders VMs by priority, then largest memory first, then by name. */
@@ -176,10 +179,12 @@ public record VmSpec(
             VmTraits.UNKNOWN,
             false,
             false,
+            false,
             false);
 
     public VmSpec {
         isLeaseSuspended &= isUnleased;
+        isDiscovered &= protectionLevel == ProtectionLevel.WATCHED;
         disks = List.copyOf(disks);
         startAfter = List.copyOf(startAfter);
         networks = List.copyOf(networks);
@@ -190,6 +195,35 @@ public record VmSpec(
     /** Returns a VM without disks, whose other settings have their defaults. */
     public static VmSpec of(VmId id, long memory) {
         return VmSpecBuilder.builder(DEFAULTS).id(id).memory(memory).build();
+    }
+
+    /**
+     * Returns a role that nobody has added, before its host has described it.
+     *
+     * @param memory the bytes that its guest takes; 0 if that is off
+     */
+    public static VmSpec ofRole(VmId id, long memory) {
+        return VmSpecBuilder.builder(of(id, Math.max(memory, 1L << 20)))
+                .protectionLevel(ProtectionLevel.WATCHED)
+                .traits(VmTraits.UNKNOWN.withMobilityLimits(List.of(MobilityLimit.ROLE)))
+                .isUnleased(true)
+                .isDiscovered(true)
+                .build();
+    }
+
+    /** Returns the values that differ from those of a role that nobody has added or changed, by name. */
+    public Map<String, Object> choicesAsRole() {
+        Map<String, Object> values = SETTINGS.values(this);
+        values.entrySet().removeAll(SETTINGS.values(ofRole(id, memory).withCpus(cpus)).entrySet());
+        return values;
+    }
+
+    /** Returns this VM as a role that nobody has added or changed. */
+    public VmSpec asDiscovered() {
+        return VmSpecBuilder.builder(SETTINGS.with(this, SETTINGS.values(ofRole(id, memory).withCpus(cpus))))
+                .isUnleased(true)
+                .isDiscovered(true)
+                .build();
     }
 
     public VmSpec withOwners(List<NodeId> preferredOwners, List<NodeId> possibleOwners) {

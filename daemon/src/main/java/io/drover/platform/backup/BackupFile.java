@@ -1,5 +1,6 @@
 package io.drover.platform.backup;
 
+import io.drover.codec.VmCodec;
 import com.google.protobuf.TextFormat;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.LeaseTerms;
@@ -62,6 +63,10 @@ public final class BackupFile {
         backup.addAllRacks(config.getRacksList());
         backup.addAllIntegrations(config.getIntegrationsList());
         for (VmStatus vm : status.getVmsList()) {
+            if (vm.getSpec().getDiscovered() && VmCodec.fromProto(vm.getSpec()).choicesAsRole().isEmpty()) {
+                // The cluster finds such a role again by itself.
+                continue;
+            }
             backup.addVms(vm.getSpec());
             if (vm.getDesired() == DesiredState.DESIRED_STATE_OFF) {
                 backup.addStoppedVms(vm.getName());

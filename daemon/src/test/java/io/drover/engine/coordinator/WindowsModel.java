@@ -69,6 +69,27 @@ public final class WindowsModel {
         cluster.ticks(3);
     }
 
+    /** Has the hosts report an identifier for the guest of each role, without which no role is discovered. */
+    public void identifyGuests() {
+        roles.values().forEach(role -> identifyGuest(role.name(), "id of " + role.name()));
+    }
+
+    public void identifyGuest(String name, String identifier) {
+        cluster.hosts().values().forEach(host -> host.identifies(name, identifier));
+    }
+
+    /** Removes a role, and leaves its guest. */
+    public void uncluster(String name) {
+        roles.remove(name);
+        report();
+    }
+
+    /** Removes a role with its guest. */
+    public void delete(String name) {
+        cluster.hosts().values().forEach(host -> host.forget(name));
+        uncluster(name);
+    }
+
     /** Sets the state of a node, which need not be one of the hosts. */
     public void node(String name, WindowsNodeState state) {
         nodes.put(name, state);

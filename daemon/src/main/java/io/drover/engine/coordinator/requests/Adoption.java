@@ -217,9 +217,7 @@ public final class Adoption {
                             asked.name(),
                             ErrorKind.REFUSED,
                             copy.obstacle() + ", and a VM can have only one manager",
-                            Remedy.of(
-                                    "to show it in the status, add",
-                                    Action.repeat(ActionOption.PROTECTION, "monitor-only")),
+                            Remedy.of("Drover monitors roles without this command"),
                             Remedy.of("to adopt the role while the VM runs, add", Action.repeat(ActionOption.ADOPT)));
         }
 

@@ -130,7 +130,7 @@ public final class Discoveries {
         return new Copy(
                 new FoundVm(found.node(), sized, found.definedAs()),
                 id,
-                known.isPresent(),
+                known.filter(recorded -> !recorded.isDiscovered()).isPresent(),
                 Optional.of(best),
                 obstacle.orElse(""));
     }

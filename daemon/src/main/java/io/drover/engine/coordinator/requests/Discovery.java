@@ -33,7 +33,7 @@ public record Discovery(List<Copy> copies, Map<NodeId, String> silent, Map<Strin
      * One host's copy of a VM.
      *
      * @param id the name that it has in the cluster, or would get there
-     * @param isClustered whether it is in the cluster; another copy of a clustered VM is not
+     * @param isClustered whether somebody has added it to the cluster; that is not so for another copy of a clustered VM
      * @param bestProtectionLevel the most that the cluster could do for it; empty if it cannot be added
      * @param obstacle tells people why it cannot be protected; empty if it can
      */

@@ -42,7 +42,7 @@ public record Eviction(Remedy steps, Optional<RequestError> refusal) {
         Remedy steps = Remedy.NONE;
         if (host != Host.LEAVING && state != NodeState.DOWN && !isSilent) {
             return refused(view, notDown(id));
-        } else if (host != Host.LEAVING && (isSilent || !view.vms().on(id).isEmpty())) {
+        } else if (host != Host.LEAVING && (isSilent || !view.vms().addedOn(id).isEmpty())) {
             Action confirmation = Action.of(ActionKind.CONFIRM_DEAD, id);
             Verdict confirmed = decide(view, confirmation);
             if (host == Host.FAILED || confirmed instanceof Verdict.Refused) {

@@ -82,7 +82,7 @@ final class MembershipRequests {
                     Remedy.of("drain it, shut its host or its agent down, and ask again"),
                     Remedy.later("if it is permanently off", Action.of(ActionKind.CONFIRM_DEAD, id))));
         }
-        List<VmId> owned = view.vms().on(id).stream().map(VmRecord::id).toList();
+        List<VmId> owned = view.vms().addedOn(id).stream().map(VmRecord::id).toList();
         if (!owned.isEmpty()) {
             return Optional.of(Verdicts.refused(
                     what, "it still owns VMs: " + Summaries.names(owned), howToRelease(view, node.record())));

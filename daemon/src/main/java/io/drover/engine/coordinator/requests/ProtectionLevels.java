@@ -45,7 +45,8 @@ final class ProtectionLevels {
                     "its protection level can only be '" + Words.of(next.effectiveLevel()) + "', because "
                             + mobilityLimit.text(),
                     mobilityLimit == MobilityLimit.ROLE
-                            ? "remove it from Drover, and add it again as a role to adopt"
+                            ? (vm.spec().isDiscovered() ? "add it" : "remove it from Drover, and add it again")
+                                    + " as a role to adopt"
                             : "change that in Hyper-V first"));
         }
         return new Round(view)

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.requests;
 
+import java.util.Map;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
@@ -52,6 +53,10 @@ final class VmAdditions {
     static Verdict add(ClusterView view, Request.AddVm request) {
         VmId id = request.spec().id();
         String what = notAdded(id);
+        Optional<VmRecord> role = discovered(view, request.spec());
+        if (role.isPresent()) {
+            return mistake(view, request).orElseGet(() -> addRole(view, request, role.get()));
+        }
         Optional<Verdict> mistake = mistake(view, request)
                 .or(() -> misnamed(view, request)
                         .map(found -> Verdicts.refused(what, found.text(), "try again once that node answers")));
@@ -125,6 +130,34 @@ final class VmAdditions {
         return addOff(view, request, what, isConfirmed);
     }
 
+    /** Returns the record of the role that nobody has added, if a request to add a VM means that role. */
+    static Optional<VmRecord> discovered(ClusterView view, VmSpec asked) {
+        return view.vm(asked.id()).filter(vm -> vm.spec().isDiscovered() && vm.spec().mayBe(asked.hypervisorId()));
+    }
+
+    /**
+     * Gives a discovered role the settings of a request, and keeps those for which the request has only the default. The
+     * VM counts as a role while the record or the request says so, so Drover never manages it beside Windows.
+     */
+    private static Verdict addRole(ClusterView view, Request.AddVm request, VmRecord role) {
+        VmSpec known = role.spec();
+        VmSpec asked = request.spec();
+        boolean isDescribedAsRole = known.isRole() && known.traits().isKnown();
+        VmSpec hardware = asked.isRole() && !isDescribedAsRole ? asked.knownAs(known.hypervisorId(), "") : known;
+        Map<String, Object> choices = known.choicesAsRole();
+        choices.putAll(asked.choicesAsRole());
+        VmSpec spec = VmSpec.SETTINGS
+                .with(hardware, choices)
+                .withProtectionLevelProvisional(asked.isProtectionLevelProvisional())
+                .withIsDiscovered(asked.isDiscovered());
+        return accepted(
+                new Round(view),
+                role.withSpec(ProtectionLevels.changed(spec)).withMissingSince(Optional.empty()),
+                Set.of(),
+                request,
+                "is added (it was monitored already)");
+    }
+
     private static String notAdded(VmId id) {
         return "VM '" + id + "' is not added";
     }
@@ -133,11 +166,14 @@ final class VmAdditions {
     private static Optional<Verdict> mistake(ClusterView view, Request.AddVm request) {
         VmId id = request.spec().id();
         String what = notAdded(id);
+        boolean isNew = discovered(view, request.spec()).isEmpty();
         return namesake(view, id)
+                .filter(_ -> isNew)
                 .map(known -> Verdicts.refused(
                         what, "the cluster has a VM of that name", Remedy.of(ActionKind.SHOW_VM, known)))
                 .or(() -> view.vms()
                         .withIdentifier(request.spec().hypervisorId())
+                        .filter(_ -> isNew)
                         .map(twin -> Verdicts.refused(
                                 what,
                                 "it has the GUID of VM " + twin.id() + ", and no host can have both",
@@ -147,7 +183,7 @@ final class VmAdditions {
                 .or(() -> NewMachines.refusal(view, what, request.spec()))
                 .or(() ->
                         view.isUnreadable(id) ? Optional.of(Verdicts.unreadable("VM '" + id + "'")) : Optional.empty())
-                .or(() -> view.vms().size() < Limits.VMS
+                .or(() -> !isNew || view.vms().size() < Limits.VMS
                         ? Optional.empty()
                         : Optional.of(Verdicts.refused(
                                 what,
@@ -285,14 +321,17 @@ final class VmAdditions {
                 "is added and assigned to " + chosen.target() + " (" + chosen.why() + ")" + word);
     }
 
+    private static VmRecord first(ClusterView view, Request.AddVm request) {
+        return first(view, ProtectionLevels.added(NewMachines.completed(view, request.spec())), request.desired());
+    }
+
     /**
      * Returns the VM's first record. Nodes may remember an earlier VM with this name, so the generation starts above
      * any that VM could have reached. This holds because ownership never changes within a millisecond.
      */
-    private static VmRecord first(ClusterView view, Request.AddVm request) {
+    static VmRecord first(ClusterView view, VmSpec vm, DesiredState desired) {
         long sinceElection = Duration.between(view.since(), view.now()).toMillis();
-        return VmRecordBuilder.builder(VmRecord.added(
-                        ProtectionLevels.added(NewMachines.completed(view, request.spec())), request.desired()))
+        return VmRecordBuilder.builder(VmRecord.added(vm, desired))
                 .generation(view.epoch() * GENERATIONS_PER_EPOCH + sinceElection)
                 .build();
     }

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.requests;
 
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.failover.SilentHost;
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Proposal;
@@ -85,16 +86,33 @@ final class VmRequests {
                     Remedy.of("try again in a few seconds"),
                     Remedy.of("if it does not start, stop it first", ActionKind.STOP_VM, request.vm()));
         }
-        List<Proposal.Put> puts = new ArrayList<>(List.of(new Proposal.Put.ForgetVm(request.vm())));
-        ofOwner(view, found.get()).ifPresent(puts::add);
+        List<Proposal.Put> puts = new ArrayList<>();
+        // A role would be discovered again at once, with a gap in its uptime.
+        boolean staysMonitored = found.get().spec().isRole() && isListedAsRole(view, request.vm());
+        if (staysMonitored) {
+            puts.add(new Proposal.Put.Vm(found.get().withSpec(found.get().spec().asDiscovered())));
+        } else {
+            puts.add(new Proposal.Put.ForgetVm(request.vm()));
+            ofOwner(view, found.get()).ifPresent(puts::add);
+        }
+        String outcome = staysMonitored
+                ? "is removed with its settings, and stays monitored as a role"
+                : "is removed from the cluster; its guest is left as it is";
         List<Reason> reasons = new ArrayList<>(List.of(Reason.of(
                 Severity.INFO,
                 EventKind.VM_REMOVED,
                 request.vm(),
-                "is removed from the cluster; its guest is left as it is" + Verdicts.because(request.context()))));
+                outcome + Verdicts.because(request.context()))));
         leaveRules(view.settings(), request.vm(), puts, reasons);
         reasons.replaceAll(reason -> reason.by(request.context().actor()));
         return new Verdict.Accepted(new Proposal(Optional.empty(), puts, reasons), Optional.empty(), Plan.EMPTY);
+    }
+
+    private static boolean isListedAsRole(ClusterView view, VmId vm) {
+        return view.nodes().values().stream()
+                .flatMap(host -> WindowsClusters.answerOf(host, view).stream())
+                .flatMap(cluster -> cluster.roles().stream())
+                .anyMatch(role -> role.vm().equals(vm));
     }
 
     /** Otherwise a later VM of the same name would inherit the rules. */

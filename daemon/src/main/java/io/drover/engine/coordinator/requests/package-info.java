@@ -8,6 +8,7 @@
  *       components, before {@link Intake} decides it.
  *   <li>Which guest does a name mean on a host? {@link GuestNames}.
  *   <li>Which VM does {@code vm add} mean, and can it be highly available? {@link Adoption} and {@link Discoveries}.
+ *   <li>Which roles are monitored without being added, and for how long? {@link RoleRecords}.
  *   <li>May a Windows role be adopted? {@link RoleAdoption}.
  *   <li>Does the cluster begin a rolling update? {@link RollingUpdateOrders}.
  *   <li>May a host reboot for its update? {@link HostTurns}.

@@ -237,6 +237,11 @@ public final class Round {
                 .ifPresent(change -> change.others.add(new Proposal.Put.Op(operation)));
     }
 
+    /** Removes a VM's record. Later steps of the round still see the VM. */
+    public void forget(VmId vm, Reason reason) {
+        remember(vm, new Proposal.Put.ForgetVm(vm), reason);
+    }
+
     void forget(OperationId operation) {
         operations.remove(operation);
         operationsChanged();

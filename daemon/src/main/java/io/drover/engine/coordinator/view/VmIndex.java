@@ -32,12 +32,14 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
             PersistentMap.empty(),
             PersistentMap.empty(),
             PersistentMap.empty(),
+            PersistentMap.empty(),
             PersistentMap.empty());
 
     private final PersistentMap<VmId, VmRecord> all;
     private final PersistentMap<VmId, VmRecord> unsettled;
     private final PersistentMap<VmId, VmRecord> misplaced;
     private final PersistentMap<VmId, VmRecord> displaced;
+    private final PersistentMap<VmId, VmRecord> discovered;
     private final PersistentMap<NodeId, NodeVms> byNode;
     private final PersistentMap<OperationId, PersistentMap<VmId, VmRecord>> byMove;
 
@@ -46,12 +48,14 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
             PersistentMap<VmId, VmRecord> unsettled,
             PersistentMap<VmId, VmRecord> misplaced,
             PersistentMap<VmId, VmRecord> displaced,
+            PersistentMap<VmId, VmRecord> discovered,
             PersistentMap<NodeId, NodeVms> byNode,
             PersistentMap<OperationId, PersistentMap<VmId, VmRecord>> byMove) {
         this.all = all;
         this.unsettled = unsettled;
         this.misplaced = misplaced;
         this.displaced = displaced;
+        this.discovered = discovered;
         this.byNode = byNode;
         this.byMove = byMove;
     }
@@ -80,6 +84,7 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
                 isSettled(vm) ? unsettled.without(id) : unsettled.with(id, vm),
                 isMisplaced(vm) ? misplaced.with(id, vm) : misplaced.without(id),
                 isDisplaced(vm) ? displaced.with(id, vm) : displaced.without(id),
+                vm.spec().isDiscovered() ? discovered.with(id, vm) : discovered.without(id),
                 nodes,
                 lastMove(vm)
                         .map(move -> movesWithout(id).with(move, movedBy(move).with(id, vm)))
@@ -93,6 +98,7 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
                 unsettled.without(vm),
                 misplaced.without(vm),
                 displaced.without(vm),
+                discovered.without(vm),
                 nodesWithout(vm),
                 movesWithout(vm));
     }
@@ -138,7 +144,7 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
                 }
             }
         }
-        return next == byNode ? this : new VmIndex(all, unsettled, misplaced, displaced, next, byMove);
+        return next == byNode ? this : new VmIndex(all, unsettled, misplaced, displaced, discovered, next, byMove);
     }
 
     private static boolean isSettled(VmRecord vm) {
@@ -180,6 +186,16 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
     /** Returns the candidates for a failback: the VMs that a drain moved, that are migrating, or are misplaced. */
     public Collection<VmRecord> displaced() {
         return displaced.values();
+    }
+
+    /** Returns the roles that nobody has added. */
+    public Collection<VmRecord> discovered() {
+        return discovered.values();
+    }
+
+    /** Returns the VMs {@linkplain #on on a node}, without the roles that nobody has added. */
+    public List<VmRecord> addedOn(NodeId node) {
+        return on(node).stream().filter(vm -> !vm.spec().isDiscovered()).toList();
     }
 
     /** Returns the VMs that are assigned to a node, are placed on it, or migrate from or to it. */
