@@ -39,12 +39,9 @@ jobs:
         # The upgrades build earlier releases.
         with: {persist-credentials: false, fetch-depth: 0}
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # Debian 13 lacks the JDK that builds the earlier releases, and its Wine needs this folder.
+      # Debian 13's Wine needs this folder.
       - if: matrix.part == 'wine'
-        uses: actions/setup-java@v5
-        with: {distribution: zulu, java-version: '17'}
-      - if: matrix.part == 'wine'
-        run: mkdir -p /run/user/0 /usr/lib/jvm && ln -s "$JAVA_HOME" /usr/lib/jvm/java-17-openjdk-amd64
+        run: mkdir -p /run/user/0
       - uses: ./.github/actions/tools
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}

@@ -30,7 +30,7 @@ needs_to_build() {
     command -v mvn >/dev/null || die "Maven was not found" "install JDK 25 and Maven 3.10, or newer"
 }
 
-needs_to_build_releases() { needs "$(jdk_of_releases)/bin/javac" openjdk-17-jdk-headless; }
+needs_to_build_release() { ! is_for_jdk_17 "$1" || needs "$(jdk_17)/bin/javac" openjdk-17-jdk-headless; } # COMMIT
 
 needs_qemu() {
     needs qemu-system-x86_64 qemu-system-x86
@@ -122,7 +122,7 @@ needs_of() { # PART
             needs_node
             ;;
         upgrade-*)
-            needs_to_build_releases
+            needs_to_build_release "${1#upgrade-}"
             needs_qemu
             # Releases up to 0.4.0 assemble their demonstration guest.
             needs as binutils
@@ -176,7 +176,6 @@ needs_of() { # PART
             wants_powershell=1
             ;;
         wine)
-            needs_to_build_releases
             needs_peers
             [[ $(uname -m) == x86_64 ]] || die "wine needs an x86-64 processor"
             # shellcheck disable=SC2154 # parts.sh sets it

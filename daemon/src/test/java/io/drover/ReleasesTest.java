@@ -103,7 +103,7 @@ class ReleasesTest {
 
     @Test
     void theListOfReleasesIsRead() throws IOException {
-        assertThat(releases()).startsWith("0.1.0", "0.2.0").contains("0.7.0");
+        assertThat(releases()).startsWith("0.1.0", "0.2.0").contains("0.8.0");
     }
 
     @ParameterizedTest

@@ -64,9 +64,8 @@ final class JoinProblems {
         return RequestError.of(
                 ErrorKind.REFUSED,
                 "this host does not join the cluster as " + self.id(),
-                "this version needs cluster functional level " + FeatureLevel.NEWEST
-                        + ", and these agents work at a lower one: " + agents,
-                "to keep the VMs running, install release 0.7 on every node, run 'drover upgrade commit', and then install this version",
+                "this version works only beside release 0.8, and these agents are older: " + agents,
+                "to keep the VMs running, install release 0.8 on every node, as its changelog says, and then install this version",
                 "stop all agents, and install this version on every node");
     }
 

@@ -103,13 +103,10 @@ final class Joining {
     /** Waits rather than ends: the agent's vote and its guests' lease last meanwhile, and a stopped agent's record expires. */
     private void joinUnlessBesideOlderAgents(boolean hasTold) {
         records.read(RecordKey.CONFIG, stored -> {
-            if (stored.filter(settings -> settings.featureLevel() >= FeatureLevel.NEWEST)
-                    .isPresent()) {
-                join();
-                return;
-            }
+            boolean isUpgraded =
+                    stored.filter(settings -> settings.defaultsRevision() > 0).isPresent();
             records.list(RecordKind.LIVE, live -> {
-                List<LiveNode> older = OlderAgents.inTheWay(self.id(), stored.isPresent(), live);
+                List<LiveNode> older = OlderAgents.inTheWay(self.id(), isUpgraded, live);
                 if (older.isEmpty()) {
                     join();
                 } else if (!isStopped) {

@@ -329,11 +329,28 @@ class NodeTest {
     }
 
     @Test
-    void anAgentJoinsAnOlderClusterOnlyOnceTheOlderAgentsAreGone() {
+    void anOldAgentThatReturnsToAnUpgradedClusterKeepsNobodyOut() {
+        loop.end();
+        records.put(RecordKey.CONFIG, ClusterSettings.DEFAULTS);
+        records.put(new RecordKey<>(RecordKind.LIVE, "b"), new LiveNode(new NodeId("b"), 1, "b:7400", "b:7480", "0.7.0"));
+        startAgent(dataFolder("first"));
+        loop.pass(Duration.ofSeconds(5));
+
+        assertThat(node.isMember()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.6.0, 8, false", "0.7.0-SNAPSHOT, 9, false", "0.7.0-SNAPSHOT, 9, true"})
+    void anAgentJoinsAnOlderClusterOnlyOnceTheOlderAgentsAreGone(String version, int level, boolean isHalfway) {
         RecordKey<LiveNode> other = new RecordKey<>(RecordKind.LIVE, "b");
         loop.end();
-        records.put(RecordKey.CONFIG, ClusterSettings.UNSTORED.asOfLevel(8));
-        records.put(other, new LiveNode(new NodeId("b"), 1, "b:7400", "b:7480", "0.6.0"));
+        records.put(RecordKey.CONFIG, isHalfway ? ClusterSettings.DEFAULTS : ClusterSettings.UNSTORED.asOfLevel(level));
+        if (isHalfway) {
+            records.put(
+                    new RecordKey<>(RecordKind.LIVE, "c"),
+                    new LiveNode(new NodeId("c"), 1, "c:7400", "c:7480", "0.8.0-SNAPSHOT"));
+        }
+        records.put(other, new LiveNode(new NodeId("b"), 1, "b:7400", "b:7480", version));
         startAgent(dataFolder("first"));
         loop.pass(Duration.ofSeconds(5));
 
@@ -342,7 +359,7 @@ class NodeTest {
                 .filteredOn(text -> text.startsWith("does not join"))
                 .singleElement()
                 .asString()
-                .contains("b (0.6.0)", "install release 0.7", "stop all agents");
+                .contains("b (" + version + ")", "install release 0.8", "stop all agents");
 
         records.removeUnseen(other);
         loop.pass(Duration.ofSeconds(2));

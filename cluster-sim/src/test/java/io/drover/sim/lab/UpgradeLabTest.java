@@ -3,6 +3,7 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.model.node.OlderAgents;
 import io.drover.codec.PolicyCodec;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FeatureLevel;
@@ -26,8 +27,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Upgrades a cluster of an earlier release. From today's functional level, that goes one agent at a time while a guest is
- * moving, and back. From a lower one, all agents are stopped.
+ * Upgrades a cluster of an earlier release. From the previous release, that goes one agent at a time while a guest is
+ * moving, and back. From an older release, all agents are stopped.
  */
 @WithClusters
 @EnabledIfSystemProperty(named = "drover.released", matches = ".+", disabledReason = "run by deploy/check-upgrade")
@@ -61,7 +62,8 @@ class UpgradeLabTest {
         int level = Math.max(FeatureLevel.FIRST, lab.status().getSettings().getFeatureLevel());
         assertThat(level).as("the level of the release").isEqualTo(Integer.getInteger("drover.released.level", level));
 
-        if (level == FeatureLevel.NEWEST) {
+        if (level == FeatureLevel.NEWEST
+                && !OlderAgents.isTooOld(lab.status().getNodes(0).getVersion())) {
             upgradeAndDowngrade(stored);
         } else {
             upgradeWithAllStopped();
@@ -93,7 +95,7 @@ class UpgradeLabTest {
         first.stopAgent();
         first.startAgent(NEW);
         await().untilAsserted(() -> assertThat(Files.readString(first.log()))
-                .contains("does not join", "install release 0.7", "stop all agents"));
+                .contains("does not join", "install release 0.8", "stop all agents"));
 
         lab.nodes().forEach(LabNode::stopAgent);
         lab.nodes().forEach(node -> node.startAgent(NEW));

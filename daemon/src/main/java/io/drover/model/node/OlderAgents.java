@@ -7,25 +7,30 @@ import java.util.regex.Pattern;
 
 /** Knows the agents beside which this version cannot work. Pure. */
 public final class OlderAgents {
-    private static final Pattern BEFORE_0_7 = Pattern.compile("0\\.[1-6]\\..*");
-    private static final Pattern UP_TO_0_7 = Pattern.compile("0\\.[1-7]\\..*");
+    private static final Pattern BEFORE_0_8 = Pattern.compile("0\\.[1-7]\\..*");
 
     private OlderAgents() {}
 
-    /** Returns whether the agent lacks today's functional level. */
-    public static boolean isTooOld(LiveNode agent) {
-        return BEFORE_0_7.matcher(agent.version()).matches();
+    /** Returns whether an agent of this version is older than the previous release. */
+    public static boolean isTooOld(String version) {
+        return BEFORE_0_8.matcher(version).matches();
     }
 
     /**
-     * Returns the other agents that keep a cluster below today's level. An agent of 0.7 does so only where the settings name
-     * a lower one.
+     * Returns the other agents for which a starting agent waits. In a cluster that has been upgraded, an old agent is only
+     * a problem of the status, because it must not keep the others from starting after a power failure.
+     *
+     * @param isUpgraded whether a coordinator of 0.8 or later has stored the settings
      */
-    public static List<LiveNode> inTheWay(NodeId self, boolean hasSettings, Collection<LiveNode> live) {
-        Pattern older = hasSettings ? UP_TO_0_7 : BEFORE_0_7;
-        return live.stream()
-                .filter(agent -> !agent.id().equals(self)
-                        && older.matcher(agent.version()).matches())
-                .toList();
+    public static List<LiveNode> inTheWay(NodeId self, boolean isUpgraded, Collection<LiveNode> live) {
+        List<LiveNode> others =
+                live.stream().filter(agent -> !agent.id().equals(self)).toList();
+        List<LiveNode> newer =
+                others.stream().filter(agent -> !isTooOld(agent.version())).toList();
+        boolean isHalfwayTo08 =
+                !newer.isEmpty() && newer.stream().allMatch(agent -> agent.version().startsWith("0.8."));
+        return isUpgraded && !isHalfwayTo08
+                ? List.of()
+                : others.stream().filter(agent -> isTooOld(agent.version())).toList();
     }
 }

@@ -194,7 +194,7 @@ public final class FaultCatalog {
         return Fault.of(
                 FaultKind.NODE_TOO_OLD,
                 node,
-                "node " + node + " is too old for the cluster functional level: upgrade it");
+                "node " + node + " runs a release before 0.8, which is too old for this cluster: upgrade it");
     }
 
     public static Fault pathBroken(NodeId from, VoterPath path) {

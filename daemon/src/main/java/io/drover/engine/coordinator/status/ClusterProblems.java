@@ -55,7 +55,7 @@ final class ClusterProblems {
         view.nodes().values().forEach(node -> ofClock(node).ifPresent(problems::add));
         view.nodes().values().stream()
                 .flatMap(node -> node.live().stream())
-                .filter(OlderAgents::isTooOld)
+                .filter(agent -> OlderAgents.isTooOld(agent.version()))
                 .forEach(agent -> problems.add(FaultCatalog.tooOld(agent.id())));
         recentReports(view).flatMap(report -> ofPaths(report, view)).forEach(problems::add);
         return problems;
