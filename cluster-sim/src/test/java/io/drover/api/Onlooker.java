@@ -89,7 +89,7 @@ public final class Onlooker implements Function<String, Map<String, List<String>
         RecordedOutages none = new RecordedOutages(ListHostOutagesResponse.getDefaultInstance());
         Incidents.find(events, none, Instant.MIN, Instant.MAX).stream()
                 .findFirst()
-                .map(span -> Incidents.tell(span, events, none, List.of()))
+                .map(span -> Incidents.tell(span, events, none, GetStatusResponse.getDefaultInstance()))
                 .ifPresent(this::noteIncident);
         return seen;
     }

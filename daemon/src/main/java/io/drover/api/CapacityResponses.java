@@ -1,5 +1,6 @@
 package io.drover.api;
 
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.status.Protections;
 import io.drover.engine.coordinator.status.QuorumView;
@@ -34,7 +35,7 @@ public final class CapacityResponses {
                 .setTolerated(Math.min(byRoom, byQuorum))
                 .setToleratedByRoom(byRoom)
                 .setToleratedByQuorum(byQuorum)
-                .setQuorumUnneeded(QuorumView.isUnneeded(view))
+                .setQuorumUnneeded(OwnQuorum.isUnneeded(view))
                 .setWindowsRoles(windows.all().stream()
                         .mapToInt(cluster -> cluster.roles().size())
                         .sum())

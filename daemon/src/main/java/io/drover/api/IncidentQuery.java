@@ -78,7 +78,7 @@ final class IncidentQuery {
                 .thenCombine(
                         status,
                         (all, now) -> Incidents.tell(
-                                span, outages.addTo(all.getEventsList()), outages, now.getProblemsList()));
+                                span, outages.addTo(all.getEventsList()), outages, now));
     }
 
     private CompletionStage<ListEventsResponse> list(ListEventsRequest.Builder request) {

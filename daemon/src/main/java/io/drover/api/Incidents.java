@@ -1,5 +1,7 @@
 package io.drover.api;
 
+import java.util.HashSet;
+import io.drover.platform.messages.VmProtection;
 import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Topic;
@@ -123,19 +125,17 @@ final class Incidents {
      * Tells an incident.
      *
      * @param events all from {@link Span#needsFrom} on, oldest first
-     * @param problems those that the cluster has now
+     * @param status the cluster as it is now
      */
-    static Incident tell(Span span, List<Event> events, RecordedOutages recorded, List<String> problems) {
+    static Incident tell(Span span, List<Event> events, RecordedOutages recorded, GetStatusResponse status) {
         List<Event> failures = between(events, span.first(), span.last())
                 .filter(Incidents::isFailure)
                 .toList();
         Set<String> subjects = failures.stream().map(Event::getSubject).collect(Collectors.toSet());
         List<Outage> outages = outages(span, events, recorded);
         outages.forEach(outage -> subjects.add(outage.getSource()));
-        Optional<Event> firstSign = between(events, span.needsFrom(), span.first())
-                .filter(event ->
-                        isSymptom(event) && subjects.contains(event.getSubject()) && !hasCleared(event, span, events))
-                .findFirst();
+        Optional<Event> firstSign = firstSign(span, events, failures, outages);
+        Instant begin = firstSign.map(Incidents::at).filter(span.first()::isAfter).orElse(span.first());
         Instant end = outages.stream()
                 .map(outage -> Times.fromProto(outage.getSince()).plus(Times.fromProto(outage.getLength())))
                 .reduce(span.last().plus(GAP), TimeOrder::later);
@@ -145,20 +145,57 @@ final class Incidents {
                         .filter(event -> is(EventKind.NODE_FENCED, event))
                         .toList())
                 .addAllOutages(outages)
-                .addAllToDo(problems)
-                .addAllEvents(between(events, firstSign.map(Incidents::at).orElse(span.first()), end)
+                .addAllToDo(status.getProblemsList())
+                .addAllEvents(between(events, begin, end)
                         .filter(event -> isBad(event)
                                 || subjects.contains(event.getSubject())
                                 || event.getTopic().equals("migration"))
                         .limit(EVENTS_MAX)
                         .toList());
         firstSign.ifPresent(incident::setFirstSign);
+        if (VmProtection.isLeftToWindows(status)) {
+            incident.addAllWindowsFailovers(windowsFailovers(failures, outages, status));
+        }
         return incident.build();
     }
 
+    /**
+     * Returns the first warning that still stood when a host was lost or a VM stopped, and that concerns those. A fault that
+     * only came shortly before belongs to the incident, but has announced nothing.
+     */
+    private static Optional<Event> firstSign(Span span, List<Event> events, List<Event> failures, List<Outage> outages) {
+        List<Event> losses = failures.stream()
+                .filter(event -> event.getTopic().equals(Topic.FENCING.label()) || isOneOf(STOPS, event))
+                .toList();
+        List<Event> announced = losses.isEmpty() ? failures : losses;
+        Instant until = losses.isEmpty() ? span.first() : at(losses.getFirst());
+        Set<String> subjects = Stream.concat(
+                        announced.stream().map(Event::getSubject), outages.stream().map(Outage::getSource))
+                .collect(Collectors.toSet());
+        return between(events, span.needsFrom(), until)
+                .filter(event ->
+                        isSymptom(event) && subjects.contains(event.getSubject()) && !hasCleared(event, until, events))
+                .findFirst();
+    }
+
+    private static List<String> windowsFailovers(List<Event> failures, List<Outage> outages, GetStatusResponse status) {
+        Set<String> roles = failures.stream()
+                .filter(event -> is(EventKind.VM_LOST_ITS_HOST, event) || is(EventKind.VM_DOWN_WITH_HOST, event))
+                .map(Event::getSubject)
+                .collect(Collectors.toCollection(HashSet::new));
+        status.getVmsList().stream().filter(vm -> !vm.getWindowsRole()).forEach(vm -> roles.remove(vm.getName()));
+        Map<String, List<Outage>> byHost = outages.stream()
+                .filter(outage -> roles.contains(outage.getVm()))
+                .collect(Collectors.groupingBy(Outage::getSource));
+        return Stream.concat(lostHosts(failures).stream(), byHost.keySet().stream().sorted())
+                .distinct()
+                .map(host -> WindowsFailovers.of(host, byHost.getOrDefault(host, List.of())))
+                .toList();
+    }
+
     /** A probe that has recovered, or a host that was heard again, has nothing to do with a later failure. */
-    private static boolean hasCleared(Event warning, Span span, List<Event> events) {
-        return between(events, at(warning), span.first())
+    private static boolean hasCleared(Event warning, Instant until, List<Event> events) {
+        return between(events, at(warning), until)
                 .anyMatch(later -> !isBad(later)
                         && at(later).isAfter(at(warning))
                         && later.getSubject().equals(warning.getSubject())
@@ -187,12 +224,16 @@ final class Incidents {
                 + (open == 0 ? "" : ", " + open + " not back yet");
     }
 
-    private static String summary(List<Event> failures, long vms) {
-        List<String> lost = failures.stream()
+    private static List<String> lostHosts(List<Event> failures) {
+        return failures.stream()
                 .filter(event -> event.getTopic().equals("fencing") || is(EventKind.VM_DOWN_WITH_HOST, event))
                 .map(event -> is(EventKind.VM_DOWN_WITH_HOST, event) ? hostOf(event) : event.getSubject())
                 .distinct()
                 .toList();
+    }
+
+    private static String summary(List<Event> failures, long vms) {
+        List<String> lost = lostHosts(failures);
         String what = lost.isEmpty()
                 ? failures.stream()
                         .findFirst()
@@ -251,7 +292,7 @@ final class Incidents {
                 : outage;
     }
 
-    /** The history lacks roles that are not monitored. A lost host's went down with its last report. */
+    /** The history lacks roles that had no record. A lost host's went down with its last report. */
     private static Outage.Builder fromEvents(Event stop, Span span, List<Event> events) {
         String host = hostOf(stop);
         Outage.Builder outage =

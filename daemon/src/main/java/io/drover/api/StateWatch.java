@@ -1,5 +1,6 @@
 package io.drover.api;
 
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.status.HealthChanges;
 import io.drover.engine.coordinator.status.VmStateChanges;
 import io.drover.engine.coordinator.status.VmStates;
@@ -125,7 +126,7 @@ public final class StateWatch {
                 silence.map(time -> "no report for " + time.toSeconds() + " s; its VMs are left alone")
                         .orElse("no report; its VMs are left alone");
             case QUARANTINED -> "has failed too often";
-            case DOWN -> "may no longer run highly available VMs";
+            case DOWN -> OwnQuorum.isUnneeded(view) ? "its agent does not answer" : "may no longer run highly available VMs";
         };
         EventKind kind = state == NodeState.ISOLATED ? EventKind.NODE_ISOLATED : EventKind.NODE_STATE_CHANGED;
         Reason reason =

@@ -1,5 +1,6 @@
 package io.drover.api;
 
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.codec.Enums;
 import io.drover.codec.NodeCodec;
 import io.drover.codec.SettingsCodec;
@@ -120,7 +121,7 @@ public final class StatusResponses {
                 .setSettings(SettingsCodec.toProto(view.settings()));
         Diagnosis diagnosis = Diagnosis.of(view, validation, vm -> since.apply("vm/" + vm), failovers);
         answer.setQuorum(toProto(diagnosis.quorum()));
-        if (QuorumView.isUnneeded(view)) {
+        if (OwnQuorum.isUnneeded(view)) {
             answer.getQuorumBuilder().setUnneeded(true);
         }
         RemainingVms remaining = new RemainingVms(view);

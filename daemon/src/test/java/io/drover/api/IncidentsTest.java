@@ -28,6 +28,8 @@ class IncidentsTest {
     private final List<Event> events = new ArrayList<>();
     private final ListHostOutagesResponse.Builder history = ListHostOutagesResponse.newBuilder();
 
+    private final GetStatusResponse.Builder status = GetStatusResponse.newBuilder().addProblems("node hv1 is down");
+
     private void at(long second, Severity severity, Topic topic, String subject, String text) {
         events.add(EventCodec.typed(Event.newBuilder()
                 .setAt(Times.toProto(NOON.plusSeconds(second)))
@@ -57,7 +59,7 @@ class IncidentsTest {
         RecordedOutages recorded = new RecordedOutages(history.build());
         List<Event> all = recorded.addTo(events);
         return Incidents.tell(
-                Incidents.find(all, recorded, Instant.MIN, end).get(0), all, recorded, List.of("node hv1 is down"));
+                Incidents.find(all, recorded, Instant.MIN, end).get(0), all, recorded, status.build());
     }
 
     private List<PastIncident> past(Instant since, Instant until) {
@@ -93,6 +95,32 @@ class IncidentsTest {
                         outage -> outage.getLength().getSeconds())
                 .containsExactly(tuple("db", "hv1", "hv2", 16L), tuple("web", "hv1", "", 0L));
         assertThat(incident.getToDoList()).containsExactly("node hv1 is down");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hv1", "hv3"})
+    void aFaultThatWasClearedBeforeTheLossIsNotItsFirstSign(String host) {
+        at(8800, Severity.ERROR, Topic.HEALTH, host, "has a hardware fault: a memory module has failed");
+        at(8900, Severity.INFO, Topic.HEALTH, host, "its faults are cleared");
+        at(9002, Severity.WARNING, Topic.NODE, "hv1", "Up -> Isolated (no report for 2 s; its VMs are left alone)");
+        at(9003, Severity.WARNING, Topic.FENCING, "hv1", "is unresponsive and is being fenced: it is silent");
+
+        Incident incident = until(Instant.MAX);
+
+        assertThat(incident.getFirstSign().getText()).startsWith("Up -> Isolated");
+        assertThat(incident.getEvents(0).getText()).contains("hardware fault");
+    }
+
+    @Test
+    void whereAllVmsAreRolesItTellsWhatWindowsDid() {
+        assertThat(until(NOON.plusSeconds(60)).getWindowsFailoversList()).isEmpty();
+        status.getQuorumBuilder().setUnneeded(true);
+
+        Incident incident = until(NOON.plusSeconds(60));
+
+        assertThat(incident.getWindowsFailoversList())
+                .containsExactly("2 roles went down with hv1; Windows restarted db on hv2; not back yet: web");
+        assertThat(incident.getProofsList()).hasSize(1);
     }
 
     private static Lapse lostWithHost(String vm, long second, long seconds) {

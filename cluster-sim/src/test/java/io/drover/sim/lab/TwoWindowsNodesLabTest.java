@@ -25,6 +25,7 @@ class TwoWindowsNodesLabTest {
         cluster.awaitStatus("(?i)role +role1 +online +hv2");
         assertThat(cluster.tryRun("status").code()).isNotZero();
         assertThat(inbox.onlyMessage()).contains("CRITICAL").containsPattern("(node1|hv1) is down");
+        cluster.until(() -> assertThat(cluster.tryRun("incident").all()).contains("Windows restarted role1 on node2"));
         assertThat(cluster.truth("role2")).isEqualTo("restarts 0 hosts HV2");
     }
 }

@@ -19,10 +19,13 @@ public final class IncidentView {
         List<String> lines = new ArrayList<>();
         lines.add(answer.hasIncident() ? incident.getSummary() : "the events show no failure");
         Details details = new Details(lines);
+        incident.getWindowsFailoversList().forEach(failover -> details.line("windows", failover));
         if (incident.hasFirstSign()) {
             details.line("first sign", told(incident.getFirstSign(), zone));
         }
-        incident.getProofsList().forEach(proof -> details.line("proof", told(proof, zone)));
+        if (incident.getWindowsFailoversCount() == 0) {
+            incident.getProofsList().forEach(proof -> details.line("proof", told(proof, zone)));
+        }
         incident.getOutagesList().stream()
                 .filter(Outage::hasReplicaFailover)
                 .forEach(outage -> details.line("recovery", told(outage.getReplicaFailover(), zone)));

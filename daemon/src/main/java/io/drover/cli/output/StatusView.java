@@ -166,7 +166,7 @@ public final class StatusView {
         List<String> lines = new ArrayList<>();
         lines.add(line("cluster", status.getCluster() + "   " + health()));
         lines.add(line("coordinator", coordinator()));
-        if (status.getQuorum().getVotersCount() > 0) {
+        if (status.getQuorum().getVotersCount() > 0 && !VmProtection.isLeftToWindows(status)) {
             lines.add(line("voters", voters(status.getQuorum())));
         }
         lines.add(line(
@@ -284,7 +284,8 @@ public final class StatusView {
 
     private String health() {
         ClusterHealth health = status.getHealth();
-        String quorum = (status.getQuorate() ? ", quorate" : ", no quorum") + forced() + suspended();
+        String votes = status.getQuorate() ? ", quorate" : ", no quorum";
+        String quorum = (VmProtection.isLeftToWindows(status) ? "" : votes) + forced() + suspended();
         return switch (health) {
             case CLUSTER_HEALTH_HEALTHY -> Colour.GREEN.paint("Healthy", colours) + quorum;
             case CLUSTER_HEALTH_DEGRADED -> Colour.YELLOW.paint("Degraded", colours) + quorum;
@@ -312,11 +313,10 @@ public final class StatusView {
         String answering = quorum.getAlive() + " of " + quorum.getVotersCount() + " answer";
         // A Replica failover needs a person anyway, who can force quorum.
         boolean needsNoSpare =
-                quorum.getUnneeded() || (count(Protection.HIGHLY_AVAILABLE) == 0 && count(Protection.REPLICA) > 0);
+                count(Protection.HIGHLY_AVAILABLE) == 0 && count(Protection.REPLICA) > 0;
         boolean isTight = quorum.getSpare() == 0 && !(needsNoSpare && quorum.getAlive() == quorum.getVotersCount());
         Colour colour = quorum.getSpare() < 0 ? Colour.RED : isTight ? Colour.YELLOW : Colour.GREEN;
         return colour.paint(answering, colours) + ", " + quorum.getMajority() + " needed"
-                + (quorum.getUnneeded() ? "; no VM depends on them" : "")
                 + (quorum.getChange().isEmpty() ? "" : "; next: " + quorum.getChange());
     }
 

@@ -20,4 +20,11 @@ public final class VmProtection {
                 .filter(vm -> vm.getDesired() != DesiredState.DESIRED_STATE_OFF && of(vm) == protection)
                 .count();
     }
+
+    /** Returns whether no VM depends on Drover's own quorum. A status without a coordinator describes no quorum. */
+    public static boolean isLeftToWindows(GetStatusResponse status) {
+        return status.hasQuorum()
+                ? status.getQuorum().getUnneeded()
+                : status.getVmsCount() > 0 && status.getVmsList().stream().allMatch(VmStatus::getWindowsRole);
+    }
 }

@@ -149,7 +149,7 @@ export function host(snapshot, place) {
           Processors: node.cpus || "",
           Switches: node.switches.join(", "),
           "Unclustered VMs": node.otherVms.join(", "),
-          Lease: words(node.lease),
+          Lease: !snapshot.status.quorum?.unneeded && words(node.lease),
           Address: node.grpcAddress,
           Version: node.version,
           "Last updated": node.updatedAt ? dateAndTime(node.updatedAt) : !node.witness && "no update recorded",

@@ -195,8 +195,8 @@ export function states(snapshot, { name, state, health, faults, drainStatus, sti
 export const stateBadge = ([text, kind]) => (text.includes(" ") ? html`<span class="badge ${kind}">${text}</span>` : badge(text, kind));
 
 /** @type {(status: api.GetStatusResponse, node: api.NodeStatus) => string} */
-export const roles = ({ coordinator }, node) =>
-  [node.name === coordinator && "coordinator", node.witness ? "witness" : node.voter && "voter"].filter(Boolean).join(", ");
+export const roles = ({ coordinator, quorum }, node) =>
+  [node.name === coordinator && "coordinator", node.witness ? "witness" : node.voter && !quorum?.unneeded && "voter"].filter(Boolean).join(", ");
 
 /** @type {(status: api.GetStatusResponse, node: api.NodeStatus, hasVms: boolean) => unknown} */
 export const hostButtons = ({ coordinator }, node, hasVms) =>
@@ -251,7 +251,6 @@ const votes = (snapshot, quorum) => html`
   <section class="card" aria-labelledby="votes">
     <h2 id="votes">Quorum</h2>
     <p>${quorum.alive} of ${quorum.voters.length} voters are reachable. Quorum requires ${quorum.majority}.</p>
-    ${quorum.unneeded ? html`<p class="muted">This is Drover's quorum. No VM depends on it, because Windows has its own.</p>` : nothing}
     <ul class="voters">
       ${quorum.voters.map((voter) => html`<li>${voter.node} ${badge(voter.alive ? "reachable" : "unresponsive", voter.alive ? "good" : isUpdating(snapshot, voter.node) ? "busy" : "bad")}</li>`)}
     </ul>
@@ -278,7 +277,7 @@ export function hosts(snapshot, place) {
           <h2 id="recent">Operations</h2>
           ${latest.length ? latest.map((each) => each.summary()) : html`<p class="muted">No recent operations.</p>`}
         </section>
-        ${quorum ? votes(snapshot, quorum) : nothing}
+        ${quorum && !quorum.unneeded ? votes(snapshot, quorum) : nothing}
       </div>
     </div>`;
 }

@@ -26,12 +26,13 @@ const outageTable = (outages) =>
   );
 
 /** @type {(incident: api.Incident, silentNodes: string[], others: unknown) => unknown} */
-const story = ({ summary, firstSign, proofs, outages, events }, silentNodes, others) => html`
+const story = ({ summary, firstSign, proofs, outages, events, windowsFailovers }, silentNodes, others) => html`
   <div class="side">
     <section class="card" aria-labelledby="summary">
       <h3 id="summary">${sentence(summary)}</h3>
       <dl>
-        ${firstSign ? fact("First symptom", firstSign) : nothing} ${proofs.map((proof) => fact("Fencing", proof))}
+        ${windowsFailovers.map((text) => html`<dt>Windows</dt><dd>${plain(text)}</dd>`)}
+        ${firstSign ? fact("First symptom", firstSign) : nothing} ${windowsFailovers.length ? nothing : proofs.map((proof) => fact("Fencing", proof))}
         ${outages.slice(0, OUTAGES_MAX).map(({ replicaFailover }) => (replicaFailover ? fact("Recovery", replicaFailover) : nothing))}
         ${silentNodes.length ? html`<dt>No response from</dt><dd>${silentNodes.join(", ")}. Events that were not yet copied to other hosts are missing.</dd>` : nothing}
       </dl>

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.failover;
 
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
@@ -69,7 +70,9 @@ public final class Fencing {
                                             Severity.WARNING,
                                             EventKind.FENCING,
                                             node.id(),
-                                            "is unresponsive and is being fenced: " + suspicion.why())
+                                            OwnQuorum.isUnneeded(view)
+ ? "is unresponsive; its Windows cluster decides about its roles"
+ : "is unresponsive and is being fenced: " + suspicion.why())
                                     .silentFor(Suspicion.unheardFor(
                                             view.node(node.id()).orElseThrow(), view))));
         }
@@ -122,17 +125,18 @@ public final class Fencing {
 
     private static void prove(Round round, NodeRecord node, Proof proof) {
         NodeRecord fenced = fenced(node, proof, round.view().now());
-        round.put(fenced, told(fenced));
+        String down = "is down: " + (fenced.proof().isOff() ? fenced.fencingProof() : "its agent no longer answers");
+        round.put(fenced, OwnQuorum.isUnneeded(round.view()) ? told(fenced, down) : told(fenced));
     }
 
     /** Returns the event that reports a node as fenced. */
     public static Reason told(NodeRecord node) {
-        return Reason.of(
-                node.isDrained() ? Severity.WARNING : Severity.ERROR,
-                EventKind.NODE_FENCED,
-                node.id(),
-                "is fenced: " + (node.proof().isOff() ? "it runs no highly available VMs: " : "")
+        return told(node, "is fenced: " + (node.proof().isOff() ? "it runs no highly available VMs: " : "")
                         + node.fencingProof());
+    }
+
+    private static Reason told(NodeRecord node, String text) {
+        return Reason.of(node.isDrained() ? Severity.WARNING : Severity.ERROR, EventKind.NODE_FENCED, node.id(), text);
     }
 
     /** Returns the node's record with its incarnation marked as proved gone. */

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.status;
 
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -39,7 +40,7 @@ public final class Advice {
     private Advice() {}
 
     public static List<Remedy> of(ClusterView view) {
-        boolean needsQuorum = !QuorumView.isUnneeded(view);
+        boolean needsQuorum = !OwnQuorum.isUnneeded(view);
         Stream<Remedy> general = Stream.of(
                         onWitness(view).filter(_ -> needsQuorum),
                         onLease(view.settings().lease()).filter(_ -> needsQuorum),
@@ -162,7 +163,7 @@ public final class Advice {
         boolean isHyperv = view.nodes().values().stream()
                 .flatMap(node -> node.report().stream())
                 .anyMatch(report -> report.abilities().hasRegistrations());
-        if (!isHyperv || QuorumView.isUnneeded(view) || lease.pauseBefore().compareTo(usual) >= 0) {
+        if (!isHyperv || OwnQuorum.isUnneeded(view) || lease.pauseBefore().compareTo(usual) >= 0) {
             return Optional.empty();
         }
         return Optional.of(Remedy.of(

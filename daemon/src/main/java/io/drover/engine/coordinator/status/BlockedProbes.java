@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.status;
 
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
@@ -81,7 +82,7 @@ public final class BlockedProbes {
         boolean isBlocked = !voters.isEmpty()
                 && voters.stream().allMatch(voter -> Probers.isBlocked(voter, node))
                 && NodeStates.isInContact(node, view)
-                && !QuorumView.isUnneeded(view);
+                && !OwnQuorum.isUnneeded(view);
         return isBlocked
                 ? node.host().endpoints().stream().map(HostEndpoint::address).toList()
                 : List.of();

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.status;
 
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HealthFindings;
@@ -36,7 +37,8 @@ final class ClusterProblems {
     /** Returns what limits the cluster's decisions. */
     static List<Fault> ofControl(ClusterView view, QuorumView quorum) {
         List<Fault> problems = new ArrayList<>();
-        if (quorum.isAtRisk()) {
+        boolean isNeeded = !OwnQuorum.isUnneeded(view);
+        if (quorum.isAtRisk() && (isNeeded || quorum.spare() < 0)) {
             problems.add(FaultCatalog.weakQuorum(quorum.spare(), QuorumView.silent(quorum.voters()), quorum.text()));
         }
         view.settings().forcedQuorum().map(FaultCatalog::quorumForced).ifPresent(problems::add);
@@ -45,7 +47,7 @@ final class ClusterProblems {
                 Suspicion.all(view).stream().map(Suspicion::node).toList();
         if (!view.settings().failover().isEnabled(view.now())) {
             problems.add(FaultCatalog.suspended(view.settings().failover()));
-        } else if (!suspects.isEmpty()) {
+        } else if (isNeeded && !suspects.isEmpty()) {
             suspects.stream()
                     .flatMap(node -> Suspicion.hindrance(view.node(node).orElseThrow(), view).stream())
                     .findFirst()

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.status;
 
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.failover.SilentHost;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -34,7 +35,8 @@ public final class NodeMessages {
         List<String> parts = new ArrayList<>();
         switch (state) {
             case ISOLATED -> {
-                parts.add(NodeStates.isolated(node, view));
+                boolean isOnlyOfWindows = OwnQuorum.isUnneeded(view) && !node.record().isExpectedBack(view.now());
+                parts.add(isOnlyOfWindows ? silentInWindows(node, view) : NodeStates.isolated(node, view));
                 if (!node.record().windows().roles().isEmpty()) {
                     parts.add("Windows does not wait for Drover to fail its roles over");
                 }
@@ -81,6 +83,14 @@ public final class NodeMessages {
                             .orElse("its operation is no longer on record"));
         }
         return String.join("; ", parts);
+    }
+
+    private static String silentInWindows(NodeView node, ClusterView view) {
+        return "is unresponsive"
+                + new WindowsClusters(view)
+                        .stateOf(node)
+                        .map(state -> ", and its Windows cluster reports it as " + state.text())
+                        .orElse("");
     }
 
     /** Returns whether a node that is down keeps highly available VMs because they may still be running. */

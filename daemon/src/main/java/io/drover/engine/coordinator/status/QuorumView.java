@@ -78,18 +78,6 @@ public record QuorumView(
         return spare < 0 || (spare == 0 && !silent(voters).isEmpty());
     }
 
-    /**
-     * Returns whether no VM depends on the quorum: all hosts are in Windows failover clusters, and Drover only monitors
-     * VMs. Two such hosts need no witness.
-     */
-    public static boolean isUnneeded(ClusterView view) {
-        return view.nodes().values().stream().anyMatch(WindowsClusters::isMember)
-                && view.nodes().values().stream()
-                        .allMatch(node -> node.record().witness() || WindowsClusters.isMember(node))
-                && view.unreadableVms().isEmpty()
-                && view.vms().values().stream().allMatch(vm -> vm.spec().isWatched());
-    }
-
     private static Voter voter(NodeId member, ClusterView view) {
         NodeView node = view.nodes().get(member);
         if (node == null) {

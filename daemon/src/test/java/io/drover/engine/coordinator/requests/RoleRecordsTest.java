@@ -2,6 +2,10 @@ package io.drover.engine.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import io.drover.model.node.FencingState;
+import io.drover.cli.output.StatusView;
+import java.util.stream.Stream;
 import io.drover.platform.backup.BackupFile;
 import io.drover.engine.coordinator.ClusterModel;
 import java.time.Duration;
@@ -166,6 +170,21 @@ class RoleRecordsTest {
 
         assertThat(List.of(cluster.vm("r1").spec(), cluster.vm("r2").spec()))
                 .allMatch(vm -> vm.protectionLevel() == ProtectionLevel.PROTECTED && vm.isWatched() && vm.isUnleased());
+    }
+
+    @Test
+    void aDeadHostIsToldWithoutVotersLeasesOrFencing() {
+        cluster.host("hv3").powerOff();
+        List<String> shown = new ArrayList<>();
+        for (int second = 0; second < 30; second++) {
+            pass(Duration.ofSeconds(1));
+            shown.addAll(new StatusView(windows.status(), false).lines());
+        }
+
+        assertThat(cluster.node("hv3").fencing()).isEqualTo(FencingState.FENCED);
+        assertThat(shown).anyMatch(line -> line.contains("hv3 is unresponsive"));
+        assertThat(Stream.concat(shown.stream(), cluster.told().stream().filter(told -> told.startsWith("hv3"))))
+                .noneMatch(Pattern.compile("(?i)voter|\\blease|fenc|quor").asPredicate());
     }
 
     @Test
