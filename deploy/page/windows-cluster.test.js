@@ -63,7 +63,7 @@ before(async () => {
 
 after(cleanUp);
 
-test("a sound Windows cluster is green, and its roles are on their hosts before any is monitored", async () => {
+test("a sound Windows cluster is green, and its roles are on their hosts", async () => {
   await shows(".verdict.good #verdict", "No problems. 6 roles protected by Windows.");
   await shows("#figures", "· 6 VMs running");
   await showsRoles("node1", ROLES.hv1);
@@ -75,6 +75,7 @@ test("a sound Windows cluster is green, and its roles are on their hosts before 
   await shows("[aria-label='Quorum and networks'] li", /witness.*online/s);
   await shows("[aria-label=Storage] li", /virtual disk.*healthy/s);
   await assertNothingIsCalledUnprotected();
+  assert.doesNotMatch(await page.locator("main").innerText(), /voter|\blease|fenc/i);
   await inspect("windows-sound");
 });
 
@@ -84,7 +85,7 @@ test("the other views and a drain's preview leave the roles to Windows", async (
   await inspect("windows-drain");
   await button("Close").click();
   for (const [view, text] of Object.entries({
-    VMs: "Windows fails over 6 roles",
+    VMs: "by Windows",
     Discover: "Windows fails it over",
     Capacity: "No VM depends on",
   })) {
@@ -95,19 +96,17 @@ test("the other views and a drain's preview leave the roles to Windows", async (
   }
 });
 
-test("one button monitors all roles, and each is still shown once", async () => {
+test("all roles are monitored, and one that is added is still shown once", async () => {
   await open("Discover");
   await button("Add ERP").click();
   await confirm("Add");
   await open("Hosts");
   await open("node2");
-  await shows("[aria-labelledby=roles] tr", /ERP.*online.*yes/s);
+  await shows("[aria-labelledby=roles] tr", /ERP.*online/s);
   assert.equal(await page.locator("[aria-labelledby=roles] tbody tr").count(), 2);
   assert.equal(await page.locator("[aria-labelledby=guests]").count(), 0);
   await inspect("windows-host");
   await open("Hosts");
-  await button("Monitor 5 roles").click();
-  await confirm("Monitor");
   await eventually(async () => assert.equal(await page.locator(".role a").count(), 6));
   await shows(".verdict.good #verdict", "No problems. 6 roles protected by Windows.");
   await shows("#figures", "· 6 VMs running");
@@ -232,6 +231,7 @@ test("the survivor of two hosts has no coordinator, and still shows the dead nod
 test("the survivor tells the incident", async () => {
   await open("View incident");
   await shows("[aria-labelledby=summary]", "ERP");
+  await shows("[aria-labelledby=summary] dl", /Windows\s*2 roles went down with node2/);
   await inspect("windows-incident");
 });
 

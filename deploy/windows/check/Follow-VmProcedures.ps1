@@ -113,7 +113,7 @@ function Test-WindowsCluster {
     Invoke-Procedure 'beyond-failover-clustering: Adopt roles'
     Wait-Until 'both VMs are highly available' { (Get-ClusteredVm sql1).care -eq 'Protected' -and (Get-ClusteredVm sql2).care -eq 'Protected' }
     Invoke-Procedure 'beyond-failover-clustering: Return a VM to the Windows cluster'
-    Wait-Until 'sql1 is only a role' { -not (Get-ClusteredVm sql1) -and (drover status) -match 'role +sql1 +online' }
+    Wait-Until 'sql1 is only a role' { (Get-ClusteredVm sql1 | Where-Object { $_.spec.PSObject.Properties['discovered'] }) -and (drover status) -match 'role +sql1 +online' }
 }
 
 $emulator = Start-Emulator

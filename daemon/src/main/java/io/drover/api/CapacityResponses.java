@@ -1,10 +1,10 @@
 package io.drover.api;
 
-import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.status.Protections;
 import io.drover.engine.coordinator.status.QuorumView;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.problem.FailureImpact;

@@ -76,9 +76,7 @@ final class IncidentQuery {
                         .setSince(Times.toProto(span.needsFrom()))
                         .setUntil(Times.toProto(span.last().plus(AFTERMATH))))
                 .thenCombine(
-                        status,
-                        (all, now) -> Incidents.tell(
-                                span, outages.addTo(all.getEventsList()), outages, now));
+                        status, (all, now) -> Incidents.tell(span, outages.addTo(all.getEventsList()), outages, now));
     }
 
     private CompletionStage<ListEventsResponse> list(ListEventsRequest.Builder request) {

@@ -1,13 +1,13 @@
 package io.drover.api;
 
-import java.util.HashSet;
-import io.drover.platform.messages.VmProtection;
 import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Topic;
 import io.drover.model.text.Summaries;
 import io.drover.platform.messages.Times;
+import io.drover.platform.messages.VmProtection;
 import io.drover.proto.v1.Event;
+import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.Incident;
 import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.Outage;
@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,7 +136,8 @@ final class Incidents {
         List<Outage> outages = outages(span, events, recorded);
         outages.forEach(outage -> subjects.add(outage.getSource()));
         Optional<Event> firstSign = firstSign(span, events, failures, outages);
-        Instant begin = firstSign.map(Incidents::at).filter(span.first()::isAfter).orElse(span.first());
+        Instant begin =
+                firstSign.map(Incidents::at).filter(span.first()::isAfter).orElse(span.first());
         Instant end = outages.stream()
                 .map(outage -> Times.fromProto(outage.getSince()).plus(Times.fromProto(outage.getLength())))
                 .reduce(span.last().plus(GAP), TimeOrder::later);
@@ -163,14 +165,16 @@ final class Incidents {
      * Returns the first warning that still stood when a host was lost or a VM stopped, and that concerns those. A fault that
      * only came shortly before belongs to the incident, but has announced nothing.
      */
-    private static Optional<Event> firstSign(Span span, List<Event> events, List<Event> failures, List<Outage> outages) {
+    private static Optional<Event> firstSign(
+            Span span, List<Event> events, List<Event> failures, List<Outage> outages) {
         List<Event> losses = failures.stream()
                 .filter(event -> event.getTopic().equals(Topic.FENCING.label()) || isOneOf(STOPS, event))
                 .toList();
         List<Event> announced = losses.isEmpty() ? failures : losses;
         Instant until = losses.isEmpty() ? span.first() : at(losses.getFirst());
         Set<String> subjects = Stream.concat(
-                        announced.stream().map(Event::getSubject), outages.stream().map(Outage::getSource))
+                        announced.stream().map(Event::getSubject),
+                        outages.stream().map(Outage::getSource))
                 .collect(Collectors.toSet());
         return between(events, span.needsFrom(), until)
                 .filter(event ->
@@ -187,7 +191,8 @@ final class Incidents {
         Map<String, List<Outage>> byHost = outages.stream()
                 .filter(outage -> roles.contains(outage.getVm()))
                 .collect(Collectors.groupingBy(Outage::getSource));
-        return Stream.concat(lostHosts(failures).stream(), byHost.keySet().stream().sorted())
+        return Stream.concat(
+                        lostHosts(failures).stream(), byHost.keySet().stream().sorted())
                 .distinct()
                 .map(host -> WindowsFailovers.of(host, byHost.getOrDefault(host, List.of())))
                 .toList();

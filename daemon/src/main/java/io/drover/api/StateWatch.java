@@ -1,6 +1,5 @@
 package io.drover.api;
 
-import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.status.HealthChanges;
 import io.drover.engine.coordinator.status.VmStateChanges;
 import io.drover.engine.coordinator.status.VmStates;
@@ -9,6 +8,7 @@ import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
@@ -126,7 +126,8 @@ public final class StateWatch {
                 silence.map(time -> "no report for " + time.toSeconds() + " s; its VMs are left alone")
                         .orElse("no report; its VMs are left alone");
             case QUARANTINED -> "has failed too often";
-            case DOWN -> OwnQuorum.isUnneeded(view) ? "its agent does not answer" : "may no longer run highly available VMs";
+            case DOWN ->
+                OwnQuorum.isUnneeded(view) ? "its agent does not answer" : "may no longer run highly available VMs";
         };
         EventKind kind = state == NodeState.ISOLATED ? EventKind.NODE_ISOLATED : EventKind.NODE_STATE_CHANGED;
         Reason reason =

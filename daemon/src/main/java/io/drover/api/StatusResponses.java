@@ -1,6 +1,5 @@
 package io.drover.api;
 
-import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.codec.Enums;
 import io.drover.codec.NodeCodec;
 import io.drover.codec.SettingsCodec;
@@ -26,6 +25,7 @@ import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.view.RemainingVms;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.ReversalSteps;
@@ -392,6 +392,9 @@ public final class StatusResponses {
         }
         if (vm.spec().isRole()) {
             status.setWindowsRole(true);
+        }
+        if (vm.spec().isDiscovered() && vm.spec().choicesAsRole().isEmpty()) {
+            status.setUnconfigured(true);
         }
         vm.forcedStop().ifPresent(operation -> status.setForcedStop(operation.value()));
         RemainingVms.hostOf(vm, view).map(NodeId::value).ifPresent(status::setRegisteredNode);

@@ -1,12 +1,12 @@
 package io.drover.api;
 
+import io.drover.model.text.Summaries;
+import io.drover.proto.v1.Outage;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Map;
-import io.drover.model.text.Summaries;
 import java.util.TreeMap;
-import io.drover.proto.v1.Outage;
+import java.util.stream.Collectors;
 
 /** Tells what a Windows failover cluster has done with the roles of a lost host. Pure. */
 final class WindowsFailovers {
@@ -29,7 +29,8 @@ final class WindowsFailovers {
                 .filter(outage -> !outage.hasLength())
                 .map(Outage::getVm)
                 .toList();
-        List<String> parts = new ArrayList<>(List.of(Summaries.count(outages.size(), "role") + " went down with " + host));
+        List<String> parts =
+                new ArrayList<>(List.of(Summaries.count(outages.size(), "role") + " went down with " + host));
         byTarget.forEach((target, roles) -> parts.add("Windows restarted " + Summaries.names(roles) + " on " + target));
         if (!down.isEmpty()) {
             parts.add("not back yet: " + Summaries.names(down));

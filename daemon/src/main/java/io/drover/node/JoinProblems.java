@@ -6,7 +6,6 @@ import io.drover.model.node.LiveNode;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.remedy.Remedy;
-import io.drover.model.settings.FeatureLevel;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -81,7 +81,9 @@ final class LocalGuests {
     }
 
     private static List<VmStatus> managed(GetStatusResponse status) {
-        return status.getVmsList().stream().filter(vm -> vm.getCare() != Care.CARE_WATCHED).toList();
+        return status.getVmsList().stream()
+                .filter(vm -> vm.getCare() != Care.CARE_WATCHED)
+                .toList();
     }
 
     private static Optional<String> notIn(VmState state, String what, GetStatusResponse status) {

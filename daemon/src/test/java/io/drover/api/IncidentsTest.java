@@ -8,6 +8,7 @@ import io.drover.model.event.Severity;
 import io.drover.model.event.Topic;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;
+import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.Incident;
 import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.ListHostOutagesResponse;
@@ -28,7 +29,8 @@ class IncidentsTest {
     private final List<Event> events = new ArrayList<>();
     private final ListHostOutagesResponse.Builder history = ListHostOutagesResponse.newBuilder();
 
-    private final GetStatusResponse.Builder status = GetStatusResponse.newBuilder().addProblems("node hv1 is down");
+    private final GetStatusResponse.Builder status =
+            GetStatusResponse.newBuilder().addProblems("node hv1 is down");
 
     private void at(long second, Severity severity, Topic topic, String subject, String text) {
         events.add(EventCodec.typed(Event.newBuilder()
@@ -58,8 +60,7 @@ class IncidentsTest {
     private Incident until(Instant end) {
         RecordedOutages recorded = new RecordedOutages(history.build());
         List<Event> all = recorded.addTo(events);
-        return Incidents.tell(
-                Incidents.find(all, recorded, Instant.MIN, end).get(0), all, recorded, status.build());
+        return Incidents.tell(Incidents.find(all, recorded, Instant.MIN, end).get(0), all, recorded, status.build());
     }
 
     private List<PastIncident> past(Instant since, Instant until) {

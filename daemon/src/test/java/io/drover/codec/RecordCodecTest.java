@@ -66,6 +66,7 @@ class RecordCodecTest {
                 new Sample<>(VM, Samples.bareVm(new Phase.Stopped(Optional.empty()))),
                 new Sample<>(VM, Samples.shutDownVm()),
                 new Sample<>(VM, Samples.givenUpVm()),
+                new Sample<>(VM, Samples.givenUpVm().withSpec(Samples.spec().asDiscovered())),
                 new Sample<>(VM, Samples.givenUpVm().withSavedState(SavedState.BY_PERSON)),
                 new Sample<>(VM, kept()),
                 new Sample<>(VM, kept().withMemoryLost()),
@@ -100,6 +101,7 @@ class RecordCodecTest {
         io.drover.proto.v1.VmRecord both = VmCodec.toProto(vm, Samples.PROVENANCE).toBuilder()
                 .mergeFrom(VmCodec.toProto(saved, Samples.PROVENANCE))
                 .mergeFrom(VmCodec.toProto(parked, Samples.PROVENANCE))
+                .mergeFrom(VmCodec.toProto(vm.withSpec(vm.spec().asDiscovered()), Samples.PROVENANCE))
                 .mergeFrom(VmCodec.toProto(urgent, Samples.PROVENANCE))
                 .setShutDownAt(VmCodec.toProto(Samples.shutDownVm(), Samples.PROVENANCE)
                         .getShutDownAt())

@@ -205,7 +205,7 @@ final class Samples {
                         List.of("D:\\logs.vhdx")),
                 Set.of("HV2", "HV3"),
                 new OwnSettings(new BootValues(3, 4, Optional.of(Duration.ofMinutes(2))), true),
- Optional.of(AT));
+                Optional.of(AT));
     }
 
     static VmRecord givenUpVm() {

@@ -58,6 +58,8 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node that is alone in its cluster, in virtual time, with records that are stored when a test says so. */
 class NodeTest {
@@ -332,7 +334,8 @@ class NodeTest {
     void anOldAgentThatReturnsToAnUpgradedClusterKeepsNobodyOut() {
         loop.end();
         records.put(RecordKey.CONFIG, ClusterSettings.DEFAULTS);
-        records.put(new RecordKey<>(RecordKind.LIVE, "b"), new LiveNode(new NodeId("b"), 1, "b:7400", "b:7480", "0.7.0"));
+        records.put(
+                new RecordKey<>(RecordKind.LIVE, "b"), new LiveNode(new NodeId("b"), 1, "b:7400", "b:7480", "0.7.0"));
         startAgent(dataFolder("first"));
         loop.pass(Duration.ofSeconds(5));
 

@@ -3,8 +3,8 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.model.node.OlderAgents;
 import io.drover.codec.PolicyCodec;
+import io.drover.model.node.OlderAgents;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.platform.backup.BackupFile;

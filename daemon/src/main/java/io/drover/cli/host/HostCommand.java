@@ -21,7 +21,6 @@ import io.drover.proto.v1.SmokeTestResult;
 import io.drover.proto.v1.SmokeTestStep;
 import io.drover.proto.v1.VerificationServiceGrpc;
 import io.drover.proto.v1.VerifyHostsRequest;
-import io.drover.proto.v1.VmStatus;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import java.io.IOException;

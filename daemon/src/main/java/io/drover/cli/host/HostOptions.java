@@ -5,7 +5,6 @@ import io.drover.cli.command.RootCommand;
 import io.drover.client.ClusterClient;
 import io.drover.proto.v1.HostAccess;
 import io.drover.proto.v1.HostRequest;
-import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.WantedHostSettings;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;

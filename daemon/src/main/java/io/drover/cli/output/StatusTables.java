@@ -18,8 +18,12 @@ import java.util.stream.Stream;
 final class StatusTables {
     private StatusTables() {}
 
-    /** Renders one row per node. The verdict has told the messages of some. */
-    static List<String> nodes(List<NodeStatus> nodes, Set<String> toldAbove, boolean colours) {
+    /**
+     * Renders one row per node. The verdict has told the messages of some.
+     *
+     * @param needsQuorum whether leases and votes matter to any VM
+     */
+    static List<String> nodes(List<NodeStatus> nodes, Set<String> toldAbove, boolean needsQuorum, boolean colours) {
         Table table = new Table()
                 .column("NODE")
                 .column("STATE")
@@ -47,7 +51,7 @@ final class StatusTables {
                             : "",
                     toldAbove.contains(node.getName()) ? "see above" : node.getMessage());
         }
-        return table.lines(colours);
+        return (needsQuorum ? table : table.without("LEASE").without("VOTE")).lines(colours);
     }
 
     /** Counts a role once, whether or not it is monitored. */

@@ -88,7 +88,11 @@ public final class StatusView {
     public List<String> lines() {
         List<String> lines = new ArrayList<>(verdict());
         Shortlist<NodeStatus> nodes = shortlist(status.getNodesList(), NODES, StatusTables::needsAttention);
-        addTable(lines, nodes, "node", shown -> StatusTables.nodes(shown, toldAbove(), colours));
+        addTable(
+                lines,
+                nodes,
+                "node",
+                shown -> StatusTables.nodes(shown, toldAbove(), !VmProtection.isLeftToWindows(status), colours));
         addTable(
                 lines,
                 shortlist(sortedVms(), VMS, StatusTables::needsAttention),
@@ -146,7 +150,7 @@ public final class StatusView {
 
     /** Renders one row per node. */
     public List<String> nodes() {
-        return StatusTables.nodes(status.getNodesList(), Set.of(), colours);
+        return StatusTables.nodes(status.getNodesList(), Set.of(), true, colours);
     }
 
     /** Returns the nodes whose message is the text of a problem that the verdict tells in full. */
@@ -312,8 +316,7 @@ public final class StatusView {
     private String voters(QuorumStatus quorum) {
         String answering = quorum.getAlive() + " of " + quorum.getVotersCount() + " answer";
         // A Replica failover needs a person anyway, who can force quorum.
-        boolean needsNoSpare =
-                count(Protection.HIGHLY_AVAILABLE) == 0 && count(Protection.REPLICA) > 0;
+        boolean needsNoSpare = count(Protection.HIGHLY_AVAILABLE) == 0 && count(Protection.REPLICA) > 0;
         boolean isTight = quorum.getSpare() == 0 && !(needsNoSpare && quorum.getAlive() == quorum.getVotersCount());
         Colour colour = quorum.getSpare() < 0 ? Colour.RED : isTight ? Colour.YELLOW : Colour.GREEN;
         return colour.paint(answering, colours) + ", " + quorum.getMajority() + " needed"

@@ -49,6 +49,14 @@ public final class Table {
         return this;
     }
 
+    /** Removes a column with its cells. */
+    Table without(String name) {
+        int at = columns.stream().map(Column::name).toList().indexOf(name);
+        columns.remove(at);
+        rows.forEach(row -> row.remove(at));
+        return this;
+    }
+
     /** Whether the table has no rows. */
     public boolean isEmpty() {
         return rows.isEmpty();

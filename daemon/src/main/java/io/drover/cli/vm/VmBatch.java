@@ -167,8 +167,8 @@ final class VmBatch {
         }
         boolean wantsRoles = template.getTakeOver() || template.getSpec().getCare() == Care.CARE_WATCHED;
         return vm.getManager() == Manager.MANAGER_WINDOWS_CLUSTER && !wantsRoles
-                ? Optional.of(vm.getObstacle()
-                        + ", which fails it over; Drover monitors it anyway; to adopt it: --adopt")
+                ? Optional.of(
+                        vm.getObstacle() + ", which fails it over; Drover monitors it anyway; to adopt it: --adopt")
                 : Optional.empty();
     }
 

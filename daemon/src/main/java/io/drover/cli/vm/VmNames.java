@@ -92,7 +92,9 @@ record VmNames(List<String> given) {
             return List.of(Lookup.vm(status, text).getName());
         }
         Predicate<String> matches = matcher(text);
-        List<VmStatus> matching = status.getVmsList().stream().filter(vm -> matches.test(vm.getName())).toList();
+        List<VmStatus> matching = status.getVmsList().stream()
+                .filter(vm -> matches.test(vm.getName()))
+                .toList();
         List<String> names = matching.stream()
                 .filter(vm -> !vm.getSpec().getDiscovered())
                 .map(VmStatus::getName)

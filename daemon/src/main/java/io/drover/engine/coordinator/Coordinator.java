@@ -1,6 +1,5 @@
 package io.drover.engine.coordinator;
 
-import io.drover.engine.coordinator.requests.RoleRecords;
 import io.drover.engine.coordinator.failover.Failover;
 import io.drover.engine.coordinator.failover.Fencing;
 import io.drover.engine.coordinator.failover.HostIdentities;
@@ -18,6 +17,7 @@ import io.drover.engine.coordinator.requests.HostTurns;
 import io.drover.engine.coordinator.requests.MissedUpdates;
 import io.drover.engine.coordinator.requests.ProtectionUpgrades;
 import io.drover.engine.coordinator.requests.QuorumForcing;
+import io.drover.engine.coordinator.requests.RoleRecords;
 import io.drover.engine.coordinator.requests.TurnReports;
 import io.drover.engine.coordinator.requests.UpdateResults;
 import io.drover.engine.coordinator.requests.Upgrades;

@@ -27,8 +27,8 @@ public final class OlderAgents {
                 live.stream().filter(agent -> !agent.id().equals(self)).toList();
         List<LiveNode> newer =
                 others.stream().filter(agent -> !isTooOld(agent.version())).toList();
-        boolean isHalfwayTo08 =
-                !newer.isEmpty() && newer.stream().allMatch(agent -> agent.version().startsWith("0.8."));
+        boolean isHalfwayTo08 = !newer.isEmpty()
+                && newer.stream().allMatch(agent -> agent.version().startsWith("0.8."));
         return isUpgraded && !isHalfwayTo08
                 ? List.of()
                 : others.stream().filter(agent -> isTooOld(agent.version())).toList();

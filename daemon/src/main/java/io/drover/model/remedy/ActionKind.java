@@ -118,7 +118,7 @@ public enum ActionKind implements Labelled {
     /** Add a VM to the cluster. */
     ADD_VM,
 
-    /** Add all roles of Windows clusters as monitor only. */
+    /** Add all roles of Windows clusters as monitor only. Only a coordinator of 0.8 advises that. */
     MONITOR_ROLES,
 
     /** Remove a VM from the cluster. */

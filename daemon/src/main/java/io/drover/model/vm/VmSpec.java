@@ -1,6 +1,5 @@
 package io.drover.model.vm;
 
-import java.util.Map;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.report.LocalFolder;
@@ -12,6 +11,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -214,13 +214,16 @@ public record VmSpec(
     /** Returns the values that differ from those of a role that nobody has added or changed, by name. */
     public Map<String, Object> choicesAsRole() {
         Map<String, Object> values = SETTINGS.values(this);
-        values.entrySet().removeAll(SETTINGS.values(ofRole(id, memory).withCpus(cpus)).entrySet());
+        values.entrySet()
+                .removeAll(SETTINGS.values(ofRole(id, memory).withCpus(cpus)).entrySet());
         return values;
     }
 
     /** Returns this VM as a role that nobody has added or changed. */
     public VmSpec asDiscovered() {
-        return VmSpecBuilder.builder(SETTINGS.with(this, SETTINGS.values(ofRole(id, memory).withCpus(cpus))))
+        return VmSpecBuilder.builder(
+                        SETTINGS.with(this, SETTINGS.values(ofRole(id, memory).withCpus(cpus))))
+                .isProtectionLevelProvisional(false)
                 .isUnleased(true)
                 .isDiscovered(true)
                 .build();

@@ -1,6 +1,5 @@
 package io.drover.platform.backup;
 
-import io.drover.codec.VmCodec;
 import com.google.protobuf.TextFormat;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.LeaseTerms;
@@ -63,7 +62,7 @@ public final class BackupFile {
         backup.addAllRacks(config.getRacksList());
         backup.addAllIntegrations(config.getIntegrationsList());
         for (VmStatus vm : status.getVmsList()) {
-            if (vm.getSpec().getDiscovered() && VmCodec.fromProto(vm.getSpec()).choicesAsRole().isEmpty()) {
+            if (vm.getUnconfigured()) {
                 // The cluster finds such a role again by itself.
                 continue;
             }

@@ -3,6 +3,7 @@ package io.drover.platform.messages;
 import io.drover.model.Labelled;
 import io.drover.model.vm.Protection;
 import io.drover.proto.v1.DesiredState;
+import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.VmStatus;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 // One button for each action of the web UI. Each names its call, its form, and the role that it needs.
 import { html, nothing } from "./lit-html.js";
-import { PROTECTION_LEVELS, counted, sentence, windowsRoles } from "./format.js";
+import { PROTECTION_LEVELS, counted, sentence } from "./format.js";
 import { listed, namesIn, ofSetting } from "./fields.js";
 import { call, live } from "./live.js";
 import { ask } from "./dialog.js";
@@ -9,7 +9,6 @@ import { windowFields, windowText } from "./window.js";
 /** @import * as api from "./api.js" */
 /** @import {Action, Form} from "./dialog.js" */
 /** @import {Field} from "./fields.js" */
-/** @import {Role} from "./format.js" */
 /** @import {Result} from "./live.js" */
 /** @typedef {object | false | "" | 0} Request anything but an object while the form is not complete */
 /** @typedef {{name: string}} Named */
@@ -332,28 +331,6 @@ export const addVms = (found) =>
         : []),
     ],
   );
-
-/**
- * Offers to add the roles of Windows clusters that Drover does not monitor yet.
- * @param {Role[]} roles
- */
-export function monitorRoles(roles) {
-  const others = roles.filter(({ monitored, host, isStranded }) => !monitored && host && !isStranded);
-  if (others.length === 0 || !live.snapshot?.status.coordinator) return nothing;
-  const object = others.length === 1 ? others[0].name : counted(others.length, "role");
-  return button("administrator", {
-    verb: "Monitor",
-    object,
-    text: "Monitor " + counted(others.length, "role"),
-    name: "Monitor " + counted(others.length, "role"),
-    method: "AddVm",
-    fields: [],
-    about: "Drover records the load, uptime and incidents of a monitored role. Windows still starts it, moves it and fails it over.",
-    requests: () => others.map(({ name, host }) => ({ subject: name, request: { node: host, spec: { name, care: "Watched" } } })),
-  });
-}
-
-export const monitorAllRoles = () => monitorRoles(live.snapshot ? windowsRoles(live.snapshot.status) : []);
 
 /**
  * Offers these values for the settings of a VM, or without one, of the cluster.

@@ -37,7 +37,6 @@ const OF_THE_CLUSTER = {
   show_capacity: () => link("View capacity", { view: "capacity" }),
   show_settings: () => link("View settings", { view: "settings" }),
   discover_vms: () => link("Discover VMs", { view: "discover" }),
-  monitor_roles: actions.monitorAllRoles,
   resume_failover: actions.arm,
   set_settings: (none, options, settings) => actions.setValues("", settings),
   pause_update: actions.pauseMaintenance,

@@ -1,6 +1,6 @@
 // Every VM that the hosts have, clustered or not.
 import { html, nothing } from "./lit-html.js";
-import { PROTECTION_LEVELS, badge, byName, counted, filter, pager, plain, size, table, total, vmLink, windowsRoles } from "./format.js";
+import { PROTECTION_LEVELS, badge, byName, counted, filter, pager, plain, size, table, total, vmLink } from "./format.js";
 import { whenLoaded } from "./remedy.js";
 import { load } from "./live.js";
 import { choice } from "./choosing.js";
@@ -58,8 +58,8 @@ const row = (vm) => [
   canBeAdded(vm) ? actions.addVms([vm]) : nothing,
 ];
 
-/** @type {(found: api.DiscoverVmsResponse, snapshot: Snapshot, place: Place) => unknown} */
-function list({ vms, silentNodes }, { status }, place) {
+/** @type {(found: api.DiscoverVmsResponse, place: Place) => unknown} */
+function list({ vms, silentNodes }, place) {
   const wanted = (place.filter ?? "").toLowerCase().split(/[\s*]+/);
   const matching = vms.filter((vm) => {
     const names = [vm.name, vm.nameOnHost, vm.nameInCluster, vm.node, vm.guestName];
@@ -70,7 +70,7 @@ function list({ vms, silentNodes }, { status }, place) {
   const pages = Math.ceil(matching.length / ROWS);
   const page = Math.max(0, Math.min(Number(place.page) || 0, pages - 1));
   return html`
-    <div class="title"><h2>${counted(matching.length, "VM")} on the hosts</h2> <div class="buttons">${filter("Filter VMs", place)} ${actions.monitorRoles(windowsRoles(status))}</div></div>
+    <div class="title"><h2>${counted(matching.length, "VM")} on the hosts</h2> <div class="buttons">${filter("Filter VMs", place)}</div></div>
     ${silentNodes.map(({ key, value }) => html`<p class="refusal">The VMs of ${key} cannot be listed: ${value}.</p>`)}
     <div class="card">
       ${chosen.bar(matching.filter(canBeAdded), actions.addVms)}
@@ -88,4 +88,4 @@ function list({ vms, silentNodes }, { status }, place) {
  * @type {(snapshot: Snapshot, place: Place) => unknown}
  */
 export const discover = (snapshot, place) =>
-  whenLoaded(load("DiscoverVms", {}, { key: total(snapshot.vms), reloadMillis: RELOAD_MILLIS }), (found) => list(found, snapshot, place));
+  whenLoaded(load("DiscoverVms", {}, { key: total(snapshot.vms), reloadMillis: RELOAD_MILLIS }), (found) => list(found, place));

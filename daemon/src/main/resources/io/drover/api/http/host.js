@@ -50,17 +50,12 @@ function ownVms(snapshot, place) {
 function roleTable({ status }, { name }) {
   const hosted = rolesOn(status, name);
   if (hosted.length === 0) return nothing;
-  return section("roles", "Windows roles", actions.monitorRoles(hosted), [
+  return section("roles", "Windows roles", nothing, [
     html`<p class="muted">Windows fails these roles over. To start or stop one, use Failover Cluster Manager.</p>`,
     table(
       "Roles of " + name,
-      ["VM", "State", "Role", "Monitored"],
-      hosted.map((role) => [
-        role.monitored ? vmLink(role.name) : role.name,
-        badge(...roleState(role, status.vms)),
-        role.group,
-        role.monitored ? "yes" : "no",
-      ]),
+      ["VM", "State", "Role"],
+      hosted.map((role) => [role.monitored ? vmLink(role.name) : role.name, badge(...roleState(role, status.vms)), role.group]),
     ),
   ]);
 }

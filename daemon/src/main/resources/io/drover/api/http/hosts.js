@@ -157,8 +157,7 @@ const isUpdating = ({ causes }, host) =>
   causes.some(({ isPlanned, subject, nodes }) => isPlanned && (subject === host || nodes.includes(host)));
 
 /** @type {(snapshot: Snapshot, cluster: api.WindowsCluster) => unknown} */
-const clusterCard = (snapshot, cluster) =>
-  windowsCluster(cluster, (host) => isUpdating(snapshot, host), actions.monitorRoles(windowsRoles({ windowsClusters: [cluster] })));
+const clusterCard = (snapshot, cluster) => windowsCluster(cluster, (host) => isUpdating(snapshot, host));
 
 /** @type {(label: string, share: number, text: string) => unknown} */
 const gauge = (label, share, text) => html`
@@ -196,7 +195,9 @@ export const stateBadge = ([text, kind]) => (text.includes(" ") ? html`<span cla
 
 /** @type {(status: api.GetStatusResponse, node: api.NodeStatus) => string} */
 export const roles = ({ coordinator, quorum }, node) =>
-  [node.name === coordinator && "coordinator", node.witness ? "witness" : node.voter && !quorum?.unneeded && "voter"].filter(Boolean).join(", ");
+  [node.name === coordinator && "coordinator", node.witness ? "witness" : node.voter && !quorum?.unneeded && "voter"]
+    .filter(Boolean)
+    .join(", ");
 
 /** @type {(status: api.GetStatusResponse, node: api.NodeStatus, hasVms: boolean) => unknown} */
 export const hostButtons = ({ coordinator }, node, hasVms) =>

@@ -1,21 +1,6 @@
 // The table of all VMs.
 import { html, nothing } from "./lit-html.js";
-import {
-  address,
-  badge,
-  counted,
-  duration,
-  filter,
-  hostLink,
-  pager,
-  plain,
-  size,
-  stateOf,
-  table,
-  vmLink,
-  windowsRoles,
-  words,
-} from "./format.js";
+import { address, badge, counted, duration, filter, hostLink, pager, plain, size, stateOf, table, vmLink, words } from "./format.js";
 import { load } from "./live.js";
 import { choice } from "./choosing.js";
 import * as actions from "./actions.js";
@@ -108,23 +93,11 @@ export function vmTable({ status, targets }, place, without) {
   ];
 }
 
-/** @param {Snapshot} snapshot */
-function unmonitoredRoles({ status }) {
-  const roles = windowsRoles(status).filter(({ monitored, host }) => !monitored && host);
-  if (roles.length === 0) return nothing;
-  return html`
-    <div class="card"><div class="title">
-      <p>Windows fails over <a href="#hosts">${counted(roles.length, "role")}</a> that Drover does not monitor. This list has only monitored roles.</p>
-      <div class="buttons">${actions.monitorRoles(roles)}</div>
-    </div></div>`;
-}
-
 /** @type {(snapshot: Snapshot, place: Place) => unknown} */
 export const vms = (snapshot, place) => html`
   <div class="title">
     <h2>${counted(snapshot.matching, "VM")}</h2>
     <div class="buttons">${filter("Filter VMs", place)} ${actions.may("administrator") ? html`<a href="#discover">Add VMs</a>` : nothing}</div>
   </div>
-  ${unmonitoredRoles(snapshot)}
   <div class="card">${vmTable(snapshot, place)}</div>
   ${pager(snapshot, place)}`;

@@ -70,9 +70,8 @@ function list(label, parts) {
 /**
  * @param {Cluster} cluster
  * @param {(host: string) => boolean} isUpdating
- * @param {unknown} buttons
  */
-export function windowsCluster({ name, nodes, volumes, others, notices }, isUpdating, buttons) {
+export function windowsCluster({ name, nodes, volumes, others, notices }, isUpdating) {
   const node = (/** @type {Part} */ { name, host, state }) => html`
     <li>
       <span>${name} <small>${host ? (host.toLowerCase() === name.toLowerCase() ? nothing : host) : "no agent"}</small></span>
@@ -89,7 +88,6 @@ export function windowsCluster({ name, nodes, volumes, others, notices }, isUpda
       ${list("Storage", ofKinds("virtual disk", "repair", "storage job", "pool", "pool disk", "volume"))}
       ${list("Other groups and signals", ofKinds("group", "signal"))}
       ${nodes.every(({ host }) => host) ? nothing : html`<p class="muted">Drover sees the roles of a node without an agent only if they are down.</p>`}
-      <div class="buttons">${buttons}</div>
     </section>`;
 }
 

@@ -65,7 +65,9 @@ final class Invariants {
     }
 
     private void runsOnceAtMost(VmRecord vm) {
-        if (!cluster.nodes().keySet().containsAll(vm.phase().nodes())) {
+        // The record of a discovered role outlasts the eviction of its node by one round.
+        if (!cluster.nodes().keySet().containsAll(vm.phase().nodes())
+                && !vm.spec().isDiscovered()) {
             fail("a phase names an unknown node: " + vm);
         }
         Set<NodeId> executing = new HashSet<>();

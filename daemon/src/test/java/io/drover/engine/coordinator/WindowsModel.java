@@ -69,11 +69,6 @@ public final class WindowsModel {
         cluster.ticks(3);
     }
 
-    /** Has the hosts report an identifier for the guest of each role, without which no role is discovered. */
-    public void identifyGuests() {
-        roles.values().forEach(role -> identifyGuest(role.name(), "id of " + role.name()));
-    }
-
     public void identifyGuest(String name, String identifier) {
         cluster.hosts().values().forEach(host -> host.identifies(name, identifier));
     }

@@ -1,10 +1,10 @@
 package io.drover.engine.coordinator.failover;
 
-import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.lease.ReleaseProof;
@@ -71,8 +71,8 @@ public final class Fencing {
                                             EventKind.FENCING,
                                             node.id(),
                                             OwnQuorum.isUnneeded(view)
- ? "is unresponsive; its Windows cluster decides about its roles"
- : "is unresponsive and is being fenced: " + suspicion.why())
+                                                    ? "is unresponsive; its Windows cluster decides about its roles"
+                                                    : "is unresponsive and is being fenced: " + suspicion.why())
                                     .silentFor(Suspicion.unheardFor(
                                             view.node(node.id()).orElseThrow(), view))));
         }
@@ -131,7 +131,9 @@ public final class Fencing {
 
     /** Returns the event that reports a node as fenced. */
     public static Reason told(NodeRecord node) {
-        return told(node, "is fenced: " + (node.proof().isOff() ? "it runs no highly available VMs: " : "")
+        return told(
+                node,
+                "is fenced: " + (node.proof().isOff() ? "it runs no highly available VMs: " : "")
                         + node.fencingProof());
     }
 

@@ -1,29 +1,29 @@
 package io.drover.engine.coordinator.requests;
 
+import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.vm.DesiredState;
-import java.time.Duration;
-import io.drover.model.event.EventKind;
-import io.drover.model.node.FencingState;
-import io.drover.model.report.GuestReport;
-import io.drover.model.vm.GuestState;
-import io.drover.model.Limits;
-import java.util.List;
-import io.drover.model.NodeId;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import java.util.Optional;
-import io.drover.model.vm.Phase;
+import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.model.Limits;
+import io.drover.model.NodeId;
+import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
-import io.drover.model.windows.RoleState;
-import io.drover.engine.coordinator.round.Round;
-import java.util.Set;
 import io.drover.model.event.Severity;
-import java.util.TreeSet;
+import io.drover.model.node.FencingState;
+import io.drover.model.report.GuestReport;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
-import io.drover.engine.coordinator.view.WindowsClusters;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Keeps a monitor-only record for each role of a Windows failover cluster that nobody has added. The role's agent
@@ -92,9 +92,12 @@ public final class RoleRecords {
         boolean isOff = guest.state() == GuestState.OFF;
         VmRecord first = VmAdditions.first(view, spec, isOff ? DesiredState.OFF : DesiredState.RUNNING);
         round.put(
-                isOff ? first.stopped(host.id()) : first.foundOn(host.id(), host.record().incarnation()),
+                isOff
+                        ? first.stopped(host.id())
+                        : first.foundOn(host.id(), host.record().incarnation()),
                 Set.of(host.id()),
-                Reason.of(Severity.INFO, EventKind.VM_ADDED, guest.vm(), "is monitored, as a role of a Windows cluster"));
+                Reason.of(
+                        Severity.INFO, EventKind.VM_ADDED, guest.vm(), "is monitored, as a role of a Windows cluster"));
     }
 
     private void followKnown() {
@@ -108,7 +111,8 @@ public final class RoleRecords {
     private void follow(VmRecord vm) {
         Optional<WindowsCluster.Role> role = windows.role(vm.id());
         Optional<NodeId> restsOn = role.flatMap(found -> newRestingPlace(vm, found));
-        Optional<NodeId> evicted = vm.phase().node().filter(node -> view.node(node).isEmpty() && !view.isUnreadable(node));
+        Optional<NodeId> evicted =
+                vm.phase().node().filter(node -> view.node(node).isEmpty() && !view.isUnreadable(node));
         if (restsOn.isPresent()) {
             round.put(vm.withDesired(DesiredState.OFF).stopped(restsOn.get()));
         } else if (evicted.isPresent() && (vm.phase() instanceof Phase.Placed || !isReported(vm))) {
@@ -130,7 +134,8 @@ public final class RoleRecords {
             return Optional.empty();
         }
         return windows.host(role.owner())
-                .filter(host -> NodeStates.isInContact(host, view) && !vm.phase().node().equals(Optional.of(host.id())))
+                .filter(host ->
+                        NodeStates.isInContact(host, view) && !vm.phase().node().equals(Optional.of(host.id())))
                 .filter(host -> guestOf(vm, host).map(GuestReport::state).equals(Optional.of(GuestState.OFF)))
                 .map(NodeView::id);
     }
@@ -138,7 +143,10 @@ public final class RoleRecords {
     /** Returns whether the role's last host has lost the VM, and every node that may have it says that it has not. */
     private boolean isMissing(VmRecord vm) {
         return vm.phase() instanceof Phase.Stopped stopped
-                && stopped.lastOwner().flatMap(view::node).filter(this::knowsItsRoles).isPresent()
+                && stopped.lastOwner()
+                        .flatMap(view::node)
+                        .filter(this::knowsItsRoles)
+                        .isPresent()
                 && !windows.mayRunUnseen()
                 && !isReported(vm);
     }
@@ -150,14 +158,17 @@ public final class RoleRecords {
 
     private boolean isReported(VmRecord vm) {
         return view.nodes().values().stream()
-                .anyMatch(host -> NodeStates.isInContact(host, view) && guestOf(vm, host).isPresent());
+                .anyMatch(host ->
+                        NodeStates.isInContact(host, view) && guestOf(vm, host).isPresent());
     }
 
     private static Optional<GuestReport> guestOf(VmRecord vm, NodeView host) {
-        return host.guest(vm.id()).filter(guest -> guest.identifier().equalsIgnoreCase(vm.spec().hypervisorId()));
+        return host.guest(vm.id())
+                .filter(guest -> guest.identifier().equalsIgnoreCase(vm.spec().hypervisorId()));
     }
 
     private void forget(VmRecord vm, String why) {
-        round.forget(vm.id(), Reason.of(Severity.INFO, EventKind.VM_REMOVED, vm.id(), "is no longer monitored: " + why));
+        round.forget(
+                vm.id(), Reason.of(Severity.INFO, EventKind.VM_REMOVED, vm.id(), "is no longer monitored: " + why));
     }
 }

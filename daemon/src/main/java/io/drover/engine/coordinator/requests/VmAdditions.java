@@ -1,6 +1,5 @@
 package io.drover.engine.coordinator.requests;
 
-import java.util.Map;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
@@ -36,6 +35,7 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmRecordBuilder;
 import io.drover.model.vm.VmSpec;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -132,7 +132,8 @@ final class VmAdditions {
 
     /** Returns the record of the role that nobody has added, if a request to add a VM means that role. */
     static Optional<VmRecord> discovered(ClusterView view, VmSpec asked) {
-        return view.vm(asked.id()).filter(vm -> vm.spec().isDiscovered() && vm.spec().mayBe(asked.hypervisorId()));
+        return view.vm(asked.id())
+                .filter(vm -> vm.spec().isDiscovered() && vm.spec().mayBe(asked.hypervisorId()));
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.drover.engine.coordinator.requests;
 
-import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.failover.SilentHost;
 import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Proposal;
@@ -20,6 +19,7 @@ import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.UnheardReplicas;
 import io.drover.engine.coordinator.view.Whereabouts;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.placement.Choice;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
@@ -99,10 +99,7 @@ final class VmRequests {
                 ? "is removed with its settings, and stays monitored as a role"
                 : "is removed from the cluster; its guest is left as it is";
         List<Reason> reasons = new ArrayList<>(List.of(Reason.of(
-                Severity.INFO,
-                EventKind.VM_REMOVED,
-                request.vm(),
-                outcome + Verdicts.because(request.context()))));
+                Severity.INFO, EventKind.VM_REMOVED, request.vm(), outcome + Verdicts.because(request.context()))));
         leaveRules(view.settings(), request.vm(), puts, reasons);
         reasons.replaceAll(reason -> reason.by(request.context().actor()));
         return new Verdict.Accepted(new Proposal(Optional.empty(), puts, reasons), Optional.empty(), Plan.EMPTY);

@@ -1,16 +1,14 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
-import io.drover.model.VmId;
 import io.drover.model.node.NodeMode;
 import io.drover.model.operation.Operation;
 import io.drover.model.problem.FaultRemedies;
@@ -44,7 +42,6 @@ public final class Advice {
         Stream<Remedy> general = Stream.of(
                         onWitness(view).filter(_ -> needsQuorum),
                         onLease(view.settings().lease()).filter(_ -> needsQuorum),
-                        onRoles(view),
                         onAwayRoles(view),
                         new Replications(view).advice(),
                         onUnmergedDisks(view),
@@ -107,20 +104,6 @@ public final class Advice {
                                         + " add a witness on any third machine",
                                 ActionKind.INVITE_NODE)
                         : FaultRemedies.NO_WITNESS);
-    }
-
-    private static Optional<Remedy> onRoles(ClusterView view) {
-        long count = view.nodes().keySet().stream()
-                .flatMap(node -> OtherVms.roles(view, node).stream())
-                .distinct()
-                .filter(role -> view.vm(VmId.of(role)).isEmpty())
-                .count();
-        return count == 0
-                ? Optional.empty()
-                : Optional.of(Remedy.of(
-                        "the uptime of " + Summaries.count(count, "role")
-                                + " is not recorded; to monitor all roles, which Windows goes on managing",
-                        ActionKind.MONITOR_ROLES));
     }
 
     /** Windows brings roles back after a failure only if their policy says so. */

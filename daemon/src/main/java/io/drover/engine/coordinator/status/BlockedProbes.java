@@ -1,9 +1,9 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.view.Probers;
 import io.drover.model.NodeId;
 import io.drover.model.node.HostEndpoint;

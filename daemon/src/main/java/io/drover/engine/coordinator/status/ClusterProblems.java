@@ -1,12 +1,12 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.coordinator.view.HealthFindings.HostDoubt;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.Suspicion;

@@ -1,6 +1,5 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.failover.SilentHost;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -8,6 +7,7 @@ import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.VmId;
@@ -35,7 +35,8 @@ public final class NodeMessages {
         List<String> parts = new ArrayList<>();
         switch (state) {
             case ISOLATED -> {
-                boolean isOnlyOfWindows = OwnQuorum.isUnneeded(view) && !node.record().isExpectedBack(view.now());
+                boolean isOnlyOfWindows =
+                        OwnQuorum.isUnneeded(view) && !node.record().isExpectedBack(view.now());
                 parts.add(isOnlyOfWindows ? silentInWindows(node, view) : NodeStates.isolated(node, view));
                 if (!node.record().windows().roles().isEmpty()) {
                     parts.add("Windows does not wait for Drover to fail its roles over");

@@ -73,8 +73,8 @@ public record Suspicion(NodeId node, String why, boolean isDue) {
         Duration wait =
                 TimeOrder.longer(NodeStates.SILENCE, view.settings().lease().duration());
         return Optional.of(NodeStates.leaseless(node, view))
-                .filter(time ->
-                        time.compareTo(wait) >= 0 && !view.vms().addedOn(node.id()).isEmpty())
+                .filter(time -> time.compareTo(wait) >= 0
+                        && !view.vms().addedOn(node.id()).isEmpty())
                 .map(time -> new Suspicion(node.id(), "it reports, but has had no lease for " + seconds(time), true));
     }
 

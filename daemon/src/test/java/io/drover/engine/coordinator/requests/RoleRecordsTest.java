@@ -2,28 +2,28 @@ package io.drover.engine.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import io.drover.model.node.FencingState;
 import io.drover.cli.output.StatusView;
-import java.util.stream.Stream;
-import io.drover.platform.backup.BackupFile;
 import io.drover.engine.coordinator.ClusterModel;
-import java.time.Duration;
-import java.util.List;
-import io.drover.model.NodeId;
-import io.drover.model.vm.ProtectionLevel;
 import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.WindowsModel;
+import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.node.FencingState;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
-import io.drover.engine.coordinator.WindowsModel;
-import io.drover.model.vm.DesiredState;
-import io.drover.model.vm.Priority;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsNodeState;
+import io.drover.platform.backup.BackupFile;
 import io.drover.proto.v1.GetConfigResponse;
-import org.junit.jupiter.api.BeforeEach;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The records of roles that nobody has added. The tests write what an agent would. */
@@ -32,12 +32,6 @@ class RoleRecordsTest {
 
     private final WindowsModel windows = new WindowsModel(3);
     private final ClusterModel cluster = windows.cluster;
-
-    @BeforeEach
-    void discover() {
-        windows.identifyGuests();
-        pass(Duration.ofSeconds(1));
-    }
 
     private void pass(Duration time) {
         for (long left = time.toSeconds(); left > 0; left--) {
@@ -64,7 +58,6 @@ class RoleRecordsTest {
     @Test
     void eachRoleIsMonitoredWhereItIs() {
         windows.role("idle", "HV2", RoleState.OFFLINE);
-        windows.identifyGuests();
         pass(Duration.ofSeconds(1));
 
         assertThat(cluster.vms().values())
@@ -74,7 +67,6 @@ class RoleRecordsTest {
         assertThat(windows.status().getProblemsList()).isEmpty();
 
         windows.role("idle", "HV3", RoleState.OFFLINE);
-        windows.identifyGuests();
         pass(Duration.ofSeconds(1));
         assertThat(cluster.vm("idle").phase().node()).contains(new NodeId("hv3"));
     }
@@ -84,7 +76,6 @@ class RoleRecordsTest {
         for (int i = 4; i <= 1000; i++) {
             windows.role("r" + i, "HV" + (1 + i % 3), RoleState.OFFLINE);
         }
-        windows.identifyGuests();
         pass(Duration.ofSeconds(1));
         assertThat(cluster.vms()).hasSizeBetween(4, 100);
 
@@ -109,7 +100,6 @@ class RoleRecordsTest {
         leavesItsHost();
         pass(Duration.ofSeconds(10));
         windows.role("r1", "HV2", RoleState.ONLINE);
-        windows.identifyGuests();
         pass(RoleRecords.MISSED_FOR);
 
         assertThat(cluster.vm("r1").spec().priority()).isEqualTo(Priority.HIGH);

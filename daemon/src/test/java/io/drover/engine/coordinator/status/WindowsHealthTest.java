@@ -287,13 +287,11 @@ class WindowsHealthTest {
                 .containsExactly(
                         "hv2 is down: Windows restarted 1 role, 1 role still down; still down: r4; now running on hv3:"
                                 + " r2");
-        assertThat(keys())
-                .containsExactlyInAnyOrder(
-                        "node_down/hv2", "quorum_at_risk/", "windows_cluster_degraded/role r4 group of WIN");
+        assertThat(keys()).containsExactlyInAnyOrder("node_down/hv2", "windows_cluster_degraded/role r4 group of WIN");
         assertThat(windows.status().getNodes(1).getMessage()).isEqualTo("it failed, and Windows fails its roles over");
         assertThat(windows.status().getNodes(1).getOtherVmsList()).isEmpty();
         assertThat(cluster.reasons())
-                .filteredOn(event -> event.topic() == Topic.VM)
+                .filteredOn(event -> event.topic() == Topic.VM && event.kind() != EventKind.VM_ADDED)
                 .extracting(Reason::kind, Reason::subject)
                 .containsExactly(
                         tuple(EventKind.VM_LOST_ITS_HOST, "r2"),
@@ -377,7 +375,7 @@ class WindowsHealthTest {
         WindowsModel pair = new WindowsModel(2);
         assertThat(pair.status().getAdviceList())
                 .doesNotContain(RemedyText.of(FaultRemedies.NO_WITNESS))
-                .anyMatch(advice -> advice.endsWith("drover vm add --all --protection monitor-only"));
+                .noneMatch(advice -> advice.contains("vm add"));
 
         pair.monitorAll();
         assertThat(pair.status().getProblemsList()).isEmpty();
