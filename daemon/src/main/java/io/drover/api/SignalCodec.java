@@ -37,6 +37,7 @@ final class SignalCodec {
                 .setCourse(report.course().text());
         report.reading().parts().forEach(part -> message.addParts(toProto(part)));
         report.reading().roles().forEach((group, facts) -> message.addRoles(toProto(group, facts)));
+        report.inquiry().ifPresent(message::setInquiry);
         report.lasting().forEach(state -> message.addLasting(state.text()));
         return message.build();
     }
@@ -65,7 +66,8 @@ final class SignalCodec {
                         new SignalReading(signal, parts, trouble, roles(message)),
                         message.getOccasion(),
                         known(message.getLastingList(), text -> WindowsState.find(text, PartState.class)),
-                        WindowsState.parse(message.getCourse(), SignalReport.Course.CHANGING)));
+                        WindowsState.parse(message.getCourse(), SignalReport.Course.CHANGING),
+                        Optional.of(message.getInquiry()).filter(_ -> message.hasInquiry())));
     }
 
     private static Optional<ObservedPart> fromProto(WindowsSignalPart part) {
@@ -103,13 +105,16 @@ final class SignalCodec {
     static WindowsReadingOrder toProto(ReadingOrder order) {
         return WindowsReadingOrder.newBuilder()
                 .setOccasion(order.occasion())
+                .setInquiry(order.inquiry())
                 .addAllIgnored(order.ignored().signals().stream().map(Words::of).toList())
                 .build();
     }
 
     static ReadingOrder fromProto(WindowsReadingOrder message) {
         return new ReadingOrder(
-                message.getOccasion(), new IgnoredSignals(known(message.getIgnoredList(), SignalCodec::signal)));
+                message.getOccasion(),
+                new IgnoredSignals(known(message.getIgnoredList(), SignalCodec::signal)),
+                message.getInquiry());
     }
 
     private static Optional<Signal> signal(String text) {

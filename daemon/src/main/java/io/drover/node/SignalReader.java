@@ -17,16 +17,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Reads the signals of this host's Windows failover cluster, apart from {@link WindowsNode}'s poll. The slow signals are
- * read one after the other, and so are the rest, so that a storage query cannot hide a failed witness. Runs on the node's
- * loop.
+ * read one after the other, and so are the rest, so that a storage query cannot hide a failed witness. The possible owners
+ * of roles cost most and show no failure, so they are read apart: rarely, and whenever something needs them. Runs on the
+ * node's loop.
  */
 final class SignalReader {
     private static final Duration EVERY = Duration.ofSeconds(30);
     private static final Duration SLOW_EVERY = Duration.ofMinutes(1);
+    private static final Duration OWNERS_EVERY = Duration.ofMinutes(5);
     private static final Duration DURING_UPDATE = Duration.ofSeconds(15);
 
     private static final Duration TO_CONFIRM = Duration.ofSeconds(10);
@@ -37,7 +40,11 @@ final class SignalReader {
     private final Loop loop;
     private final Function<Signal, CompletionStage<SignalReading>> host;
     private final Runnable onChange;
-    private final List<Lane> lanes = List.of(new Lane(false, EVERY), new Lane(true, SLOW_EVERY));
+    private final Lane owners = new Lane(Signal.OWNERS::equals, OWNERS_EVERY);
+    private final List<Lane> lanes = List.of(
+            new Lane(signal -> !signal.isSlow() && signal != Signal.OWNERS, EVERY),
+            new Lane(Signal::isSlow, SLOW_EVERY),
+            owners);
     private final Map<Signal, SignalHistory> histories = new EnumMap<>(Signal.class);
     private final Map<Signal, SignalReport> reports = new EnumMap<>(Signal.class);
     private ReadingOrder order = ReadingOrder.NONE;
@@ -52,13 +59,22 @@ final class SignalReader {
 
     /** Notes the coordinator's standing order. */
     void orderIs(ReadingOrder next) {
-        if (!next.equals(order)) {
-            order = next;
+        ReadingOrder before = order;
+        order = next;
+        if (!next.occasion().equals(before.occasion()) || !next.ignored().equals(before.ignored())) {
             reports.keySet().removeIf(next.ignored()::has);
             histories.keySet().removeIf(next.ignored()::has);
             lanes.forEach(Lane::hurry);
             lanes.forEach(Lane::readIfDue);
+        } else if (!next.inquiry().equals(before.inquiry()) && !next.inquiry().isEmpty()) {
+            ownersAreNeeded();
         }
+    }
+
+    /** Reads the possible owners of this host's roles again, at once or after the reading that is under way. */
+    void ownersAreNeeded() {
+        owners.hurry();
+        owners.readIfDue();
     }
 
     /** Notes what the latest poll has found, and begins the readings that are due. Call it every few seconds. */
@@ -74,7 +90,7 @@ final class SignalReader {
         if (!before.map(WindowsCluster::nodes).equals(seen.map(WindowsCluster::nodes))) {
             lanes.forEach(Lane::hurry);
         } else if (!before.map(WindowsCluster::roles).equals(seen.map(WindowsCluster::roles))) {
-            lanes.stream().filter(lane -> lane.signals.contains(Signal.OWNERS)).forEach(Lane::hurry);
+            owners.hurry();
         }
         lanes.forEach(Lane::readIfDue);
     }
@@ -84,11 +100,12 @@ final class SignalReader {
         return List.copyOf(reports.values());
     }
 
-    private void add(SignalReading reading, Instant begunAt, String occasion) {
+    private void add(SignalReading reading, Instant begunAt, ReadingOrder atBeginning) {
         if (cluster.isPresent() && !order.ignored().has(reading.signal())) {
             SignalReport report = histories
                     .computeIfAbsent(reading.signal(), _ -> new SignalHistory())
-                    .add(reading, begunAt, occasion, absences);
+                    .add(reading, begunAt, atBeginning.occasion(), absences)
+                    .withInquiry(reading.signal() == Signal.OWNERS ? atBeginning.inquiry() : "");
             if (!report.equals(reports.put(reading.signal(), report))) {
                 onChange.run();
             }
@@ -104,10 +121,8 @@ final class SignalReader {
         private Instant begunAt = Instant.MIN;
         private Instant dueAt = Instant.MIN;
 
-        Lane(boolean isSlow, Duration every) {
-            this.signals = Stream.of(Signal.values())
-                    .filter(signal -> signal.isSlow() == isSlow)
-                    .toList();
+        Lane(Predicate<Signal> isMine, Duration every) {
+            this.signals = Stream.of(Signal.values()).filter(isMine).toList();
             this.every = every;
         }
 
@@ -118,8 +133,7 @@ final class SignalReader {
         void readIfDue() {
             Instant now = loop.instant();
             if (isReading && now.isAfter(dueAt)) {
-                signals.forEach(
-                        signal -> add(SignalReading.unknown(signal, "its query does not end"), now, order.occasion()));
+                signals.forEach(signal -> add(SignalReading.unknown(signal, "its query does not end"), now, order));
                 dueAt = now.plus(every);
             } else if (!isReading && cluster.isPresent() && (isHurried || !now.isBefore(dueAt))) {
                 isReading = true;
@@ -130,11 +144,11 @@ final class SignalReader {
                         signals.stream()
                                 .filter(signal -> !order.ignored().has(signal))
                                 .iterator(),
-                        order.occasion());
+                        order);
             }
         }
 
-        private void read(Iterator<Signal> left, String occasion) {
+        private void read(Iterator<Signal> left, ReadingOrder atBeginning) {
             if (!left.hasNext()) {
                 isReading = false;
                 dueAt = loop.instant().plus(pause());
@@ -143,12 +157,15 @@ final class SignalReader {
             }
             Signal signal = left.next();
             loop.when(host.apply(signal), (reading, failure) -> {
-                add(failure == null ? reading : unknown(signal, failure), begunAt, occasion);
-                read(left, occasion);
+                add(failure == null ? reading : unknown(signal, failure), begunAt, atBeginning);
+                read(left, atBeginning);
             });
         }
 
         private Duration pause() {
+            if (this == owners) {
+                return pauseOfOwners();
+            }
             boolean hasNews = signals.stream()
                     .map(histories::get)
                     .anyMatch(history -> history != null && history.awaitsConfirmation(begunAt));
@@ -157,6 +174,21 @@ final class SignalReader {
             }
             return order.occasion().isEmpty() ? every : DURING_UPDATE;
         }
+    }
+
+    /** What could not be read is asked for again sooner. No reading has to confirm another. */
+    private Duration pauseOfOwners() {
+        Optional<SignalReading> last =
+                Optional.ofNullable(reports.get(Signal.OWNERS)).map(SignalReport::reading);
+        if (!order.occasion().isEmpty()) {
+            return DURING_UPDATE;
+        } else if (last.filter(SignalReading::isComplete).isEmpty()) {
+            return EVERY;
+        }
+        return last.get().roles().values().stream()
+                        .allMatch(facts -> facts.trouble().isEmpty())
+                ? OWNERS_EVERY
+                : SLOW_EVERY;
     }
 
     private static SignalReading unknown(Signal signal, Throwable failure) {

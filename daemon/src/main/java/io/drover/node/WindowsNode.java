@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class WindowsNode {
     private static final Duration AS_MEMBER = Duration.ofSeconds(2);
 
-    /** A poll takes five requests. This pause applies once neither the cluster nor this host has changed for a minute. */
+    /** A poll takes four requests. This pause applies once neither the cluster nor this host has changed for a minute. */
     private static final Duration WHILE_IDLE = Duration.ofSeconds(6);
 
     private static final Duration IDLE_AFTER = Duration.ofMinutes(1);
@@ -58,6 +58,10 @@ final class WindowsNode {
 
     /** Notes the coordinator's standing order. */
     void orderIs(Optional<WindowsOrder> order) {
+        if (order.isPresent() && !pauses.hasOrder()) {
+            // If Windows refuses the pause, the coordinator chooses the roles' targets.
+            signals.ownersAreNeeded();
+        }
         pauses.orderIs(order);
     }
 

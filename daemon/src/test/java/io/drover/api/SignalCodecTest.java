@@ -19,14 +19,17 @@ import org.junit.jupiter.api.Test;
 
 class SignalCodecTest {
     private static final SignalReport REPORT = SignalHistory.ifItLasted(
-            SignalReading.of(Signal.OWNERS, List.of(ObservedPart.of(PartState.ROLE_OWNERS, "web", "hv1")))
-                    .withRoles(Map.of(
-                            "web", RoleFacts.USUAL,
-                            "db",
-                                    new RoleFacts(
-                                            DrainMove.UNKNOWN, Optional.of(new GroupDisks(List.of("E:"), 2)), "why"),
-                            "mail", new RoleFacts(DrainMove.SHUT_DOWN, Optional.empty(), "denied"))),
-            List.of());
+                    SignalReading.of(Signal.OWNERS, List.of(ObservedPart.of(PartState.ROLE_OWNERS, "web", "hv1")))
+                            .withRoles(Map.of(
+                                    "web", RoleFacts.USUAL,
+                                    "db",
+                                            new RoleFacts(
+                                                    DrainMove.UNKNOWN,
+                                                    Optional.of(new GroupDisks(List.of("E:"), 2)),
+                                                    "why"),
+                                    "mail", new RoleFacts(DrainMove.SHUT_DOWN, Optional.empty(), "denied"))),
+                    List.of())
+            .withInquiry("");
 
     @Test
     void unreadFactsStayApartFromEmptyOnes() {
@@ -35,9 +38,12 @@ class SignalCodecTest {
 
     @Test
     void aReportOfRelease08HasOwnersAndNoFacts() {
-        WindowsSignalReport old =
-                SignalCodec.toProto(REPORT).toBuilder().clearRoles().build();
+        WindowsSignalReport old = SignalCodec.toProto(REPORT).toBuilder()
+                .clearRoles()
+                .clearInquiry()
+                .build();
 
+        assertThat(SignalCodec.fromProto(old).orElseThrow().inquiry()).isEmpty();
         assertThat(SignalCodec.fromProto(old).orElseThrow().reading())
                 .isEqualTo(REPORT.reading().withRoles(Map.of()));
     }

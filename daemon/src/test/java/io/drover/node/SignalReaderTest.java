@@ -6,6 +6,7 @@ import io.drover.engine.windows.PictureDraft;
 import io.drover.model.settings.IgnoredSignals;
 import io.drover.model.settings.Signal;
 import io.drover.model.windows.ReadingOrder;
+import io.drover.model.windows.RoleState;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.SignalReport;
 import io.drover.model.windows.WindowsCluster;
@@ -67,7 +68,7 @@ class SignalReaderTest {
         CompletableFuture<SignalReading> slow = new CompletableFuture<>();
         answers.put(Signal.STORAGE, slow);
         poll(POLL);
-        loop.execute(() -> reader.orderIs(new ReadingOrder("hv1 reboot 1", IgnoredSignals.NONE)));
+        loop.execute(() -> reader.orderIs(new ReadingOrder("hv1 reboot 1", IgnoredSignals.NONE, "")));
         CompletableFuture<SignalReading> next = new CompletableFuture<>();
         answers.put(Signal.STORAGE, next);
 
@@ -76,6 +77,48 @@ class SignalReaderTest {
 
         next.complete(SignalReading.of(Signal.STORAGE, List.of()));
         assertThat(report(Signal.STORAGE).occasion()).isEqualTo("hv1 reboot 1");
+    }
+
+    private int readingsOfOwners() {
+        return Collections.frequency(asked, Signal.OWNERS);
+    }
+
+    @Test
+    void ownersAreReadRarelyButAtOnceForAnInquiryOrARoleThatArrives() {
+        poll(Duration.ofMinutes(4));
+        assertThat(readingsOfOwners()).isEqualTo(1);
+        asked.clear();
+
+        loop.execute(() -> reader.orderIs(new ReadingOrder("", IgnoredSignals.NONE, "first")));
+        assertThat(asked).containsExactly(Signal.OWNERS);
+        assertThat(report(Signal.OWNERS).inquiry()).contains("first");
+
+        loop.execute(() -> reader.clusterIs(Optional.of(
+                CLUSTER.withRoles(List.of(new WindowsCluster.Role("web", "web", "hv1", RoleState.ONLINE))))));
+        assertThat(readingsOfOwners()).isEqualTo(2);
+    }
+
+    @Test
+    void aReadingOfOwnersThatBeganBeforeAnInquiryDoesNotAnswerIt() {
+        CompletableFuture<SignalReading> slow = new CompletableFuture<>();
+        answers.put(Signal.OWNERS, slow);
+        poll(POLL);
+        loop.execute(() -> reader.orderIs(new ReadingOrder("", IgnoredSignals.NONE, "first")));
+        answers.put(Signal.OWNERS, new CompletableFuture<>());
+
+        slow.complete(SignalReading.of(Signal.OWNERS, List.of()));
+
+        assertThat(report(Signal.OWNERS).inquiry()).contains("");
+        assertThat(readingsOfOwners()).isEqualTo(2);
+    }
+
+    @Test
+    void ownersThatCouldNotBeReadAreSoonAskedForAgain() {
+        answers.put(Signal.OWNERS, CompletableFuture.failedFuture(new IllegalStateException("access denied")));
+
+        poll(Duration.ofSeconds(40));
+
+        assertThat(readingsOfOwners()).isEqualTo(2);
     }
 
     @Test
@@ -91,7 +134,7 @@ class SignalReaderTest {
     void anIgnoredSignalIsNeitherReadNorReported() {
         poll(POLL);
         asked.clear();
-        loop.execute(() -> reader.orderIs(new ReadingOrder("", IgnoredSignals.parse("pool"))));
+        loop.execute(() -> reader.orderIs(new ReadingOrder("", IgnoredSignals.parse("pool"), "")));
 
         poll(Duration.ofMinutes(2));
 

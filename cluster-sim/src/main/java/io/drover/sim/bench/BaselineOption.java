@@ -13,7 +13,7 @@ final class BaselineOption {
     @Option(
             names = "--baseline",
             paramLabel = "DIR",
-            description = "Also measure the agents of another build: a built checkout, or an unpacked package.")
+            description = "Also measure another build: a built checkout, or an unpacked package.")
     private @Nullable Path folder;
 
     @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)

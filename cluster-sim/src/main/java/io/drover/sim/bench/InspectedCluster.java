@@ -44,7 +44,16 @@ final class InspectedCluster implements AutoCloseable {
     }
 
     long calls() {
-        return control.ask("GET", "calls")
+        return sumOfHosts("calls");
+    }
+
+    /** Returns the seconds that the providers of root/MSCluster have been busy, which no answer waits for. */
+    double providerSeconds() {
+        return sumOfHosts("cluster/provider-time") / 1000.0;
+    }
+
+    private long sumOfHosts(String report) {
+        return control.ask("GET", report)
                 .lines()
                 .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
                 .sum();

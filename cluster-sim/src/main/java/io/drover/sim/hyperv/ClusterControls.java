@@ -36,6 +36,9 @@ final class ClusterControls {
         all.put("/cluster/pause", query -> cluster.pause(host(query), false));
         all.put("/cluster/resume", this::resume);
         all.put("/cluster/service", query -> cluster.setServiceStopped(host(query), !isOn(query)));
+        all.put(
+                "/cluster/slow-provider",
+                query -> hosts.hostNames().forEach(host -> hosts.provider(host).setDelaysAnswers(isOn(query))));
         all.put("/cluster/witness", query -> cluster.setWitness(state(query, ClusterVotes.Witness.values())));
         all.put("/cluster/volume", this::changeVolume);
         all.put("/cluster/drive", query -> cluster.storage().addDrive(host(query), query.text("drive")));

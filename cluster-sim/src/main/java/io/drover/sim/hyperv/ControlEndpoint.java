@@ -46,6 +46,7 @@ final class ControlEndpoint implements AutoCloseable {
             Map.entry("/roles", this::roles),
             Map.entry("/cluster/state", this::clusterState),
             Map.entry("/calls", this::calls),
+            Map.entry("/cluster/provider-time", this::providerTime),
             Map.entry("/counters", this::counters),
             Map.entry("/effort", this::effort),
             Map.entry("/states", this::states),
@@ -186,6 +187,12 @@ final class ControlEndpoint implements AutoCloseable {
     private String calls() {
         return hosts.hostNames().stream()
                 .map(each -> each + " " + hosts.calls(each) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private String providerTime() {
+        return hosts.hostNames().stream()
+                .map(each -> each + " " + hosts.provider(each).busy().toMillis() + "\n")
                 .collect(Collectors.joining());
     }
 

@@ -25,6 +25,7 @@ import io.drover.sim.hyperv.wire.CallQueue;
 import io.drover.sim.hyperv.wire.CertificateAuthentication;
 import io.drover.sim.hyperv.wire.HttpEndpoint;
 import io.drover.sim.hyperv.wire.KerberosAuthentication;
+import io.drover.sim.hyperv.wire.ProviderMeter;
 import io.drover.sim.hyperv.wire.WsmanService;
 import io.drover.sim.samba.SambaHost;
 import io.drover.sim.samba.SambaServer;
@@ -339,6 +340,11 @@ public final class EmulatedHosts implements AutoCloseable {
     /** Returns how many requests a host has let in. */
     public long calls(String name) {
         return service(host(name).hostName()).meter().count();
+    }
+
+    /** Returns what counts the busy time of a host's provider of root/MSCluster. */
+    public ProviderMeter provider(String name) {
+        return service(host(name).hostName()).provider();
     }
 
     public Path storage() {

@@ -335,6 +335,24 @@ class ClusterSignalsTest extends ControlFixture {
     }
 
     @Test
+    void aListingCostsAllRowsOfItsClassAndASlowProviderAnswersAfterThatTime() throws Exception {
+        post("cluster/slow-provider");
+
+        CompletableFuture<SignalReading> reading =
+                CompletableFuture.supplyAsync(() -> signals.read(Signal.GROUPS), task -> new Thread(task).start());
+
+        // The query excludes the role, which is one of three groups.
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> get("cluster/provider-time").startsWith("HV1 24\n"));
+        assertThat(reading).isNotDone();
+        await().atMost(Duration.ofSeconds(60)).until(() -> {
+            advance(1);
+            return reading.isDone();
+        });
+        assertThat(reading.join().parts()).hasSize(2);
+    }
+
+    @Test
     void nothingIsKnownOfASilentCluster() throws Exception {
         post("misbehave?name=cluster-silent");
 

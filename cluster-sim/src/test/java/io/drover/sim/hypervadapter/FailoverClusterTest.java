@@ -27,10 +27,12 @@ import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
 import io.drover.model.windows.WindowsRole;
+import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.EmulatedCluster;
 import io.drover.sim.hyperv.host.NextFailures;
 import io.drover.sim.hyperv.host.RolePolicy;
 import io.drover.sim.hyperv.host.Touches;
+import io.drover.sim.hyperv.host.Vm;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;
 import java.time.Duration;
@@ -58,10 +60,15 @@ class FailoverClusterTest extends EstateFixture {
         return site.hosts.site().cluster();
     }
 
-    private void role(RolePolicy policy) {
+    /** Makes a role that the adapter has not polled yet. */
+    private void unseenRole(RolePolicy policy) {
         cluster().join(hv1);
         cluster().join(hv2);
         cluster().addRole(ROLE, hv1, running("C:\\ClusterStorage\\Volume1\\web", "9.0"), policy);
+    }
+
+    private void role(RolePolicy policy) {
+        unseenRole(policy);
         await().atMost(LIMIT)
                 .until(() ->
                         poll().roles().equals(List.of(new WindowsCluster.Role("web", ROLE, "hv1", RoleState.ONLINE))));
@@ -228,7 +235,7 @@ class FailoverClusterTest extends EstateFixture {
     @ParameterizedTest
     @EnumSource(names = {"CLUSTER_SILENT", "CLUSTER_HIDES_PROPERTIES"})
     void aRoleIsKnownByItsMarkWhileTheClusterDoesNotSay(Misbehaviour which) {
-        role(RolePolicy.USUAL);
+        unseenRole(RolePolicy.USUAL);
 
         site.hosts.misbehave("HV1", which, true);
 
@@ -415,6 +422,17 @@ class FailoverClusterTest extends EstateFixture {
         assertThat(surveyed(site.one).traits().mobilityLimits()).isEmpty();
         assertThat(surveyed(site.one).state()).isEqualTo(GuestState.RUNNING);
         assertThat(objections()).isEmpty();
+    }
+
+    @Test
+    void aNewGroupUnderAnOldNameIsNotTakenForTheOldVm() {
+        role(RolePolicy.USUAL);
+        management(site.one).removeRole(ROLE);
+        Vm other = hv1.create(EmulatedHosts.spec(7));
+        cluster().addRole(ROLE, hv1, other, RolePolicy.USUAL);
+
+        assertThat(poll().roles()).extracting(WindowsCluster.Role::name).containsExactly(other.name());
+        assertThat(surveyed(site.one).role()).isEmpty();
     }
 
     @Test

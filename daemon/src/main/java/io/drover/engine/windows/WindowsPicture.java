@@ -175,6 +175,15 @@ public final class WindowsPicture {
                 || reports(signal).anyMatch(report -> report.occasion().equals(occasion));
     }
 
+    /** Returns the same for the readings of one node. */
+    public boolean hasRead(String node, Signal signal, String occasion) {
+        return ignored.has(signal)
+                || member(node).stream()
+                        .flatMap(member -> member.signals().stream())
+                        .anyMatch(report ->
+                                report.signal() == signal && report.occasion().equals(occasion));
+    }
+
     /** Returns the picture in which earlier readings still show faults, but no longer that all is well. */
     public WindowsPicture at(String occasion) {
         List<Member> current = members.stream()

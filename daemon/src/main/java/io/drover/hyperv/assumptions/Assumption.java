@@ -232,7 +232,7 @@ public enum Assumption {
             "A state is shown as unknown, and a rolling update waits for such a node."),
     WINDOWS_GROUPS(
             Coverage.SMOKE_TEST,
-            "Any node lists all groups with their OwnerNode and State, also those of a node that is down.",
+            "Any node lists all groups with their Id, OwnerNode and State, also those of a node that is down.",
             "Nobody reports the roles of a dead node."),
     WINDOWS_POOL_DISKS(
             Coverage.SMOKE_TEST,

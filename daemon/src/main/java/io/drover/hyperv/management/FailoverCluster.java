@@ -1,6 +1,5 @@
 package io.drover.hyperv.management;
 
-import static io.drover.hyperv.management.ClusterCalls.VM_RESOURCES;
 import static io.drover.hyperv.management.ClusterCalls.group;
 import static io.drover.hyperv.management.ClusterCalls.guidOf;
 import static io.drover.hyperv.management.ClusterCalls.name;
@@ -28,15 +27,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The Windows failover cluster that this host may be a node of. Drover reads it, has it drain and resume this node, and
  * removes a role on request. It never starts, stops or fails over one. Thread-safe.
  */
 public final class FailoverCluster {
-    private static final String GROUPS = "SELECT Name,State,OwnerNode,Priority,AntiAffinityClassNames,AutoFailbackType"
-            + " FROM MSCluster_ResourceGroup WHERE GroupType = 111";
+    private static final String GROUPS =
+            "SELECT Name,Id,State,OwnerNode,Priority,AntiAffinityClassNames,AutoFailbackType"
+                    + " FROM MSCluster_ResourceGroup WHERE GroupType = 111";
     private static final String NODES = "SELECT Name,State,NodeDrainStatus,StatusInformation FROM MSCluster_Node";
 
     private static final List<Priority> PRIORITIES =
@@ -57,6 +60,7 @@ public final class FailoverCluster {
     private final HostCalls calls;
     private final ClusterCalls windows;
     private final ClusterService service;
+    private final RoleVms vms;
     private volatile List<String> volumeNames = List.of();
     private volatile String computer = "";
     private volatile Membership membership = Membership.UNKNOWN;
@@ -65,6 +69,7 @@ public final class FailoverCluster {
         this.calls = calls;
         this.windows = new ClusterCalls(calls);
         this.service = new ClusterService(calls);
+        this.vms = new RoleVms(windows);
     }
 
     /**
@@ -157,17 +162,22 @@ public final class FailoverCluster {
      * @param names the names of this host's VMs, by GUID
      */
     public List<WindowsCluster.Role> allRoles(Map<String, String> names) {
-        String own = " AND OwnerNode = " + CimQuery.quoted(self());
+        List<CimInstance> groups = windows.list(GROUPS);
         Map<String, String> vmOfGroup = new HashMap<>();
-        for (CimInstance resource : windows.list(VM_RESOURCES + own)) {
-            guidOf(resource).map(names::get).ifPresent(vm -> vmOfGroup.put(group(resource), vm));
+        for (RoleVms.Entry entry : vms.in(groups)) {
+            entry.guid().map(names::get).ifPresent(vm -> vmOfGroup.put(entry.group(), vm));
         }
-        return windows.list(GROUPS).stream()
-                .map(role -> new WindowsCluster.Role(
-                        vmOfGroup.getOrDefault(name(role), name(role)),
-                        name(role),
-                        role.text("OwnerNode").orElse(""),
-                        ClusterCodes.role(ClusterCodes.of(role, "State"))))
+        return groups.stream()
+                .map(role -> {
+                    String owner = role.text("OwnerNode").orElse("");
+                    return new WindowsCluster.Role(
+                            owner.equalsIgnoreCase(self())
+                                    ? vmOfGroup.getOrDefault(name(role), name(role))
+                                    : name(role),
+                            name(role),
+                            owner,
+                            ClusterCodes.role(ClusterCodes.of(role, "State")));
+                })
                 .toList();
     }
 
@@ -183,25 +193,54 @@ public final class FailoverCluster {
      * mark in each VM's own settings counts. It may outlive its cluster, and gives no policies.
      */
     public Map<String, Optional<WindowsRole>> roles() {
+        return roles(vms::anew);
+    }
+
+    /**
+     * Returns the same as {@link #roles()}, for a caller that asks again and again. What is remembered of the roles' VMs
+     * counts while the marks of this host's VMs agree with it. The marks reveal a VM that has joined an old group.
+     *
+     * @param here the GUIDs of this host's VMs
+     */
+    Map<String, Optional<WindowsRole>> rolesAmong(Set<String> here) {
+        return roles(groups -> {
+            List<RoleVms.Entry> remembered = vms.in(groups);
+            return agreesWithMarks(remembered, here) ? remembered : vms.anew(groups);
+        });
+    }
+
+    private boolean agreesWithMarks(List<RoleVms.Entry> remembered, Set<String> here) {
+        Set<String> guids =
+                remembered.stream().flatMap(entry -> entry.guid().stream()).collect(Collectors.toSet());
         try {
-            return cluster().map(this::roles).orElse(Map.of());
+            Set<String> marked = marked().keySet();
+            return here.stream().allMatch(guid -> guids.contains(guid) == marked.contains(guid));
+        } catch (HypervisorException e) {
+            return false;
+        }
+    }
+
+    private Map<String, Optional<WindowsRole>> roles(Function<List<CimInstance>, List<RoleVms.Entry>> vmsOfGroups) {
+        try {
+            return cluster().map(cluster -> roles(cluster, vmsOfGroups)).orElse(Map.of());
         } catch (HypervisorException | CimException e) {
             // If this fails too, so does the survey. A role must never pass for a VM without a manager.
             return service.isEnabled() ? marked() : Map.of();
         }
     }
 
-    private Map<String, Optional<WindowsRole>> roles(CimInstance cluster) {
+    private Map<String, Optional<WindowsRole>> roles(
+            CimInstance cluster, Function<List<CimInstance>, List<RoleVms.Entry>> vmsOfGroups) {
         boolean isEnforced = cluster.sint64("ClusterEnforcedAntiAffinity").orElse(0) == 1;
+        List<CimInstance> rows = windows.list(GROUPS);
         Map<String, WindowsRole> groups = new HashMap<>();
-        windows.list(GROUPS).forEach(group -> groups.put(name(group), role(group, isEnforced)));
+        rows.forEach(group -> groups.put(name(group), role(group, isEnforced)));
         Map<String, Optional<WindowsRole>> roles = new HashMap<>();
-        for (CimInstance resource : windows.list(VM_RESOURCES)) {
-            Optional<String> guid = guidOf(resource);
-            if (guid.isEmpty()) {
+        for (RoleVms.Entry entry : vmsOfGroups.apply(rows)) {
+            if (entry.guid().isEmpty()) {
                 return marked();
             }
-            roles.put(guid.get(), Optional.ofNullable(groups.get(group(resource))));
+            roles.put(entry.guid().get(), Optional.ofNullable(groups.get(entry.group())));
         }
         return roles;
     }

@@ -99,7 +99,8 @@ public final class Surveyor {
         HostOffers host = offers();
         AllSettings settings = new AllSettings(calls);
         Map<String, Set<String>> switches = connections.byVm();
-        Map<String, Optional<WindowsRole>> roles = cluster.roles();
+        Map<String, Optional<WindowsRole>> roles =
+                cluster.rolesAmong(systems.stream().map(SystemFacts::guid).collect(Collectors.toSet()));
         Map<String, GuestIdentity> guests = withGuests ? GuestIdentity.byVm(calls) : Map.of();
         // Without its guardians, a VM that is new here would pass for one that can start anywhere.
         systems.forEach(system -> settings.tpm(system.guid()).ifPresent(guardians::want));

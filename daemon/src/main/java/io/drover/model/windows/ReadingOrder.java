@@ -7,7 +7,9 @@ import io.drover.model.settings.IgnoredSignals;
  *
  * @param occasion names the point at which a rolling update stands; empty while none runs. An agent reads again when it
  *     changes, and reports it with each reading. That shows, without comparing clocks, that a reading began after that point
+ * @param inquiry changes when a request needs the roles' possible owners, which are otherwise read rarely. An agent then
+ *     reads them again, and reports it with that reading. Empty until there is such a request
  */
-public record ReadingOrder(String occasion, IgnoredSignals ignored) {
-    public static final ReadingOrder NONE = new ReadingOrder("", IgnoredSignals.NONE);
+public record ReadingOrder(String occasion, IgnoredSignals ignored, String inquiry) {
+    public static final ReadingOrder NONE = new ReadingOrder("", IgnoredSignals.NONE, "");
 }

@@ -316,7 +316,9 @@ public final class CoordinatorSeat implements Election.Listener {
                 fencing.observationsFor(node),
                 separations.due(node),
                 report.windows().flatMap(_ -> WindowsDrains.order(view.get(), node)),
-                report.windows().map(_ -> ReadingOrders.of(view.get())).orElse(ReadingOrder.NONE),
+                report.windows()
+                        .map(_ -> ReadingOrders.of(view.get(), requests.inquiry()))
+                        .orElse(ReadingOrder.NONE),
                 report.windows().map(_ -> RoleOrders.of(view.get(), node)).orElse(List.of()),
                 StartOrder.cleared(view, report),
                 GuestResets.due(view, report),

@@ -1,6 +1,7 @@
 package io.drover.node.seat;
 
 import io.drover.coordination.CommitOutcome;
+import io.drover.engine.coordinator.requests.AwaitedOwners;
 import io.drover.engine.coordinator.requests.AwaitedReports;
 import io.drover.engine.coordinator.requests.Intake;
 import io.drover.engine.coordinator.requests.References;
@@ -12,6 +13,7 @@ import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
+import io.drover.model.windows.SignalReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -34,16 +36,23 @@ final class WaitingRequests {
     /** How long a request waits for host reports. This spans several of them. */
     private static final Duration HOSTS_WORD = Duration.ofSeconds(5);
 
+    /** How long a request waits for the possible owners of roles. The web UI gives up on an answer after 18 s. */
+    private static final Duration OWNERS_READ = Duration.ofSeconds(15);
+
+    /** Requests that follow each other this closely, such as a preview and its command, share one reading. */
+    private static final Duration INQUIRY_SHARED = Duration.ofSeconds(10);
+
     private final Deque<Waiting> queue = new ArrayDeque<>();
     private final List<Waiting> aside = new ArrayList<>();
+    private Optional<Instant> inquiredAt = Optional.empty();
 
     /**
      * A queued request.
      *
-     * @param patientUntil its deadline for waiting on host reports
+     * @param arrivedAt from when its waits for host reports count
      * @param tries the number of write conflicts so far
      */
-    record Waiting(Request request, CompletableFuture<AcceptedRequest> answer, Instant patientUntil, int tries) {}
+    record Waiting(Request request, CompletableFuture<AcceptedRequest> answer, Instant arrivedAt, int tries) {}
 
     /** Queues a request, or refuses it and returns false if the queue is full. */
     boolean add(Request request, CompletableFuture<AcceptedRequest> answer, Instant now) {
@@ -55,7 +64,7 @@ final class WaitingRequests {
                     "try again in a few seconds")));
             return false;
         }
-        queue.add(new Waiting(request, answer, now.plus(HOSTS_WORD), 0));
+        queue.add(new Waiting(request, answer, now, 0));
         return true;
     }
 
@@ -71,7 +80,7 @@ final class WaitingRequests {
 
     /** Requeues a request at the front. */
     private void tryAgain(Waiting waiting) {
-        queue.addFirst(new Waiting(waiting.request, waiting.answer, waiting.patientUntil, waiting.tries + 1));
+        queue.addFirst(new Waiting(waiting.request, waiting.answer, waiting.arrivedAt, waiting.tries + 1));
     }
 
     List<Request> aside() {
@@ -104,8 +113,9 @@ final class WaitingRequests {
      */
     Optional<Verdict.Accepted> decide(Waiting waiting, ClusterView view, Instant now, Consumer<String> stepDown) {
         Request request = References.resolve(view, waiting.request());
-        if (now.isBefore(waiting.patientUntil()) && AwaitedReports.isAwaited(view, request)) {
-            aside.add(new Waiting(request, waiting.answer, waiting.patientUntil, waiting.tries));
+        if (awaitsOwners(view, request, waiting.arrivedAt(), now)
+                || (now.isBefore(waiting.arrivedAt().plus(HOSTS_WORD)) && AwaitedReports.isAwaited(view, request))) {
+            aside.add(new Waiting(request, waiting.answer, waiting.arrivedAt, waiting.tries));
             return Optional.empty();
         }
         Verdict verdict = Intake.answer(view, request);
@@ -123,6 +133,23 @@ final class WaitingRequests {
             waiting.answer().complete(answerOf(accepted));
         }
         return Optional.empty();
+    }
+
+    /** Begins an inquiry if the request needs one, and returns whether a host has yet to answer that inquiry. */
+    private boolean awaitsOwners(ClusterView view, Request request, Instant arrivedAt, Instant now) {
+        List<SignalReport> readings = AwaitedOwners.readingsFor(view, request);
+        if (readings.isEmpty() || !now.isBefore(arrivedAt.plus(OWNERS_READ))) {
+            return false;
+        }
+        if (inquiredAt.filter(at -> at.isAfter(arrivedAt.minus(INQUIRY_SHARED))).isEmpty()) {
+            inquiredAt = Optional.of(now);
+        }
+        return !readings.stream().flatMap(reading -> reading.inquiry().stream()).allMatch(inquiry()::equals);
+    }
+
+    /** Returns the {@linkplain ReadingOrder#inquiry inquiry} that agents are to answer. */
+    String inquiry() {
+        return inquiredAt.map(Instant::toString).orElse("");
     }
 
     static RequestException noCoordinator(String why) {

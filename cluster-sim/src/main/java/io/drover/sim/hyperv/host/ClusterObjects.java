@@ -167,6 +167,7 @@ final class ClusterObjects {
                     .with("AntiAffinityClassNames", role.policy.antiAffinity())
                     .with("AutoFailbackType", role.policy.failsBack() ? 1L : 0L)
                     .with("GroupType", VM_GROUP)
+                    .with("Id", role.id)
                     .with("OwnerNode", nameOf(role.owner))
                     .with("Priority", role.policy.priority())
                     .with("State", role.state().code));

@@ -2,6 +2,7 @@ package io.drover.sim.hyperv.host;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** A VM that a Windows cluster manages. Not thread-safe. */
@@ -29,6 +30,9 @@ final class ClusterRole {
 
     final String name;
     final String vmId;
+    /** The ID of its group. */
+    final String id = VmForms.newGuid().toLowerCase(Locale.ROOT);
+
     final RolePolicy policy;
     /** The cluster's disks that are in its group. */
     final List<Disk> disks = new ArrayList<>();

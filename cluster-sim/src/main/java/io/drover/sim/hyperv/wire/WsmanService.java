@@ -44,6 +44,7 @@ public final class WsmanService {
     private final MissingSchema missing;
     private final Enumerations enumerations;
     private final CallMeter meter = new CallMeter();
+    private final ProviderMeter provider = new ProviderMeter();
     private final String version;
     private final String language;
 
@@ -60,7 +61,7 @@ public final class WsmanService {
             InstantSource clock,
             String version,
             String language) {
-        this.repository = repository;
+        this.repository = provider.metered(repository);
         this.methods = methods;
         this.misbehaviours = misbehaviours;
         this.missing = new MissingSchema(misbehaviours);
@@ -79,6 +80,11 @@ public final class WsmanService {
     /** Returns what counts and delays the requests. This method is thread-safe. */
     public CallMeter meter() {
         return meter;
+    }
+
+    /** Returns what counts the time of the cluster's provider. This method is thread-safe. */
+    public ProviderMeter provider() {
+        return provider;
     }
 
     /** Discards all enumerations, as a service restart does. */
@@ -131,8 +137,10 @@ public final class WsmanService {
         try {
             Duration wait = untilRows(request);
             if (wait.compareTo(request.timeout()) <= 0) {
+                Duration busy = provider.busy();
                 SoapResponse response = missing.filter(handle(request));
-                if (!misbehaviours.has(Misbehaviour.SLOW_PROVIDER)) {
+                wait = wait.plus(provider.delaySince(busy));
+                if (!misbehaviours.has(Misbehaviour.SLOW_PROVIDER) && wait.compareTo(request.timeout()) <= 0) {
                     checkSize(request, response.envelope());
                     return new Answer(response.status(), response.envelope(), wait);
                 }

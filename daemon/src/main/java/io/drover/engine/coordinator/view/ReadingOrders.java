@@ -7,15 +7,15 @@ import io.drover.model.windows.ReadingOrder;
 public final class ReadingOrders {
     private ReadingOrders() {}
 
-    public static ReadingOrder of(ClusterView view) {
-        return new ReadingOrder(occasion(view), view.settings().health().ignoredSignals());
+    public static ReadingOrder of(ClusterView view, String inquiry) {
+        return new ReadingOrder(occasion(view), view.settings().health().ignoredSignals(), inquiry);
     }
 
     /**
      * Changes when a turn begins, when a command or a reboot has been permitted, and when the host has been resumed. It
      * follows from the records alone, so a new coordinator accepts the same readings.
      */
-    private static String occasion(ClusterView view) {
+    static String occasion(ClusterView view) {
         RollingUpdateState state = new RollingUpdateState(view);
         RollingUpdate run = state.run();
         if (run.pending().isEmpty() || !state.isLed() || state.plannedStart().isPresent()) {

@@ -28,7 +28,7 @@ public final class WindowsTurn {
 
     public WindowsTurn(WindowsHost host) {
         this.host = host;
-        occasion = ReadingOrders.of(host.view()).occasion();
+        occasion = ReadingOrders.occasion(host.view());
         stage = host.view()
                 .settings()
                 .rollingUpdateRun()
@@ -56,11 +56,17 @@ public final class WindowsTurn {
     }
 
     private Optional<String> awaitedReading() {
-        return picture.filter(known ->
-                        stage.isPresent() && !DECISIVE.stream().allMatch(signal -> known.isRead(signal, occasion)))
+        return picture.filter(known -> stage.isPresent() && !isReadAgain(known))
                 .map(known -> "its Windows cluster is being read again")
                 .or(() -> whyNotDown(Grade.NOT_CHECKED))
                 .or(() -> unsettled().filter(_ -> stage.equals(Optional.of(RollingUpdate.Stage.WAITING))));
+    }
+
+    /** Only the host itself reads where its roles may run, which matters until its drain begins. */
+    private boolean isReadAgain(WindowsPicture known) {
+        return DECISIVE.stream().allMatch(signal -> known.isRead(signal, occasion))
+                && (!stage.equals(Optional.of(RollingUpdate.Stage.WAITING))
+                        || known.hasRead(WindowsClusters.nameOf(host.host()), Signal.OWNERS, occasion));
     }
 
     private Optional<String> whyNotDown(Grade grade) {
