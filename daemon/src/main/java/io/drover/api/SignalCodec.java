@@ -35,7 +35,13 @@ final class SignalCodec {
                 .setTrouble(report.reading().trouble())
                 .setOccasion(report.occasion())
                 .setCourse(report.course().text());
-        report.reading().parts().forEach(part -> message.addParts(toProto(part)));
+        for (ObservedPart part : report.reading().parts()) {
+            if (part.state().isRemark()) {
+                message.addRemarks(toProto(part));
+            } else {
+                message.addParts(toProto(part));
+            }
+        }
         report.reading().roles().forEach((group, facts) -> message.addRoles(toProto(group, facts)));
         report.inquiry().ifPresent(message::setInquiry);
         report.lasting().forEach(state -> message.addLasting(state.text()));
@@ -61,9 +67,12 @@ final class SignalCodec {
                 parts.size() < message.getPartsCount() && message.getTrouble().isEmpty()
                         ? "a newer agent reports a state that this one does not know"
                         : message.getTrouble();
+        List<ObservedPart> all = Stream.concat(
+                        parts.stream(), message.getRemarksList().stream().flatMap(part -> fromProto(part).stream()))
+                .toList();
         return signal(message.getSignal())
                 .map(signal -> new SignalReport(
-                        new SignalReading(signal, parts, trouble, roles(message)),
+                        new SignalReading(signal, all, trouble, roles(message)),
                         message.getOccasion(),
                         known(message.getLastingList(), text -> WindowsState.find(text, PartState.class)),
                         WindowsState.parse(message.getCourse(), SignalReport.Course.CHANGING),

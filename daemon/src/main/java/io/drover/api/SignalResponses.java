@@ -41,7 +41,9 @@ final class SignalResponses {
         }
         for (Signal signal : Signal.values()) {
             picture.parts(signal).stream()
-                    .filter(part -> !UNLISTED.contains(part.state()) && !isContradicted(part, picture))
+                    .filter(part -> !UNLISTED.contains(part.state())
+                            && !part.state().isRemark()
+                            && !isContradicted(part, picture))
                     .forEach(part -> shown.addOthers(WindowsClusterPart.newBuilder()
                             .setKind(part.state().part())
                             .setName(part.name())
@@ -72,6 +74,7 @@ final class SignalResponses {
         return SOUND.contains(part.state())
                 && picture.parts(part.state().signal()).stream()
                         .anyMatch(other -> other.state() != part.state()
+                                && !other.state().isRemark()
                                 && other.state().part().equals(part.state().part())
                                 && other.name().equals(part.name()));
     }

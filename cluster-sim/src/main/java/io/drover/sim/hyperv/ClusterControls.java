@@ -39,7 +39,7 @@ final class ClusterControls {
         all.put(
                 "/cluster/slow-provider",
                 query -> hosts.hostNames().forEach(host -> hosts.provider(host).setDelaysAnswers(isOn(query))));
-        all.put("/cluster/witness", query -> cluster.setWitness(state(query, ClusterVotes.Witness.values())));
+        all.put("/cluster/witness", this::changeWitness);
         all.put("/cluster/volume", this::changeVolume);
         all.put("/cluster/drive", query -> cluster.storage().addDrive(host(query), query.text("drive")));
         all.put("/cluster/role/disk", this::addDisk);
@@ -120,12 +120,20 @@ final class ClusterControls {
         query.flag("backup").ifPresent(storage::setInBackup);
     }
 
+    private void changeWitness(ControlQuery query) {
+        query.find("share").ifPresent(cluster::setWitnessShare);
+        if (query.find("share").isEmpty() || query.find("state").isPresent()) {
+            cluster.setWitness(state(query, ClusterVotes.Witness.values()));
+        }
+    }
+
     private void changeNetwork(ControlQuery query) {
         cluster.networks()
                 .set(
                         query.find("name").orElse(ClusterNetworks.FIRST),
                         query.number("role").orElse(ClusterNetworks.FOR_ALL),
-                        state(query, ClusterNetworks.Network.values()));
+                        state(query, ClusterNetworks.Network.values()),
+                        query.find("adapter").orElse(ClusterNetworks.ADAPTER));
     }
 
     private void changeInterface(ControlQuery query) {
@@ -146,6 +154,8 @@ final class ClusterControls {
 
     private void changePool(ControlQuery query) {
         pool.setHealth(query.number("health").map(OptionalLong::of).orElse(OptionalLong.empty()));
+        query.number("used").ifPresent(pool::setUsedPercent);
+        query.flag("thin").ifPresent(pool::setThin);
     }
 
     private void changePoolDisk(ControlQuery query) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The parts of a simulated Windows cluster whose faults stop nothing by themselves: a volume without the files of roles,
@@ -127,8 +128,9 @@ public final class WindowsParts {
             case PARTITIONED -> PartState.NETWORK_PARTITIONED;
         };
         List<ObservedPart> parts = new ArrayList<>();
-        parts.add(ObservedPart.of(PartState.NETWORK_UP, "Cluster Network 1"));
-        parts.add(ObservedPart.of(second, "Cluster Network 2"));
+        parts.add(new ObservedPart(PartState.NETWORK_UP, "Cluster Network 1", connected(_ -> true), 0, 0));
+        parts.add(new ObservedPart(
+                second, "Cluster Network 2", connected(node -> network == Net.UP && !hasFailedInterface(node)), 0, 0));
         parts.add(ObservedPart.of(
                 unusedNetwork == Net.UP ? PartState.NETWORK_UP : PartState.UNUSED_NETWORK_DOWN, "iSCSI"));
         cluster.nodes().stream()
@@ -136,6 +138,14 @@ public final class WindowsParts {
                 .map(SimWindowsCluster::computer)
                 .forEach(node -> parts.add(ObservedPart.of(PartState.INTERFACE_DOWN, node + " - Ethernet 2", node)));
         return parts;
+    }
+
+    private List<String> connected(Predicate<NodeId> hasInterface) {
+        return cluster.nodes().stream()
+                .filter(cluster::answersOn)
+                .filter(hasInterface)
+                .map(SimWindowsCluster::computer)
+                .toList();
     }
 
     List<ObservedPart> groups(String owner) {

@@ -28,6 +28,10 @@ public final class WindowsStorage {
     private final List<Job> jobs = new ArrayList<>();
     private final Set<NodeId> away = new TreeSet<>();
     private final Set<NodeId> inMaintenance = new TreeSet<>();
+
+    /** The paused nodes whose disks a person has taken out of maintenance mode. */
+    private final Set<NodeId> released = new TreeSet<>();
+
     private final Map<NodeId, Long> staleUntil = new TreeMap<>();
     private final Map<NodeId, Disk> disks = new TreeMap<>();
     private Kind kind = Kind.SAN;
@@ -182,12 +186,13 @@ public final class WindowsStorage {
         }
     }
 
-    /** Puts all of a node's disks into storage maintenance mode as an administrator does, or takes them out. */
+    /** Puts all of a node's disks into storage maintenance mode as an administrator does, or takes them out, also after a drain. */
     public void maintain(NodeId node, boolean isOn) {
         if (isOn) {
             inMaintenance.add(node);
         } else {
             inMaintenance.remove(node);
+            released.add(node);
         }
         follow();
     }
@@ -196,6 +201,7 @@ public final class WindowsStorage {
     void mend() {
         jobs.clear();
         inMaintenance.clear();
+        released.clear();
         staleUntil.clear();
         disks.clear();
         virtualDisk = VirtualDisk.HEALTHY;
@@ -207,6 +213,7 @@ public final class WindowsStorage {
     /** Lets the disks follow their nodes. */
     void follow() {
         jobs.removeIf(job -> job.endsAt() <= now());
+        released.removeIf(node -> cluster.pause(node).isEmpty());
         for (NodeId node : isSpacesDirect() ? cluster.nodes() : List.<NodeId>of()) {
             if (!cluster.answersOn(node) || isInMaintenance(node)) {
                 away.add(node);
@@ -219,7 +226,7 @@ public final class WindowsStorage {
 
     private boolean isInMaintenance(NodeId node) {
         return inMaintenance.contains(node)
-                || (kind != Kind.S2D_2019 && cluster.pause(node).isPresent());
+                || (kind != Kind.S2D_2019 && cluster.pause(node).isPresent() && !released.contains(node));
     }
 
     /** Returns the virtual disks and the jobs. */

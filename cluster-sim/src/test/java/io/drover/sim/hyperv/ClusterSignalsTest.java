@@ -80,7 +80,7 @@ class ClusterSignalsTest extends ControlFixture {
     private List<ObservedPart> parts(Signal signal) {
         SignalReading reading = signals.read(signal);
         assertThat(reading.trouble()).isEmpty();
-        return reading.parts();
+        return reading.parts().stream().filter(part -> !part.state().isRemark()).toList();
     }
 
     private static String states(List<ObservedPart> parts) {
@@ -101,10 +101,25 @@ class ClusterSignalsTest extends ControlFixture {
         assertThat(states(parts(Signal.NETWORKS))).isEqualTo("NETWORK_UP");
         assertThat(states(parts(Signal.GROUPS))).isEqualTo("GROUP_ONLINE GROUP_NOT_ONLINE");
         assertThat(requests)
+                .filteredOn(request -> !request.contains("Type = 'File Share Witness'"))
                 .noneMatch(request -> request.matches("(?s).*(PrivateProperties|\\* FROM \\w+_Resource\\b).*"));
         assertThat(parts(Signal.OWNERS))
                 .containsExactly(ObservedPart.of(PartState.ROLE_OWNERS, "web", "hv1", "hv2")
                         .withBytes(512L << 20, 0));
+    }
+
+    @Test
+    void theShareOfTheWitnessIsReadOnceAndItsVmIsFollowed() throws Exception {
+        post("cluster/witness?share=%5C%5Cweb.drover.test%5Cquorum");
+        advance(60);
+        assertThat(signals.read(Signal.WITNESS).parts())
+                .contains(ObservedPart.of(PartState.WITNESS_ON_VM, "web", "HV1"));
+
+        play("cluster/drain?host=hv1 200");
+        assertThat(states(signals.read(Signal.WITNESS).parts())).isEqualTo("WITNESS_ONLINE");
+        assertThat(requests)
+                .filteredOn(request -> request.contains("PrivateProperties"))
+                .hasSize(1);
     }
 
     @Test

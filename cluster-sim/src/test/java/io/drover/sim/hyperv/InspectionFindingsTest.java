@@ -64,6 +64,13 @@ class InspectionFindingsTest extends ControlFixture {
         host/link?host=hv2&on=false | WARNING | failing_probe | has lost its network
         host/volume?host=hv3&drive=D:&used=91 | WARNING | local_volume_full | has only 90GiB of 1000GiB free, and erp
         class?name=Win32_Volume&fault=empty | NOT_CHECKED | volumes | the local volumes of hv3
+        cluster/pool?used=60 | ADVICE | notice | too little to repair the loss of a disk
+        cluster/pool?used=99&thin=true | WARNING | pool_full | the thin volume Volume1
+        cluster/witness?share=%5C%5CHV2.drover.test%5Cq | WARNING | witness_inside | its own node hv2
+        cluster/witness?share=%5C%5Cweb%5Cq | WARNING | witness_inside | its own VM web
+        vm/report?vm=web&item=NetworkAddressIPv4&data=192.0.2.7 cluster/witness?share=%5C%5C192.0.2.7%5Cq | WARNING | witness_inside | its own VM web
+        cluster/volume?host=hv2&state=no-access | CRITICAL | volume_without_access | node hv2 of the Windows cluster
+        cluster/volume?state=no-access | CRITICAL | volume_without_access | WINCLUSTER has no access
         vm/branch?vm=erp&folder=D:%5Cerp | ADVICE | unmerged_disks | the disks of erp
         vm/copy?vm=erp&as=replica&to=hv2 vm/memory?vm=erp&host=hv3&mib=4096 | ADVICE | settings_differ | the primary has 4GiB
         host/event?host=hv2&source=Microsoft-Windows-WHEA-Logger&code=47&count=500 host/event?host=hv2&source=Microsoft-Windows-WHEA-Logger&code=18 | CRITICAL | hardware_fault | a fatal hardware error
@@ -82,12 +89,32 @@ class InspectionFindingsTest extends ControlFixture {
     void whatEndangersNoVmIsNoProblem() throws Exception {
         Inspection inspection = after(
                 "host/volume?host=hv3&drive=C:&used=99 host/volume?host=hv1&drive=C:&used=99 host/volume?host=hv3&drive=D:&used=90"
-                        + " vm/checkpoint?vm=erp vm/backup?vm=web&step=merge");
+                        + " vm/checkpoint?vm=erp vm/backup?vm=web&step=merge cluster/pool?used=50&thin=true");
 
         assertThat(inspection.findings())
                 .extracting(InspectionFindings.Finding::level, InspectionFindings.Finding::text)
                 .containsExactly(tuple(
                         Level.ADVICE, "role web cannot leave hv1 in a drain: it has to wait for a merge of its disks"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        cluster/network?name=b&state=partitioned&adapter=Remote%20NDIS%20Compatible%20Device | HEALTHY | YES YES
+        cluster/network?name=a&state=up cluster/network?name=b&state=partitioned | HEALTHY | YES YES
+        cluster/network?name=a&state=up cluster/network?name=b&state=down | DEGRADED | YES YES
+        cluster/network?name=a&state=up&role=0 cluster/network?name=b&state=partitioned | DEGRADED | NO NO
+        cluster/network?name=a&state=up cluster/interface?host=hv2&state=failed | DEGRADED | NO YES
+        cluster/network?name=a&state=up cluster/network?name=b&state=up cluster/interface?host=hv2&state=failed | DEGRADED | YES YES
+        cluster/witness?share=%5C%5Chv2%5Cq | DEGRADED | YES NO
+        """)
+    void aFaultHoldsUpOnlyTheRebootsThatItEndangers(String requests, Verdict verdict, String mayGoDown)
+            throws Exception {
+        Inspection inspection = after(requests);
+
+        assertThat(inspection.verdict()).isEqualTo(verdict);
+        assertThat(inspection.hosts().subList(0, 2))
+                .map(host -> host.mayGoDown().grade().name())
+                .containsExactly(mayGoDown.split(" ", -1));
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.drover.engine.windows;
 
 import io.drover.model.report.Space;
 import io.drover.model.settings.Signal;
+import io.drover.model.text.Summaries;
 import io.drover.model.text.Words;
 import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
@@ -13,6 +14,7 @@ import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the concerns of a whole Windows failover cluster. Those of its roles are {@link RoleFit}'s. Pure. */
@@ -25,7 +27,7 @@ public record ClusterConcerns(WindowsPicture picture) {
                         new StorageConcerns(picture).all(),
                         quorum(),
                         volumes(),
-                        networks(),
+                        new NetworkConcerns(picture).all(),
                         groups(),
                         unknownSignals())
                 .flatMap(Function.identity())
@@ -71,7 +73,50 @@ public record ClusterConcerns(WindowsPicture picture) {
         Stream<Concern> forced = picture.parts(PartState.QUORUM_FORCED).stream()
                 .map(part ->
                         of(part, ConcernKind.QUORUM_FORCED, PartLabels.quorum(), name() + " runs with forced quorum"));
-        return Stream.concat(Stream.concat(failed, missing).limit(1), forced.limit(1));
+        return Stream.of(
+                        Stream.concat(failed, missing).limit(1), witnessServer().limit(1), forced.limit(1))
+                .flatMap(Function.identity());
+    }
+
+    /** A witness that fails together with a node is no third vote. */
+    private Stream<Concern> witnessServer() {
+        List<String> voters = picture.parts(Signal.WITNESS).stream()
+                .filter(part ->
+                        part.state() == PartState.WITNESS_ONLINE || part.state() == PartState.WITNESS_NOT_ONLINE)
+                .limit(1)
+                .flatMap(this::voters)
+                .toList();
+        boolean isNeeded = voters.size() == 2;
+        String witness = "the file share witness of " + name();
+        Stream<Concern> onNode = picture.parts(PartState.WITNESS_ON_NODE).stream()
+                .map(share -> new Concern(
+                        isNeeded ? ConcernKind.NEEDED_WITNESS_ON_NODE : ConcernKind.WITNESS_INSIDE,
+                        PartLabels.witnessShare(),
+                        witness + " is served by its own node " + Summaries.names(share.nodes())
+                                + (isNeeded ? ", whose loss or reboot can stop all roles" : ""),
+                        true,
+                        voters.stream()
+                                .filter(node -> isNeeded && !share.has(node))
+                                .findFirst()
+                                .orElse("")));
+        Stream<Concern> onVm = picture.parts(PartState.WITNESS_ON_VM).stream()
+                .map(vm -> new Concern(
+                        isNeeded ? ConcernKind.NEEDED_WITNESS_ON_VM : ConcernKind.WITNESS_INSIDE,
+                        PartLabels.witnessShare(),
+                        witness + " is served by its own VM " + vm.name()
+                                + (isNeeded ? ", so the failure of that VM's node can stop all roles" : ""),
+                        true,
+                        voters.stream()
+                                .filter(node -> isNeeded && !vm.has(node))
+                                .findFirst()
+                                .orElse("")));
+        Stream<Concern> unknown = picture.parts(PartState.WITNESS_SERVER_UNKNOWN).stream()
+                .map(_ -> new Concern(
+                        ConcernKind.SIGNAL_UNKNOWN,
+                        PartLabels.witnessShare(),
+                        "the server of " + witness + " could not be checked: Windows does not name its share",
+                        false));
+        return Stream.of(onNode, onVm, unknown).flatMap(Function.identity());
     }
 
     private Stream<String> voters(ObservedPart witness) {
@@ -86,8 +131,7 @@ public record ClusterConcerns(WindowsPicture picture) {
                 .map(volume -> new Concern(
                         ConcernKind.VOLUME_WITHOUT_ACCESS,
                         PartLabels.volume(volume.name()),
-                        name() + " has no access to the Cluster Shared Volume " + volume.name()
-                                + ", so the VMs on it cannot run",
+                        withoutAccess(volume.name()),
                         true));
         Stream<Concern> full = picture.parts(PartState.VOLUME_SPACE).stream()
                 .filter(volume -> new Space(volume.usedBytes(), volume.totalBytes()).isNearlyFull())
@@ -101,18 +145,24 @@ public record ClusterConcerns(WindowsPicture picture) {
         return Stream.concat(inaccessible, full);
     }
 
-    private Stream<Concern> networks() {
-        return picture.parts(Signal.NETWORKS).stream().flatMap(part -> switch (part.state()) {
-            case NETWORK_DOWN, NETWORK_PARTITIONED -> Stream.of(inState(part, ConcernKind.NETWORK_FAULT));
-            case UNUSED_NETWORK_DOWN -> Stream.of(inState(part, ConcernKind.UNUSED_NETWORK_DOWN));
-            case INTERFACE_DOWN -> {
-                String node = part.nodes().stream().findFirst().orElse("");
-                yield !node.isEmpty() && cluster().stateOf(node).isOut()
-                        ? Stream.empty()
-                        : Stream.of(inState(part, ConcernKind.NETWORK_FAULT).exempting(node));
-            }
-            default -> Stream.empty();
-        });
+    /** Names the nodes that report the loss of a volume, unless no other node is known to reach it. */
+    private String withoutAccess(String volume) {
+        List<String> nodes = nodesThatFind(volume, VolumeState.NO_ACCESS::equals);
+        String what = " no access to the Cluster Shared Volume " + volume + ", so the VMs on it cannot run";
+        if (nodes.isEmpty() || nodesThatFind(volume, VolumeState::isUsable).isEmpty()) {
+            return name() + " has" + what;
+        }
+        boolean isOne = nodes.size() == 1;
+        return (isOne ? "node " : "the nodes ") + Summaries.names(nodes) + " of " + name() + (isOne ? " has" : " have")
+                + what + " there";
+    }
+
+    private List<String> nodesThatFind(String volume, Predicate<VolumeState> isWanted) {
+        return picture.members().stream()
+                .filter(member -> member.volumes().stream()
+                        .anyMatch(seen -> seen.name().equals(volume) && isWanted.test(seen.state())))
+                .map(WindowsPicture.Member::node)
+                .toList();
     }
 
     private Stream<Concern> groups() {

@@ -1,5 +1,6 @@
 package io.drover.engine.windows;
 
+import io.drover.model.report.Space;
 import io.drover.model.settings.Signal;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Summaries;
@@ -33,7 +34,8 @@ record StorageConcerns(WindowsPicture picture) {
                                         ConcernKind.DISKS_LEFT_IN_MAINTENANCE,
                                         PartLabels.maintenanceMode())
                                 .filter(_ -> absentNodes().isEmpty()),
-                        warning())
+                        warning(),
+                        lackOfSpace())
                 .flatMap(Optional::stream);
     }
 
@@ -56,8 +58,9 @@ record StorageConcerns(WindowsPicture picture) {
         if (isOnCourse(SignalReport.Course.STALLED)) {
             return ConcernKind.REPAIR_STALLED;
         }
-        boolean isExplained = isOnCourse(SignalReport.Course.AFTER_PAUSE)
-                || absentNodes().stream().anyMatch(node -> node.state().isOut());
+        boolean isExplained =
+                (isOnCourse(SignalReport.Course.AFTER_PAUSE) && !isOnCourse(SignalReport.Course.AFTER_ABSENCE))
+                        || absentNodes().stream().anyMatch(node -> node.state().isOut());
         return isExplained && !predatesPause() ? ConcernKind.REDUNDANCY_REDUCED : ConcernKind.REDUNDANCY_LOST;
     }
 
@@ -75,12 +78,21 @@ record StorageConcerns(WindowsPicture picture) {
      */
     private Optional<String> onlyCause() {
         List<WindowsCluster.Node> absent = absentNodes();
-        boolean areDisksOut = picture.has(PartState.SPACES_DIRECT) || picture.has(PartState.POOL_DISK_IN_MAINTENANCE);
-        return absent.size() == 1 && areDisksOut && !picture.has(PartState.REPAIR_RUNNING) && !predatesPause()
+        return absent.size() == 1 && areDisksOut() && !picture.has(PartState.REPAIR_RUNNING) && !predatesPause()
                 ? Optional.of(absent.get(0))
                         .filter(node -> node.state().isPaused())
                         .map(WindowsCluster.Node::name)
                 : Optional.empty();
+    }
+
+    /** Only a reading shows that. The latest readings count; while there is none, the unknown pool holds a reboot up. */
+    private boolean areDisksOut() {
+        boolean isRead = picture.trouble(Signal.POOL).isEmpty();
+        return picture.reports(Signal.POOL)
+                .map(SignalReport::reading)
+                .filter(reading -> reading.isComplete() || !isRead)
+                .flatMap(reading -> reading.parts().stream())
+                .anyMatch(part -> part.state() == PartState.POOL_DISK_IN_MAINTENANCE);
     }
 
     private String progress(List<ObservedPart> damaged) {
@@ -88,7 +100,7 @@ record StorageConcerns(WindowsPicture picture) {
         if (!absent.isEmpty() && !picture.has(PartState.REPAIR_RUNNING)) {
             WindowsCluster.Node node = absent.get(0);
             return " while " + node.name() + " is "
-                    + (node.state().isPaused() ? "paused" : node.state().text());
+                    + (node.state().isPaused() ? "paused" : node.state().text()) + doubt(node);
         } else if (damaged.stream().allMatch(part -> part.state() == PartState.VIRTUAL_DISK_DEGRADED)) {
             return ", and no repair is listed";
         }
@@ -102,6 +114,40 @@ record StorageConcerns(WindowsPicture picture) {
                 .mapToLong(Long::longValue)
                 .sum();
         return ", and its repair has " + (left == 0 ? "not ended" : SizeText.format(left) + " left");
+    }
+
+    /** Returns why a node's pause does not explain all lack of redundancy, as a clause; empty if it does. */
+    private String doubt(WindowsCluster.Node node) {
+        if (!node.state().isPaused() || absentNodes().size() > 1) {
+            return "";
+        } else if (isOnCourse(SignalReport.Course.AFTER_ABSENCE)) {
+            return ", and no repair has been seen since another node was away";
+        }
+        return areDisksOut() ? "" : ", and no disk has been read as in maintenance mode";
+    }
+
+    /** A pool stays healthy until its last byte is allocated. Fixed virtual disks are meant to fill all but a reserve. */
+    private Optional<Concern> lackOfSpace() {
+        long disk = picture.parts(PartState.POOL_DISK_LARGEST).stream()
+                .mapToLong(ObservedPart::totalBytes)
+                .max()
+                .orElse(0);
+        List<ObservedPart> thin = picture.parts(PartState.VIRTUAL_DISK_THIN);
+        return Stream.of(PartState.POOL_HEALTHY, PartState.POOL_WARNING)
+                .flatMap(state -> picture.parts(state).stream())
+                .map(pool -> new Space(pool.usedBytes(), pool.totalBytes()))
+                .filter(space -> space.totalBytes() > 0
+                        && (space.totalBytes() - space.usedBytes() < disk || (!thin.isEmpty() && space.isNearlyFull())))
+                .findFirst()
+                .map(space -> new Concern(
+                        thin.isEmpty() ? ConcernKind.POOL_WITHOUT_RESERVE : ConcernKind.POOL_FULL,
+                        PartLabels.poolSpace(),
+                        "the storage pool of " + picture.cluster().name() + " has " + space.left()
+                                + (thin.isEmpty()
+                                        ? ", which is too little to repair the loss of a disk; add disks, or remove a volume"
+                                        : ", and the VMs on the thin " + (thin.size() == 1 ? "volume " : "volumes ")
+                                                + names(thin) + " pause when it is full"),
+                        true));
     }
 
     /** Windows does not always say whose disk it is. Any node that is out may then explain it. */

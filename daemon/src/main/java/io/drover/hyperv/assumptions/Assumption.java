@@ -257,6 +257,10 @@ public enum Assumption {
             "MSCluster_ClusterToQuorumResource names a witness of any kind, whose State is 2 while it works. Without"
                     + " one, it is empty, and QuorumTypeValue is 1 or 4.",
             "The witness is unknown, and an update of two nodes waits; or a failed witness is overlooked."),
+    WINDOWS_WITNESS_SHARE(
+            Coverage.SMOKE_TEST,
+            "A resource of the Type \"File Share Witness\" has its UNC path in the private property SharePath.",
+            "The server of the witness is not checked."),
     WINDOWS_FORCED_QUORUM(
             Coverage.WINDOWS_CLUSTER,
             "FixQuorum is 1 from a forced start until a majority of the nodes has joined.",
@@ -268,7 +272,7 @@ public enum Assumption {
             "The free space of volumes is unknown."),
     WINDOWS_NETWORKS(
             Coverage.SMOKE_TEST,
-            "Cluster networks and interfaces have State 3 while they work, and the documented values otherwise.",
+            "Cluster networks and interfaces have State 3 while they work, and the documented values otherwise. The Adapter of a BMC's interface contains \"Remote NDIS\".",
             "An update waits for a network that works, or overlooks one that has failed."),
     WINDOWS_POSSIBLE_OWNERS(
             Coverage.SMOKE_TEST,

@@ -9,34 +9,16 @@ import io.drover.model.settings.Signal;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
 import io.drover.model.windows.SignalReading;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/**
- * Reads the signals of this host's Windows failover cluster. Keeps no state, and blocks.
- *
- * @param guests lists the VMs of this host
- */
-public record ClusterSignals(HostCalls calls, Supplier<List<SystemFacts>> guests) {
+/** Reads the signals of this host's Windows failover cluster. Blocks. */
+public final class ClusterSignals {
     private static final int MEBI = 20;
     private static final long IN_BACKUP = 1;
-
-    /** By Role: whether the cluster uses the network. */
-    private static final Map<Long, Boolean> IS_USED = Map.of(0L, false, 1L, true, 3L, true);
-
-    private static final Map<Long, PartState> NETWORKS = Map.of(
-            0L, PartState.NETWORK_DOWN,
-            1L, PartState.NETWORK_DOWN,
-            2L, PartState.NETWORK_PARTITIONED,
-            3L, PartState.NETWORK_UP);
-
-    /** By an interface's State: unavailable, failed, unreachable and up. */
-    private static final Map<Long, Boolean> IS_DOWN = Map.of(0L, true, 1L, true, 2L, true, 3L, false);
 
     private static final Map<Long, PartState> GROUPS = Map.of(
             0L, PartState.GROUP_ONLINE,
@@ -44,6 +26,17 @@ public record ClusterSignals(HostCalls calls, Supplier<List<SystemFacts>> guests
             2L, PartState.GROUP_FAILED,
             3L, PartState.GROUP_NOT_ONLINE,
             4L, PartState.GROUP_NOT_ONLINE);
+
+    private final HostCalls calls;
+    private final Supplier<List<SystemFacts>> guests;
+    private final WitnessServer witnessServer;
+
+    /** Takes what lists the VMs of this host. */
+    public ClusterSignals(HostCalls calls, Supplier<List<SystemFacts>> guests) {
+        this.calls = calls;
+        this.guests = guests;
+        this.witnessServer = new WitnessServer(calls, guests);
+    }
 
     public SignalReading read(Signal signal) {
         return read(signal, (type, row) -> {});
@@ -56,9 +49,9 @@ public record ClusterSignals(HostCalls calls, Supplier<List<SystemFacts>> guests
                 switch (signal) {
                     case STORAGE -> new SpacesSignals(queries)::readStorage;
                     case POOL -> new SpacesSignals(queries)::readPool;
-                    case WITNESS -> new QuorumSignal(queries)::read;
+                    case WITNESS -> new QuorumSignal(queries, witnessServer)::read;
                     case VOLUMES -> () -> readVolumes(queries);
-                    case NETWORKS -> () -> readNetworks(queries);
+                    case NETWORKS -> new NetworkSignal(queries)::read;
                     case GROUPS -> () -> readGroups(queries);
                     case OWNERS -> new OwnersSignal(calls, queries, guests)::read;
                 });
@@ -102,29 +95,6 @@ public record ClusterSignals(HostCalls calls, Supplier<List<SystemFacts>> guests
             }
         }
         return byVolume;
-    }
-
-    private static void readNetworks(SignalQueries queries) {
-        Set<String> unused = new HashSet<>();
-        for (CimInstance network : queries.some(CLUSTER, "Name,Role,State", "MSCluster_Network")) {
-            String name = ClusterCalls.name(network);
-            String subject = "network '" + name + "'";
-            boolean isUsed = queries.meaning(subject, network, "Role", IS_USED).orElse(true);
-            queries.meaning(subject, network, "State", NETWORKS)
-                    .map(state -> isUsed || state == PartState.NETWORK_UP ? state : PartState.UNUSED_NETWORK_DOWN)
-                    .ifPresent(state -> queries.add(ObservedPart.of(state, name)));
-            if (!isUsed) {
-                unused.add(name);
-            }
-        }
-        for (CimInstance each : queries.some(CLUSTER, "Name,Node,Network,State", "MSCluster_NetworkInterface")) {
-            String name = ClusterCalls.name(each);
-            if (!unused.contains(each.requiredText("Network"))
-                    && queries.meaning("interface '" + name + "'", each, "State", IS_DOWN)
-                            .orElse(false)) {
-                queries.add(ObservedPart.of(PartState.INTERFACE_DOWN, name, each.requiredText("Node")));
-            }
-        }
     }
 
     /** Every cluster has its core group. */

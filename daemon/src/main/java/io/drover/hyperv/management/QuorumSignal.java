@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads the witness of a Windows cluster, and which nodes are configured to vote. Blocks. */
-record QuorumSignal(SignalQueries queries) {
+record QuorumSignal(SignalQueries queries, WitnessServer server) {
     /** By the State of its resource: online, offline, failed, and three that are pending. */
     private static final Map<Long, PartState> WITNESSES = Map.of(
             2L, PartState.WITNESS_ONLINE,
@@ -28,19 +28,21 @@ record QuorumSignal(SignalQueries queries) {
             if (queries.isSet("the cluster", cluster, "FixQuorum")) {
                 queries.add(ObservedPart.of(PartState.QUORUM_FORCED, ClusterCalls.name(cluster)));
             }
-            readWitness(cluster, voters());
+            List<CimInstance> nodes = queries.some(CLUSTER, "Name,NodeWeight", "MSCluster_Node");
+            readWitness(cluster, nodes);
         }
     }
 
     /** DynamicWeight is not judged: Windows takes a sound node's vote away to keep the total odd. */
-    private List<String> voters() {
-        return queries.some(CLUSTER, "Name,NodeWeight", "MSCluster_Node").stream()
+    private List<String> voters(List<CimInstance> nodes) {
+        return nodes.stream()
                 .filter(node -> queries.isSet("node '" + ClusterCalls.name(node) + "'", node, "NodeWeight"))
                 .map(ClusterCalls::name)
                 .toList();
     }
 
-    private void readWitness(CimInstance cluster, List<String> voters) {
+    private void readWitness(CimInstance cluster, List<CimInstance> nodes) {
+        List<String> voters = voters(nodes);
         List<CimInstance> links = queries.list(CLUSTER, "*", "MSCluster_ClusterToQuorumResource");
         if (links.isEmpty() && WITHOUT_WITNESS.contains(ClusterCodes.of(cluster, "QuorumTypeValue"))) {
             queries.add(new ObservedPart(PartState.NO_WITNESS, "", voters, 0, 0));
@@ -55,6 +57,7 @@ record QuorumSignal(SignalQueries queries) {
                 queries.meaning("witness '" + name + "'", witness, "State", WITNESSES)
                         .ifPresent(state -> queries.add(new ObservedPart(state, name, voters, 0, 0)));
             }
+            server.find(name, nodes.stream().map(ClusterCalls::name).toList()).ifPresent(queries::add);
         }
     }
 }

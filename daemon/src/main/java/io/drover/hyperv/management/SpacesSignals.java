@@ -35,6 +35,7 @@ record SpacesSignals(SignalQueries queries) {
             Map.of(WARNING, PartState.POOL_DISK_WARNING, UNHEALTHY, PartState.POOL_DISK_LOST);
 
     private static final long DETACHED_BY_POLICY = 2;
+    private static final long THIN = 1;
 
     /** The unfinished values of JobState. */
     private static final Map<Long, PartState> REPAIRS = Map.of(
@@ -90,13 +91,17 @@ record SpacesSignals(SignalQueries queries) {
     }
 
     private void readVirtualDisks() {
-        for (CimInstance disk : queries.some(STORAGE, "FriendlyName,HealthStatus,DetachedReason", "MSFT_VirtualDisk")) {
+        for (CimInstance disk : queries.some(
+                STORAGE, "FriendlyName,HealthStatus,DetachedReason,ProvisioningType", "MSFT_VirtualDisk")) {
             String name = friendlyName(disk);
             boolean isOffline = ClusterCodes.of(disk, "HealthStatus") == UNKNOWN
                     && ClusterCodes.of(disk, "DetachedReason") == DETACHED_BY_POLICY;
             queries.meaning("virtual disk '" + name + "'", disk, "HealthStatus", VIRTUAL_DISKS)
                     .map(state -> ObservedPart.of(isOffline ? PartState.VIRTUAL_DISK_OFFLINE : state, name))
                     .ifPresent(queries::add);
+            if (ClusterCodes.of(disk, "ProvisioningType") == THIN) {
+                queries.add(ObservedPart.of(PartState.VIRTUAL_DISK_THIN, name));
+            }
         }
     }
 
@@ -132,7 +137,7 @@ record SpacesSignals(SignalQueries queries) {
         List<CimInstance> pooled = queries
                 .list(
                         STORAGE,
-                        "DeviceId,FriendlyName,HealthStatus,OperationalStatus,Usage,CannotPoolReason",
+                        "DeviceId,FriendlyName,HealthStatus,OperationalStatus,Usage,CannotPoolReason,Size",
                         "MSFT_PhysicalDisk")
                 .stream()
                 .filter(disk -> disk.uint16s("CannotPoolReason").contains(IN_A_POOL))
@@ -143,6 +148,11 @@ record SpacesSignals(SignalQueries queries) {
         pooled.stream()
                 .filter(disk -> ClusterCodes.of(disk, "Usage") != RETIRED)
                 .forEach(this::readDisk);
+        pooled.stream()
+                .flatMapToLong(disk -> disk.count("Size").stream())
+                .max()
+                .ifPresent(size -> queries.add(
+                        ObservedPart.of(PartState.POOL_DISK_LARGEST, "").withBytes(0, size)));
     }
 
     /** Maintenance mode explains why a disk is out of contact, but not why it is unhealthy. */

@@ -135,12 +135,16 @@ public enum Cause implements Labelled {
     NO_REDUNDANCY,
     /** A pool or its disks are not healthy, or were left in maintenance mode. */
     POOL_FAULT,
+    /** A pool with thin virtual disks is over 90 % allocated, or has less than the size of one disk left. */
+    POOL_FULL,
     /** The witness of a Windows cluster is not online, and only two nodes vote. */
     NEEDED_WITNESS_FAILED,
     /** The witness of a Windows cluster is not online, and more nodes vote. */
     WITNESS_FAILED,
     /** A Windows cluster of two nodes has no witness. */
     NO_WITNESS,
+    /** A node or a VM of a Windows cluster serves that cluster's file share witness. */
+    WITNESS_INSIDE,
     /** A Windows cluster runs with forced quorum. */
     WINDOWS_QUORUM_FORCED,
     /** A Cluster Shared Volume is over 90 % full. */

@@ -129,6 +129,10 @@ public final class FaultRemedies {
                 Remedy.of("check that the nodes reach its share, disk or cloud account, and bring it online:"
                         + " (Get-ClusterQuorum).QuorumResource | Start-ClusterResource");
             case ADD_WINDOWS_WITNESS -> Remedy.of("add a file share, disk or cloud witness: Set-ClusterQuorum");
+            case MOVE_WINDOWS_WITNESS ->
+                Remedy.of("use a share on a machine outside the cluster, or a cloud witness: Set-ClusterQuorum");
+            case EXTEND_POOL ->
+                Remedy.of("add disks to the pool, or delete data and return its space with Optimize-Volume -ReTrim");
             case START_WINDOWS_NODES ->
                 Remedy.of(
                         "start the missing nodes where they can reach the others, each with: Start-ClusterNode -PreventQuorum");

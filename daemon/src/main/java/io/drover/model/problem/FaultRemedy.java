@@ -69,10 +69,14 @@ public enum FaultRemedy implements Labelled {
     AWAIT_REPAIR,
     /** Take a node's disks out of storage maintenance mode. */
     END_STORAGE_MAINTENANCE,
+    /** Add disks to the pool of Storage Spaces Direct, or free space in it. */
+    EXTEND_POOL,
     /** Bring the witness of a Windows cluster online. */
     CHECK_WINDOWS_WITNESS,
     /** Give a Windows cluster a witness. */
     ADD_WINDOWS_WITNESS,
+    /** Give a Windows cluster a witness that does not depend on it. */
+    MOVE_WINDOWS_WITNESS,
     /** Start the missing nodes of a Windows cluster whose quorum was forced. */
     START_WINDOWS_NODES,
     /** Free space on a volume, or extend it. */

@@ -6,8 +6,8 @@ import io.drover.model.windows.WindowsCluster;
 import java.util.Optional;
 
 /**
- * Says which concerns of a Windows failover cluster are problems of the status, and what to do about them. Its nodes,
- * roles and inaccessible volumes are {@link WindowsFaults}'. Pure.
+ * Says which concerns of a Windows failover cluster are problems of the status, and what to do about them. Its nodes
+ * and roles are {@link WindowsFaults}'. Pure.
  */
 public final class SignalFaults {
     private SignalFaults() {}
@@ -28,9 +28,7 @@ public final class SignalFaults {
 
     /** Returns whether a concern of this kind is told in another place of the status. */
     public static boolean isToldElsewhere(ConcernKind kind) {
-        return kind == ConcernKind.NODE_OUT
-                || kind == ConcernKind.NODE_PAUSED
-                || kind == ConcernKind.VOLUME_WITHOUT_ACCESS;
+        return kind == ConcernKind.NODE_OUT || kind == ConcernKind.NODE_PAUSED;
     }
 
     private static Optional<Filing> filing(ConcernKind kind) {
@@ -44,11 +42,16 @@ public final class SignalFaults {
             case NO_WITNESS -> filed(Cause.NO_WITNESS, FaultRemedy.ADD_WINDOWS_WITNESS);
             case QUORUM_FORCED -> filed(Cause.WINDOWS_QUORUM_FORCED, FaultRemedy.START_WINDOWS_NODES);
             case VOLUME_FULL -> filed(Cause.VOLUME_FULL, FaultRemedy.FREE_VOLUME_SPACE);
-            case NETWORK_FAULT -> filed(Cause.NETWORK_FAULT, FaultRemedy.CHECK_WINDOWS_NETWORK);
+            case POOL_FULL -> filed(Cause.POOL_FULL, FaultRemedy.EXTEND_POOL);
+            case NEEDED_WITNESS_ON_NODE, NEEDED_WITNESS_ON_VM, WITNESS_INSIDE ->
+                filed(Cause.WITNESS_INSIDE, FaultRemedy.MOVE_WINDOWS_WITNESS);
+            case NETWORK_FAULT, SPARE_NETWORK_LOST -> filed(Cause.NETWORK_FAULT, FaultRemedy.CHECK_WINDOWS_NETWORK);
             case GROUP_FAILED -> filed(Cause.GROUP_FAILED, FaultRemedy.START_ROLE);
             case NEEDED_SIGNAL_UNKNOWN -> filed(Cause.SIGNAL_UNREADABLE, FaultRemedy.CHECK_SIGNAL);
+            case VOLUME_WITHOUT_ACCESS -> filed(Cause.VOLUME_WITHOUT_ACCESS, FaultRemedy.CHECK_VOLUME);
             case REDUNDANCY_REDUCED,
-                    VOLUME_WITHOUT_ACCESS,
+                    POOL_WITHOUT_RESERVE,
+                    NETWORK_NEVER_UP,
                     UNUSED_NETWORK_DOWN,
                     NODE_OUT,
                     NODE_PAUSED,
@@ -75,7 +78,8 @@ public final class SignalFaults {
             case NEEDED_WITNESS_FAILED, WITNESS_FAILED, GROUP_FAILED -> Optional.of(part + " has failed");
             case NO_WITNESS -> Optional.of(part + " is missing");
             case WINDOWS_QUORUM_FORCED -> Optional.of(part + " was forced");
-            case VOLUME_FULL -> Optional.of(part + " is running out");
+            case WITNESS_INSIDE -> Optional.of(part + " depends on that cluster");
+            case VOLUME_FULL, POOL_FULL -> Optional.of(part + " is running out");
             case SIGNAL_UNREADABLE -> Optional.of(part + " cannot be read");
             default -> Optional.empty();
         };

@@ -6,7 +6,6 @@ import io.drover.model.text.Printable;
 import io.drover.model.text.Summaries;
 import io.drover.model.windows.PartLabels;
 import io.drover.model.windows.RoleState;
-import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import java.util.List;
@@ -59,18 +58,9 @@ public final class WindowsFaults {
                 .affecting(out, List.of());
     }
 
-    /** Returns the faults of volumes, and then those of roles. */
-    public static List<Fault> ofVolumesAndRoles(WindowsCluster cluster) {
-        Stream<Fault> ofVolumes = cluster.volumes().stream()
-                .filter(volume -> volume.state() == VolumeState.NO_ACCESS)
-                .map(volume -> fault(
-                                cluster,
-                                PartLabels.volume(volume.name()),
-                                Cause.VOLUME_WITHOUT_ACCESS,
-                                "the Windows cluster " + cluster.name() + " has no access to the Cluster Shared Volume "
-                                        + volume.name() + ", so the VMs on it cannot run")
-                        .withRemedy(FaultRemedy.CHECK_VOLUME));
-        Stream<Fault> ofRoles = roles(cluster)
+    /** Returns the faults of the roles that have failed. */
+    public static List<Fault> ofRoles(WindowsCluster cluster) {
+        return roles(cluster)
                 .filter(role -> role.state() == RoleState.FAILED)
                 .map(role -> fault(
                                 cluster,
@@ -79,8 +69,8 @@ public final class WindowsFaults {
                                 "the Windows cluster " + cluster.name() + " could not keep " + role.name()
                                         + " running on " + role.owner())
                         .affecting(List.of(), List.of(role.vm()))
-                        .withRemedy(FaultRemedy.START_ROLE));
-        return Stream.concat(ofVolumes, ofRoles).toList();
+                        .withRemedy(FaultRemedy.START_ROLE))
+                .toList();
     }
 
     private static Stream<WindowsCluster.Role> roles(WindowsCluster cluster) {

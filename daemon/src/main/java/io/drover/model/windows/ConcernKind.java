@@ -23,16 +23,30 @@ public enum ConcernKind {
     /** Disks are in storage maintenance mode, although all nodes are up. */
     DISKS_LEFT_IN_MAINTENANCE(BLOCKS, BLOCKS, NONE),
     POOL_WARNING(NONE, NONE, NONE),
+    /** The pool has little space left, and thin virtual disks need more as they grow. */
+    POOL_FULL(NONE, NONE, NONE),
+    /** The pool has less space left than the repair of one disk needs. */
+    POOL_WITHOUT_RESERVE(NONE, NONE, NONE),
     /** The witness is not online, and only two nodes vote. */
     NEEDED_WITNESS_FAILED(WARNS, BLOCKS, DEFEATS),
     WITNESS_FAILED(WARNS, NONE, NONE),
     /** Two nodes have no witness. An orderly shutdown hands the vote over, but a crash does not. */
     NO_WITNESS(WARNS, NONE, DEFEATS),
+    /** One of two voting nodes serves the witness, and takes both votes along when it goes down. */
+    NEEDED_WITNESS_ON_NODE(WARNS, BLOCKS, DEFEATS),
+    /** A VM serves the witness of two nodes. A drain moves that VM, but the failure of its node stops it. */
+    NEEDED_WITNESS_ON_VM(WARNS, NONE, DEFEATS),
+    /** A node or a VM of the cluster serves the witness, and more nodes vote. */
+    WITNESS_INSIDE(WARNS, NONE, NONE),
     QUORUM_FORCED(WARNS, BLOCKS, NONE),
     VOLUME_WITHOUT_ACCESS(WARNS, BLOCKS, NONE),
     VOLUME_FULL(NONE, NONE, NONE),
-    /** A network that the cluster uses, or an interface in it, is not up. */
+    /** A network that the cluster uses, or an interface in it, is not up, which leaves a node with fewer than two. */
     NETWORK_FAULT(WARNS, BLOCKS, NONE),
+    /** The same, but each node still has two. */
+    SPARE_NETWORK_LOST(WARNS, NONE, NONE),
+    /** A network has never been up as far as is known, like that of the BMCs. */
+    NETWORK_NEVER_UP(NONE, NONE, NONE),
     UNUSED_NETWORK_DOWN(WARNS, NONE, NONE),
     /** A group that is no VM has failed. */
     GROUP_FAILED(WARNS, NONE, NONE),

@@ -55,6 +55,14 @@ public final class PartLabels {
         return "pool health";
     }
 
+    public static String poolSpace() {
+        return "space of the pool";
+    }
+
+    public static String witnessShare() {
+        return "witness share";
+    }
+
     public static String witness() {
         return "witness";
     }

@@ -3,6 +3,8 @@ package io.drover.model.windows;
 import io.drover.model.settings.Signal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Follows one host's readings of one signal. All times are those at which readings began. Not thread-safe. */
 public final class SignalHistory {
@@ -30,20 +33,31 @@ public final class SignalHistory {
     private Optional<Instant> unknownSince = Optional.empty();
     private Optional<Whole> whole = Optional.empty();
     private Optional<Damage> damage = Optional.empty();
+    private final Set<String> networksSeenUp = new HashSet<>();
+    private Instant repairSeenAt = Instant.MIN;
+
+    /** The storage has been seen to recover from whatever it missed before this time. */
+    private Instant provenUntil = Instant.MIN;
 
     /**
      * When the host last saw a node of its cluster paused, and when paused or out.
      *
-     * @param pausedAt {@link Instant#MIN} if it never has; {@code awayAt} likewise
+     * @param pausedAt {@link Instant#MIN} if it never has; the others likewise
+     * @param secondOutAt when a node was out while another was paused or out too
      */
-    public record Absences(Instant pausedAt, Instant awayAt) {
-        public static final Absences NONE = new Absences(Instant.MIN, Instant.MIN);
+    public record Absences(Instant pausedAt, Instant awayAt, Instant secondOutAt) {
+        public static final Absences NONE = new Absences(Instant.MIN, Instant.MIN, Instant.MIN);
 
         /** Returns them as they are after the host has seen these nodes. */
         public Absences after(List<WindowsCluster.Node> nodes, Instant now) {
+            List<WindowsNodeState> away = nodes.stream()
+                    .map(WindowsCluster.Node::state)
+                    .filter(state -> state != WindowsNodeState.UP)
+                    .toList();
             return new Absences(
-                    nodes.stream().anyMatch(node -> node.state().isPaused()) ? now : pausedAt,
-                    nodes.stream().anyMatch(node -> node.state() != WindowsNodeState.UP) ? now : awayAt);
+                    away.stream().anyMatch(WindowsNodeState::isPaused) ? now : pausedAt,
+                    away.isEmpty() ? awayAt : now,
+                    away.size() > 1 && away.stream().anyMatch(WindowsNodeState::isOut) ? now : secondOutAt);
         }
     }
 
@@ -67,7 +81,25 @@ public final class SignalHistory {
         followStates(reading, begunAt, isRecent(absences.awayAt(), begunAt));
         unknownSince = reading.isComplete() ? Optional.empty() : unknownSince.or(() -> Optional.of(begunAt));
         Set<PartState> states = lasting.stream().map(Finding::state).collect(Collectors.toSet());
-        return new SignalReport(reading, occasion, states, course(begunAt));
+        return new SignalReport(withFormerNetworks(reading), occasion, states, course(begunAt, absences));
+    }
+
+    /** Adds which of the partitioned networks have been up. */
+    private SignalReading withFormerNetworks(SignalReading reading) {
+        List<ObservedPart> former = new ArrayList<>();
+        for (ObservedPart part : reading.parts()) {
+            if (part.state() == PartState.NETWORK_UP) {
+                networksSeenUp.add(part.name());
+            } else if (part.state() == PartState.NETWORK_PARTITIONED && networksSeenUp.contains(part.name())) {
+                former.add(ObservedPart.of(PartState.NETWORK_WAS_UP, part.name()));
+            }
+        }
+        return former.isEmpty()
+                ? reading
+                : new SignalReading(
+                        reading.signal(),
+                        Stream.concat(reading.parts().stream(), former.stream()).toList(),
+                        reading.trouble());
     }
 
     /** Returns what a host would report if this reading, and these states of the nodes, had lasted for some minutes. */
@@ -86,7 +118,10 @@ public final class SignalHistory {
     }
 
     private void followStates(SignalReading reading, Instant now, boolean isNodeAway) {
-        Set<Finding> findings = reading.parts().stream().map(Finding::of).collect(Collectors.toSet());
+        Set<Finding> findings = reading.parts().stream()
+                .filter(part -> !part.state().isRemark())
+                .map(Finding::of)
+                .collect(Collectors.toSet());
         // A failed query does not show that a fault has passed.
         if (reading.isComplete()) {
             seenSince.keySet().retainAll(findings);
@@ -119,6 +154,11 @@ public final class SignalHistory {
                 ? whole.filter(known -> known.occasion().equals(occasion))
                         .or(() -> Optional.of(new Whole(now, occasion)))
                 : Optional.empty();
+        if (damaged.stream().anyMatch(part -> part.state() == PartState.REPAIR_RUNNING)) {
+            repairSeenAt = now;
+        } else if (reading.isComplete()) {
+            provenUntil = damaged.isEmpty() ? now : Collections.max(List.of(provenUntil, repairSeenAt));
+        }
         if (!damaged.isEmpty()) {
             long bytes = damaged.stream().mapToLong(ObservedPart::usedBytes).sum();
             Damage before = damage.orElse(new Damage(isNodePaused, bytes, now));
@@ -132,13 +172,15 @@ public final class SignalHistory {
         }
     }
 
-    private SignalReport.Course course(Instant now) {
+    private SignalReport.Course course(Instant now, Absences absences) {
         if (hasLasted(unknownSince, UNREADABLE_AFTER, now)) {
             return SignalReport.Course.UNREADABLE;
         } else if (hasLasted(damage.map(Damage::advancedAt), STALLED_AFTER, now)) {
             return SignalReport.Course.STALLED;
         } else if (damage.filter(Damage::isAfterPause).isPresent()) {
-            return SignalReport.Course.AFTER_PAUSE;
+            return absences.secondOutAt().isAfter(provenUntil)
+                    ? SignalReport.Course.AFTER_ABSENCE
+                    : SignalReport.Course.AFTER_PAUSE;
         }
         return hasLasted(whole.map(Whole::since), SETTLED_AFTER, now)
                 ? SignalReport.Course.SETTLED

@@ -24,6 +24,8 @@ public record SignalReport(
         SETTLED,
         /** The storage lost redundancy while a node was paused, or just afterwards. */
         AFTER_PAUSE,
+        /** The same, but a second node was out meanwhile, and no repair has been seen to end since. */
+        AFTER_ABSENCE,
         /** The storage lacks redundancy, and no repair has advanced for long. */
         STALLED,
         /** No reading has been complete for long. */

@@ -108,7 +108,7 @@ class ClearanceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"SPACES_DIRECT, CHANGING", "SPACES_DIRECT_BEFORE_2022, AFTER_PAUSE"})
+    @CsvSource({"SPACES_DIRECT, CHANGING", "SPACES_DIRECT, AFTER_PAUSE", "SPACES_DIRECT_BEFORE_2022, AFTER_PAUSE"})
     void damageThatIsNotADrainedNodesOwnHoldsItUp(PartState version, Course course) {
         draft.with(version, "")
                 .with(PartState.VIRTUAL_DISK_DEGRADED, "v1")
@@ -116,6 +116,41 @@ class ClearanceTest {
                 .node("hv1", WindowsNodeState.DRAINED);
 
         assertThat(hv1().mayGoDown().grade()).isEqualTo(NO);
+    }
+
+    @Test
+    void aPauseDoesNotExplainWhatASecondNodeHasMissed() {
+        draft.with(PartState.VIRTUAL_DISK_DEGRADED, "v1")
+                .with(PartState.POOL_DISK_IN_MAINTENANCE, "d1")
+                .course(Course.AFTER_ABSENCE)
+                .node("hv1", WindowsNodeState.DRAINED);
+
+        assertThat(new ClusterConcerns(draft.picture()).all())
+                .extracting(Concern::kind)
+                .containsExactly(ConcernKind.REDUNDANCY_LOST);
+        assertThat(hv1().mayGoDown().grade())
+                .as("its own disks are out already")
+                .isEqualTo(YES);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NETWORK_PARTITIONED, NETWORK_PARTITIONED, NETWORK_NEVER_UP",
+        "NETWORK_PARTITIONED, NETWORK_WAS_UP, SPARE_NETWORK_LOST",
+        "NETWORK_DOWN, NETWORK_DOWN, SPARE_NETWORK_LOST"
+    })
+    void aNetworkHoldsUpARebootOnlyIfTheNodeThatRemainsLacksASecond(
+            PartState state, PartState remark, ConcernKind kind) {
+        draft.with(ObservedPart.of(PartState.NETWORK_UP, "a", "hv1", "hv2"))
+                .with(ObservedPart.of(PartState.NETWORK_UP, "b", "hv1", "hv2"))
+                .with(state, "c")
+                .with(remark, "c");
+        assertThat(hv1().concerns()).extracting(Concern::kind).containsExactly(kind);
+        assertThat(hv1().mayGoDown().grade()).isEqualTo(YES);
+
+        draft.with(ObservedPart.of(PartState.NETWORK_UP, "b", "hv1"));
+        assertThat(hv1().mayGoDown().grade()).isEqualTo(NO);
+        assertThat(Clearance.of(draft.picture(), "hv2").mayGoDown().grade()).isEqualTo(YES);
     }
 
     @Test

@@ -139,6 +139,36 @@ class SignalHistoryTest {
     }
 
     @Test
+    void afterASecondNodeWasOutTheStorageIsUnprovenUntilARepairHasEnded() {
+        see(0, WindowsNodeState.DRAINED);
+        read(10, VIRTUAL_DISK_DEGRADED);
+        see(20, WindowsNodeState.DOWN);
+        assertThat(read(30, VIRTUAL_DISK_DEGRADED).course())
+                .as("the paused node's own reboot")
+                .isEqualTo(Course.AFTER_PAUSE);
+
+        absences = absences.after(
+                List.of(
+                        new WindowsCluster.Node("HV2", WindowsNodeState.DRAINED),
+                        new WindowsCluster.Node("HV3", WindowsNodeState.DOWN)),
+                Instant.ofEpochSecond(40));
+        assertThat(read(600, VIRTUAL_DISK_DEGRADED).course()).isEqualTo(Course.AFTER_ABSENCE);
+        assertThat(repairAt(610, 5)).isEqualTo(Course.AFTER_ABSENCE);
+        assertThat(read(620, SignalReading.unknown(Signal.STORAGE, "slow")).course())
+                .isEqualTo(Course.AFTER_ABSENCE);
+        assertThat(read(630, VIRTUAL_DISK_DEGRADED).course()).isEqualTo(Course.AFTER_PAUSE);
+    }
+
+    @Test
+    void aPartitionedNetworkIsMarkedOnceItHasBeenUp() {
+        assertThat(read(0, PartState.NETWORK_PARTITIONED).reading().parts()).hasSize(1);
+        read(10, PartState.NETWORK_UP);
+
+        assertThat(read(20, PartState.NETWORK_PARTITIONED).reading().parts())
+                .contains(ObservedPart.of(PartState.NETWORK_WAS_UP, "part"));
+    }
+
+    @Test
     void aSignalIsUnreadableAfterTenMinutes() {
         read(0, SignalReading.unknown(Signal.POOL, "denied"));
 

@@ -13,6 +13,9 @@ public final class ClusterNetworks {
     /** The network that every cluster has. */
     public static final String FIRST = "Cluster Network 1";
 
+    /** The description of an ordinary network adapter. */
+    public static final String ADAPTER = "Ethernet Adapter";
+
     /** The Role of a network for the cluster and its clients. */
     public static final long FOR_ALL = 3;
 
@@ -44,7 +47,7 @@ public final class ClusterNetworks {
         }
     }
 
-    private record Entry(long role, Network state, Map<EmulatedHost, Interface> interfaces) {}
+    private record Entry(long role, Network state, String adapter, Map<EmulatedHost, Interface> interfaces) {}
 
     private final Map<String, Entry> networks = new TreeMap<>();
 
@@ -58,7 +61,12 @@ public final class ClusterNetworks {
      * @param role 0 unused by the cluster, 1 for the cluster, 3 also for clients
      */
     public void set(String name, long role, Network state) {
-        networks.put(name, new Entry(role, state, new HashMap<>()));
+        set(name, role, state, ADAPTER);
+    }
+
+    /** The same, with the description of the adapter that each node has in it. */
+    public void set(String name, long role, Network state, String adapter) {
+        networks.put(name, new Entry(role, state, adapter, new HashMap<>()));
     }
 
     public void setInterface(String network, EmulatedHost host, Interface state) {
@@ -85,6 +93,7 @@ public final class ClusterNetworks {
                     node.isActive ? network.interfaces().getOrDefault(node.host, Interface.UP) : Interface.UNAVAILABLE;
             all.add(new CimObject(type)
                     .with("Name", ClusterObjects.nameOf(node.host) + " - " + name)
+                    .with("Adapter", network.adapter())
                     .with("Network", name)
                     .with("Node", ClusterObjects.nameOf(node.host))
                     .with("State", state.code));

@@ -122,7 +122,13 @@ final class ClusterObjects {
     private Optional<CimObject> witness(SchemaClass type) {
         return Optional.of(cluster.votes().witness())
                 .filter(witness -> witness != ClusterVotes.Witness.NONE)
-                .map(witness -> coreResource(type, WITNESS, WITNESS, witness.code));
+                .map(witness -> coreResource(type, WITNESS, WITNESS, witness.code))
+                .map(witness -> host.misbehaviours().has(Misbehaviour.CLUSTER_HIDES_PROPERTIES)
+                        ? witness
+                        : witness.with(
+                                "PrivateProperties",
+                                new CimObject(type("MSCluster_Property_Resource_PrivateProperties"))
+                                        .with("SharePath", cluster.votes().share)));
     }
 
     private CimObject coreResource(SchemaClass type, String name, String kind, long state) {

@@ -22,6 +22,7 @@ public final class ClusterVotes {
     }
 
     private final EmulatedCluster cluster;
+    String share = "\\\\witness.drover.test\\quorum";
     private Witness witness = Witness.ONLINE;
     private List<ClusterNode> voters = List.of();
     private boolean isForced;

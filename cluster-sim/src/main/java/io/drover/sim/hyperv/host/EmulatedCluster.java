@@ -123,6 +123,13 @@ public final class EmulatedCluster {
         }
     }
 
+    /** Sets the path of the witness's share. Its state does not follow that of its server. */
+    public void setWitnessShare(String path) {
+        synchronized (site.lock()) {
+            votes.share = path;
+        }
+    }
+
     /** Changes the witness, whose vote lets one node of two go on. A new cluster has one. */
     public void setWitness(ClusterVotes.Witness state) {
         synchronized (site.lock()) {

@@ -21,6 +21,8 @@ record PoolObjects(EmulatedHost host) {
 
     private static final long AUTO_SELECT = 1;
     private static final long RETIRED = 4;
+    private static final long THIN = 1;
+    private static final long FIXED = 2;
 
     private static final long RUNNING = 4;
     private static final long SUSPENDED = 5;
@@ -49,6 +51,7 @@ record PoolObjects(EmulatedHost host) {
         for (StoragePool.Disk disk : isNode() ? pool().disks() : List.<StoragePool.Disk>of()) {
             all.add(HealthRecords.disk(type, disk.node.host.hostName(), 1001 + all.size(), health(disk), true)
                     .with("OperationalStatus", status(disk))
+                    .with("Size", DISK_BYTES)
                     .with("Usage", disk.isRetired ? RETIRED : AUTO_SELECT));
         }
         return all;
@@ -82,7 +85,7 @@ record PoolObjects(EmulatedHost host) {
                 primordial,
                 pool(type, "S2D on " + EmulatedCluster.NAME, pool().health().orElse(isSound ? HEALTHY : WARNING))
                         .with("IsPrimordial", false)
-                        .with("AllocatedSize", size / 2)
+                        .with("AllocatedSize", size * pool().usedPercent() / 100)
                         .with("Size", size));
     }
 
@@ -98,6 +101,7 @@ record PoolObjects(EmulatedHost host) {
                 .map(disk -> object(type, disk.getKey())
                         .with("DetachedReason", disk.getValue().reason)
                         .with("FriendlyName", disk.getKey())
+                        .with("ProvisioningType", pool().isThin() ? THIN : FIXED)
                         .with("HealthStatus", disk.getValue().health)
                         .with("OperationalStatus", List.of(disk.getValue().status)))
                 .toList();

@@ -76,6 +76,8 @@ public final class StoragePool {
     private Duration repairTime = Duration.ofSeconds(20);
     private Repairs repairs = Repairs.USUAL;
     private OptionalLong health = OptionalLong.empty();
+    private long usedPercent = 50;
+    private boolean isThin;
 
     StoragePool(Site site) {
         this.site = site;
@@ -110,6 +112,19 @@ public final class StoragePool {
     public void setHealth(OptionalLong status) {
         isEnabled = true;
         health = status;
+    }
+
+    /** Sets how much of the pool is allocated. Its health does not follow. */
+    public void setUsedPercent(long percent) {
+        if (percent < 0 || percent > 100) {
+            throw new IllegalArgumentException("used: " + percent + " (expected: 0 to 100)");
+        }
+        usedPercent = percent;
+    }
+
+    /** Makes the virtual disks thin, or fixed. */
+    public void setThin(boolean isOn) {
+        isThin = isOn;
     }
 
     /** Adds or changes a virtual disk, and enables the pool. A healthy one is degraded while any data is stale. */
@@ -208,6 +223,14 @@ public final class StoragePool {
 
     boolean isEnabled() {
         return isEnabled;
+    }
+
+    long usedPercent() {
+        return usedPercent;
+    }
+
+    boolean isThin() {
+        return isThin;
     }
 
     Repairs repairs() {

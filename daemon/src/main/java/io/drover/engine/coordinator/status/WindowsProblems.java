@@ -41,16 +41,15 @@ public final class WindowsProblems {
                     .filter(node -> node.state().isOut())
                     .forEach(node ->
                             ofNodeThatIsOut(cluster, node, view, windows).ifPresent(problems::add));
-            WindowsFaults.ofVolumesAndRoles(cluster).stream()
-                    .map(fault -> fault.cause() == Cause.VOLUME_WITHOUT_ACCESS
-                            ? fault.affecting(List.of(), stalled(cluster, windows))
-                            : fault)
-                    .forEach(problems::add);
+            problems.addAll(WindowsFaults.ofRoles(cluster));
             boolean isUpdating = isUpdating(view);
             new ClusterConcerns(windows.picture(cluster))
-                    .all()
-                    .forEach(concern ->
-                            SignalFaults.of(concern, cluster, isUpdating).ifPresent(problems::add));
+                    .all().stream()
+                            .flatMap(concern -> SignalFaults.of(concern, cluster, isUpdating).stream())
+                            .map(fault -> fault.cause() == Cause.VOLUME_WITHOUT_ACCESS
+                                    ? fault.affecting(List.of(), stalled(cluster, windows))
+                                    : fault)
+                            .forEach(problems::add);
         }
         for (NodeView host : view.nodes().values()) {
             host.report()

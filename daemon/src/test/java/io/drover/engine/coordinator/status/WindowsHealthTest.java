@@ -91,8 +91,8 @@ class WindowsHealthTest {
                 .extracting(Fault::key, Fault::isCritical, Fault::remedy)
                 .containsExactly(
                         tuple("windows_cluster_degraded/node HV4 of WIN", false, FaultRemedy.CHECK_WINDOWS_NODE),
-                        tuple("windows_cluster_degraded/volume csv1 of WIN", true, FaultRemedy.CHECK_VOLUME),
-                        tuple("windows_cluster_degraded/role r2 group of WIN", true, FaultRemedy.START_ROLE));
+                        tuple("windows_cluster_degraded/role r2 group of WIN", true, FaultRemedy.START_ROLE),
+                        tuple("windows_cluster_degraded/volume csv1 of WIN", true, FaultRemedy.CHECK_VOLUME));
     }
 
     @Test
