@@ -30,6 +30,7 @@ import io.drover.model.windows.WindowsRole;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.EmulatedCluster;
 import io.drover.sim.hyperv.host.NextFailures;
+import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.RolePolicy;
 import io.drover.sim.hyperv.host.Touches;
 import io.drover.sim.hyperv.host.Vm;
@@ -433,6 +434,15 @@ class FailoverClusterTest extends EstateFixture {
 
         assertThat(poll().roles()).extracting(WindowsCluster.Role::name).containsExactly(other.name());
         assertThat(surveyed(site.one).role()).isEmpty();
+    }
+
+    @Test
+    void aVmWhoseRoleAnotherNodeOwnsIsStillARole() {
+        role(RolePolicy.USUAL);
+        Vm vm = hv1.vms().getFirst();
+        var _ = new OtherHands(hv1, vm).copyTo(hv2, OtherHands.Copy.RESTORED, "C:\\left-over");
+
+        assertThat(surveyed(site.two).role()).map(WindowsRole::name).contains(ROLE);
     }
 
     @Test

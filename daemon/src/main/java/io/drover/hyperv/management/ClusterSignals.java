@@ -29,12 +29,14 @@ public final class ClusterSignals {
 
     private final HostCalls calls;
     private final Supplier<List<SystemFacts>> guests;
+    private final WitnessResource witness;
     private final WitnessServer witnessServer;
 
     /** Takes what lists the VMs of this host. */
     public ClusterSignals(HostCalls calls, Supplier<List<SystemFacts>> guests) {
         this.calls = calls;
         this.guests = guests;
+        this.witness = new WitnessResource(calls);
         this.witnessServer = new WitnessServer(calls, guests);
     }
 
@@ -49,7 +51,7 @@ public final class ClusterSignals {
                 switch (signal) {
                     case STORAGE -> new SpacesSignals(queries)::readStorage;
                     case POOL -> new SpacesSignals(queries)::readPool;
-                    case WITNESS -> new QuorumSignal(queries, witnessServer)::read;
+                    case WITNESS -> new QuorumSignal(queries, witness, witnessServer)::read;
                     case VOLUMES -> () -> readVolumes(queries);
                     case NETWORKS -> new NetworkSignal(queries)::read;
                     case GROUPS -> () -> readGroups(queries);

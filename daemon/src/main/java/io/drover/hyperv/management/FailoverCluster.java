@@ -6,6 +6,7 @@ import static io.drover.hyperv.management.ClusterCalls.name;
 import static io.drover.hyperv.management.ClusterCalls.query;
 import static io.drover.hyperv.management.ClusterCalls.reference;
 
+import com.google.common.collect.Sets;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.AllSettings;
 import io.drover.hyperv.host.ClusterService;
@@ -30,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The Windows failover cluster that this host may be a node of. Drover reads it, has it drain and resume this node, and
@@ -163,21 +163,19 @@ public final class FailoverCluster {
      */
     public List<WindowsCluster.Role> allRoles(Map<String, String> names) {
         List<CimInstance> groups = windows.list(GROUPS);
+        List<CimInstance> own = groups.stream()
+                .filter(group -> group.text("OwnerNode").orElse("").equalsIgnoreCase(self()))
+                .toList();
         Map<String, String> vmOfGroup = new HashMap<>();
-        for (RoleVms.Entry entry : vms.in(groups)) {
+        for (RoleVms.Entry entry : vms.in(self(), own)) {
             entry.guid().map(names::get).ifPresent(vm -> vmOfGroup.put(entry.group(), vm));
         }
         return groups.stream()
-                .map(role -> {
-                    String owner = role.text("OwnerNode").orElse("");
-                    return new WindowsCluster.Role(
-                            owner.equalsIgnoreCase(self())
-                                    ? vmOfGroup.getOrDefault(name(role), name(role))
-                                    : name(role),
-                            name(role),
-                            owner,
-                            ClusterCodes.role(ClusterCodes.of(role, "State")));
-                })
+                .map(role -> new WindowsCluster.Role(
+                        vmOfGroup.getOrDefault(name(role), name(role)),
+                        name(role),
+                        role.text("OwnerNode").orElse(""),
+                        ClusterCodes.role(ClusterCodes.of(role, "State"))))
                 .toList();
     }
 
@@ -193,50 +191,68 @@ public final class FailoverCluster {
      * mark in each VM's own settings counts. It may outlive its cluster, and gives no policies.
      */
     public Map<String, Optional<WindowsRole>> roles() {
-        return roles(vms::anew);
+        return rolesOrMarks(this::listedRoles);
     }
 
     /**
-     * Returns the same as {@link #roles()}, for a caller that asks again and again. What is remembered of the roles' VMs
-     * counts while the marks of this host's VMs agree with it. The marks reveal a VM that has joined an old group.
+     * Returns at least those of {@link #roles()} that are among this host's VMs, for a caller that asks again and again.
+     * What is remembered of this node's groups counts while the VMs' own marks confirm it. The marks reveal a VM that has
+     * joined an old group, and a VM whose role another node owns.
      *
      * @param here the GUIDs of this host's VMs
      */
     Map<String, Optional<WindowsRole>> rolesAmong(Set<String> here) {
-        return roles(groups -> {
-            List<RoleVms.Entry> remembered = vms.in(groups);
-            return agreesWithMarks(remembered, here) ? remembered : vms.anew(groups);
+        return rolesOrMarks(cluster -> {
+            List<CimInstance> own = windows.list(GROUPS + " AND OwnerNode = " + CimQuery.quoted(self()));
+            Map<String, Optional<WindowsRole>> remembered = roles(cluster, own, vms.in(self(), own));
+            Set<String> expected = Sets.intersection(here, remembered.keySet());
+            if (here.isEmpty() || areMarked(expected, here)) {
+                return remembered;
+            }
+            Map<String, Optional<WindowsRole>> listed = listedRoles(cluster);
+            if (!Sets.intersection(here, listed.keySet()).equals(expected)) {
+                vms.forget();
+            }
+            return listed;
         });
     }
 
-    private boolean agreesWithMarks(List<RoleVms.Entry> remembered, Set<String> here) {
-        Set<String> guids =
-                remembered.stream().flatMap(entry -> entry.guid().stream()).collect(Collectors.toSet());
+    /** Returns whether exactly the expected VMs of this host are marked. Without any mark, their absence proves nothing. */
+    private boolean areMarked(Set<String> expected, Set<String> here) {
         try {
-            Set<String> marked = marked().keySet();
-            return here.stream().allMatch(guid -> guids.contains(guid) == marked.contains(guid));
+            return !expected.isEmpty()
+                    && Sets.intersection(here, marked().keySet()).equals(expected);
         } catch (HypervisorException e) {
             return false;
         }
     }
 
-    private Map<String, Optional<WindowsRole>> roles(Function<List<CimInstance>, List<RoleVms.Entry>> vmsOfGroups) {
+    private Map<String, Optional<WindowsRole>> rolesOrMarks(
+            Function<CimInstance, Map<String, Optional<WindowsRole>>> ofCluster) {
         try {
-            return cluster().map(cluster -> roles(cluster, vmsOfGroups)).orElse(Map.of());
+            return cluster().map(ofCluster).orElse(Map.of());
         } catch (HypervisorException | CimException e) {
             // If this fails too, so does the survey. A role must never pass for a VM without a manager.
             return service.isEnabled() ? marked() : Map.of();
         }
     }
 
+    private Map<String, Optional<WindowsRole>> listedRoles(CimInstance cluster) {
+        return roles(
+                cluster,
+                windows.list(GROUPS),
+                windows.list(ClusterCalls.VM_RESOURCES).stream()
+                        .map(RoleVms.Entry::of)
+                        .toList());
+    }
+
     private Map<String, Optional<WindowsRole>> roles(
-            CimInstance cluster, Function<List<CimInstance>, List<RoleVms.Entry>> vmsOfGroups) {
+            CimInstance cluster, List<CimInstance> rows, List<RoleVms.Entry> entries) {
         boolean isEnforced = cluster.sint64("ClusterEnforcedAntiAffinity").orElse(0) == 1;
-        List<CimInstance> rows = windows.list(GROUPS);
         Map<String, WindowsRole> groups = new HashMap<>();
         rows.forEach(group -> groups.put(name(group), role(group, isEnforced)));
         Map<String, Optional<WindowsRole>> roles = new HashMap<>();
-        for (RoleVms.Entry entry : vmsOfGroups.apply(rows)) {
+        for (RoleVms.Entry entry : entries) {
             if (entry.guid().isEmpty()) {
                 return marked();
             }

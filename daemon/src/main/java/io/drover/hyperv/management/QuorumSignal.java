@@ -3,14 +3,13 @@ package io.drover.hyperv.management;
 import static io.drover.hyperv.wsman.CimNamespace.CLUSTER;
 
 import io.drover.hyperv.wsman.CimInstance;
-import io.drover.hyperv.wsman.CimQuery;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
 import java.util.List;
 import java.util.Map;
 
 /** Reads the witness of a Windows cluster, and which nodes are configured to vote. Blocks. */
-record QuorumSignal(SignalQueries queries, WitnessServer server) {
+record QuorumSignal(SignalQueries queries, WitnessResource resource, WitnessServer server) {
     /** By the State of its resource: online, offline, failed, and three that are pending. */
     private static final Map<Long, PartState> WITNESSES = Map.of(
             2L, PartState.WITNESS_ONLINE,
@@ -51,9 +50,7 @@ record QuorumSignal(SignalQueries queries, WitnessServer server) {
         }
         for (CimInstance link : links) {
             String name = ClusterCalls.end(link, "PartComponent", "Name");
-            // The whole resource would include the token of a cloud witness.
-            for (CimInstance witness :
-                    queries.some(CLUSTER, "Name,State", "MSCluster_Resource WHERE Name = " + CimQuery.quoted(name))) {
+            for (CimInstance witness : resource.read(queries, name)) {
                 queries.meaning("witness '" + name + "'", witness, "State", WITNESSES)
                         .ifPresent(state -> queries.add(new ObservedPart(state, name, voters, 0, 0)));
             }

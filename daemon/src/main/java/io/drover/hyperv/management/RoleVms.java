@@ -1,14 +1,15 @@
 package io.drover.hyperv.management;
 
 import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimQuery;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Remembers which VMs are in which groups of a Windows cluster. Listing the resources is the provider's slowest work, and
- * a group keeps its VM, so they are listed only for a group that is new. Blocks; thread-safe.
+ * Remembers which VMs are in the groups of one node of a Windows cluster. Listing the resources is the provider's slowest
+ * work, and a group keeps its VM, so they are listed only when the node has a new group. Blocks; thread-safe.
  */
 final class RoleVms {
     private final ClusterCalls windows;
@@ -20,7 +21,11 @@ final class RoleVms {
      *
      * @param guid empty if the cluster does not say
      */
-    record Entry(String group, Optional<String> guid) {}
+    record Entry(String group, Optional<String> guid) {
+        static Entry of(CimInstance resource) {
+            return new Entry(ClusterCalls.group(resource), ClusterCalls.guidOf(resource));
+        }
+    }
 
     /** The ID tells a group from a later one of the same name. */
     private record Group(String name, String id) {
@@ -33,17 +38,24 @@ final class RoleVms {
         this.windows = windows;
     }
 
-    /** Returns the VMs in these groups, which have just been listed with their IDs. */
-    synchronized List<Entry> in(List<CimInstance> groups) {
-        List<Entry> all = groups.stream().map(Group::of).allMatch(known::contains) ? entries : anew(groups);
+    /** Returns the VMs in the groups of a node, which have just been listed with their IDs. */
+    synchronized List<Entry> in(String node, List<CimInstance> groups) {
+        if (!groups.stream().map(Group::of).allMatch(known::contains)) {
+            list(node, groups);
+        }
         Set<String> names = groups.stream().map(ClusterCalls::name).collect(Collectors.toSet());
-        return all.stream().filter(entry -> names.contains(entry.group())).toList();
+        return entries.stream().filter(entry -> names.contains(entry.group())).toList();
     }
 
-    /** Lists all VMs, also those in other groups. A group whose VM is not named yet stays new. */
-    synchronized List<Entry> anew(List<CimInstance> groups) {
-        entries = windows.list(ClusterCalls.VM_RESOURCES).stream()
-                .map(resource -> new Entry(ClusterCalls.group(resource), ClusterCalls.guidOf(resource)))
+    /** Has the next call list the resources again. */
+    synchronized void forget() {
+        known = Set.of();
+    }
+
+    /** A group whose VM is not named yet stays new. */
+    private void list(String node, List<CimInstance> groups) {
+        entries = windows.list(ClusterCalls.VM_RESOURCES + " AND OwnerNode = " + CimQuery.quoted(node)).stream()
+                .map(Entry::of)
                 .toList();
         Set<String> named = entries.stream()
                 .filter(entry -> entry.guid().isPresent())
@@ -53,6 +65,5 @@ final class RoleVms {
                 .map(Group::of)
                 .filter(group -> !group.id().isEmpty() && named.contains(group.name()))
                 .collect(Collectors.toSet());
-        return entries;
     }
 }

@@ -227,6 +227,9 @@ public final class WsmanService {
 
     private SoapResponse get(SoapRequest request) {
         SchemaClass type = Resources.classOf(schema(), request.resourceUri());
+        if (type.namespace().equals(Schema.CLUSTER) && misbehaviours.classes().denies(type.name())) {
+            throw WsmanFault.accessDenied();
+        }
         CimObject object = Resources.object(repository, type, request.selectors());
         CimObject told = misbehaviours.has(Misbehaviour.NAMESAKE_ANSWERS) ? namesake(object) : object;
         return SoapResponse.of(request, WsmanUris.TRANSFER + "/GetResponse", InstanceWriter.object(told), language);
