@@ -4,7 +4,8 @@ Removes Drover's service, scheduled tasks, firewall rules, shutdown script and e
 the services' shutdown order, and the VMs' automatic start and recovery actions. Data stays unless -RemoveData is given.
 
 .DESCRIPTION
-First drain the host (drover node drain), or suspend automatic failover (drover failover suspend). Otherwise the watchdog process,
+If the host runs highly available VMs of Drover's own, first evict it (drover node leave --for-good), or suspend automatic
+failover (drover failover suspend). Otherwise the watchdog process,
 which continues after the service stops, would pause the highly available VMs on this host. If the watchdog process is
 still active, the script restarts the service and removes nothing.
 
@@ -40,6 +41,7 @@ $ErrorActionPreference = 'Stop'
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\ShutdownOrder.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\ShutdownScript.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Uninstall.Vms.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\WindowsCluster.ps1')
 
 # A guard keeps its lock file open. Without protected VMs, it ends with the agent. The wait is short, because the agent
 # may have to return within its minute.
@@ -97,7 +99,7 @@ if ($null -ne $service -and $PSCmdlet.ShouldProcess("service $serviceName", 'sto
         if ($wasRunning) {
             Start-Service -Name $serviceName
         }
-        throw "Nothing was removed: the watchdog process is still active, and would pause the highly available VMs on this host. While the service is running, drain the host (drover node drain NODE --wait), or suspend automatic failover to keep the VMs running here (drover failover suspend --reason TEXT). If the cluster is unreachable, turn the VMs off. Then run this script again."
+        throw "Nothing was removed: the watchdog process is still active, and would pause the highly available VMs on this host. While the service is running, evict the host (drover node leave --for-good), or suspend automatic failover to keep the VMs running here (drover failover suspend --reason TEXT). If the cluster is unreachable, turn the VMs off. Then run this script again."
     }
     $account = (Get-CimInstance -ClassName 'Win32_Service' -Filter "Name = '$serviceName'").StartName
     & $procrun "//DS//$serviceName"
@@ -129,6 +131,9 @@ if ($null -ne (Get-Service -Name 'vmms' -ErrorAction SilentlyContinue)) {
     Restore-AutomaticAction
 }
 Set-SearchPath -IsWanted $false
+if (Test-WindowsNodePaused) {
+    Write-Warning "This node stays paused in its Windows cluster until you run: Resume-ClusterNode -Name $env:COMPUTERNAME"
+}
 if ($RevokeFileServerRights) {
     Revoke-HandleClosing
 } else {

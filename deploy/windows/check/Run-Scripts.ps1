@@ -734,7 +734,7 @@ Test-Case 'it removes nothing and brings the agent back while the guard is neede
     Read-Change
     $lock = [System.IO.File]::Open("$data/guard/guard.lock", 'Open', 'Write', 'ReadWrite, Delete')
     try {
-        Assert-Failure { Uninstall } '*Nothing was removed*drover node drain*drover failover suspend*'
+        Assert-Failure { Uninstall } '*Nothing was removed*drover node leave*drover failover suspend*'
     } finally {
         $lock.Dispose()
     }

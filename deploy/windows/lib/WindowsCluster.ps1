@@ -1,4 +1,4 @@
-# Reads this host's Windows failover cluster for Install-Drover.ps1 and Test-DroverHost.ps1. It needs no
+# Reads this host's Windows failover cluster for the installer, the uninstaller and the host test. It needs no
 # FailoverClusters module, which a node may lack.
 
 # Does not ask the cluster, which may be silent. The feature alone leaves its service disabled. An administrator may
@@ -10,6 +10,21 @@ function Test-WindowsClusterNode {
     }
     $joined = Get-ItemProperty -Path 'HKLM:\SYSTEM\CurrentControlSet\Services\ClusSvc\Parameters' -Name 'ClusterName' -ErrorAction SilentlyContinue
     "$($service.StartType)" -ne 'Disabled' -or ($null -ne $joined -and [bool] $joined.ClusterName)
+}
+
+# Returns false if the cluster does not answer.
+function Test-WindowsNodePaused {
+    if (-not (Test-WindowsClusterNode)) {
+        return $false
+    }
+    $paused = 2
+    try {
+        $nodes = @(Get-CimInstance -Namespace 'root\MSCluster' -ClassName 'MSCluster_Node' -OperationTimeoutSec 30)
+        @($nodes | Where-Object { $_.Name -eq $env:COMPUTERNAME -and $_.State -eq $paused }).Count -gt 0
+    } catch {
+        Write-Verbose "The Windows cluster does not answer. $_"
+        $false
+    }
 }
 
 # Returns nothing if this host is in no cluster. Otherwise it returns the cluster's Name and the computer names of its

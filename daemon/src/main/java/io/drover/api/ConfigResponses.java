@@ -6,6 +6,7 @@ import io.drover.codec.PolicyCodec;
 import io.drover.engine.coordinator.status.RuleStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.RollingUpdateState;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.ClusterSettings;
@@ -35,6 +36,7 @@ public final class ConfigResponses {
                 .addAllSettings(described(ClusterSettings.SETTINGS, ClusterSettings.SETTINGS.values(view.settings())))
                 .addAllVmSettings(described(VmSpec.SETTINGS, Map.of()))
                 .addAllIntegrations(IntegrationCodec.toProto(view.settings().integrations()))
+                .addAllNotPatched(WindowsClusters.withoutAgent(view))
                 .addAllRacks(PlacementCodec.toProto(view.settings().placement().racks()));
         view.settings()
                 .rollingUpdateRun()

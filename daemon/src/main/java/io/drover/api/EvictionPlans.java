@@ -2,8 +2,10 @@ package io.drover.api;
 
 import io.drover.engine.coordinator.requests.Eviction;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.problem.RequestException;
+import io.drover.model.problem.WindowsFaults;
 import io.drover.model.text.NameMatch;
 import io.drover.platform.messages.RemedyMessages;
 import io.drover.proto.v1.PlanEvictionRequest;
@@ -41,6 +43,9 @@ final class EvictionPlans {
         }
         ledger.ifPresent(known -> plan.addAllCertificates(known.holdersOn(node)));
         if (!request.getLeaving()) {
+            member.flatMap(name -> view.node(new NodeId(name)))
+                    .filter(host -> host.record().windowsPause().isPresent())
+                    .ifPresent(host -> plan.addNotes(WindowsFaults.staysPaused(WindowsClusters.nameOf(host))));
             plan.addAllNotes(
                     ledger.isPresent()
                             ? notesOnSecrets(node, certified.contains(node))

@@ -113,6 +113,7 @@ final class SignalCodec {
 
     static WindowsReadingOrder toProto(ReadingOrder order) {
         return WindowsReadingOrder.newBuilder()
+                .addAllWithoutAgent(order.withoutAgent())
                 .setOccasion(order.occasion())
                 .setInquiry(order.inquiry())
                 .addAllIgnored(order.ignored().signals().stream().map(Words::of).toList())
@@ -123,7 +124,8 @@ final class SignalCodec {
         return new ReadingOrder(
                 message.getOccasion(),
                 new IgnoredSignals(known(message.getIgnoredList(), SignalCodec::signal)),
-                message.getInquiry());
+                message.getInquiry(),
+                message.getWithoutAgentList());
     }
 
     private static Optional<Signal> signal(String text) {

@@ -41,6 +41,7 @@ final class WindowsNode {
     private Optional<WindowsMembership> membership = Optional.empty();
     private Instant changedAt = Instant.MIN;
     private Instant polledAt = Instant.MIN;
+    private List<String> withoutAgent = List.of();
     private List<WindowsCluster.Role> lastRoles = List.of();
 
     WindowsNode(NodeId self, Loop loop, Management host, Disk disk, Log log, Runnable onChange, Runnable onSignal) {
@@ -68,6 +69,11 @@ final class WindowsNode {
     /** Notes the roles that the coordinator wants migrated. */
     void roleOrdersAre(List<RoleOrder> orders) {
         moves.ordersAre(orders);
+    }
+
+    /** Notes the nodes whose roles no agent of their own reports. */
+    void nodesWithoutAgentAre(List<String> nodes) {
+        withoutAgent = nodes;
     }
 
     /** Notes that a guest has come or gone, which Windows may have done. */
@@ -111,7 +117,7 @@ final class WindowsNode {
         loop.when(host.windowsCluster(), (found, failure) -> {
             Optional<WindowsMembership> before = membership;
             if (failure == null) {
-                membership = found.map(cluster -> pauses.clusterIs(withLeaving(cluster), from));
+                membership = found.map(cluster -> pauses.clusterIs(withLeaving(cluster.toReport(withoutAgent)), from));
                 found.ifPresent(cluster -> moves.clusterIs(cluster, membership.flatMap(WindowsMembership::obeyed)));
                 lastRoles = found.map(WindowsCluster::roles).orElse(List.of());
             } else {

@@ -498,7 +498,7 @@ final class Samples {
                 "1 VM is left",
                 "request-1",
                 2,
-                new DrainPolicy(true, true, Immovable.SAVE, true),
+                new DrainPolicy(true, true, Immovable.SAVE, true, true),
                 List.of(new RoleStep("SCVMM sql1 Resources", step())));
     }
 

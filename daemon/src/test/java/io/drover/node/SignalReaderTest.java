@@ -68,7 +68,7 @@ class SignalReaderTest {
         CompletableFuture<SignalReading> slow = new CompletableFuture<>();
         answers.put(Signal.STORAGE, slow);
         poll(POLL);
-        loop.execute(() -> reader.orderIs(new ReadingOrder("hv1 reboot 1", IgnoredSignals.NONE, "")));
+        loop.execute(() -> reader.orderIs(new ReadingOrder("hv1 reboot 1", IgnoredSignals.NONE, "", List.of())));
         CompletableFuture<SignalReading> next = new CompletableFuture<>();
         answers.put(Signal.STORAGE, next);
 
@@ -89,7 +89,7 @@ class SignalReaderTest {
         assertThat(readingsOfOwners()).isEqualTo(1);
         asked.clear();
 
-        loop.execute(() -> reader.orderIs(new ReadingOrder("", IgnoredSignals.NONE, "first")));
+        loop.execute(() -> reader.orderIs(new ReadingOrder("", IgnoredSignals.NONE, "first", List.of())));
         assertThat(asked).containsExactly(Signal.OWNERS);
         assertThat(report(Signal.OWNERS).inquiry()).contains("first");
 
@@ -103,7 +103,7 @@ class SignalReaderTest {
         CompletableFuture<SignalReading> slow = new CompletableFuture<>();
         answers.put(Signal.OWNERS, slow);
         poll(POLL);
-        loop.execute(() -> reader.orderIs(new ReadingOrder("", IgnoredSignals.NONE, "first")));
+        loop.execute(() -> reader.orderIs(new ReadingOrder("", IgnoredSignals.NONE, "first", List.of())));
         answers.put(Signal.OWNERS, new CompletableFuture<>());
 
         slow.complete(SignalReading.of(Signal.OWNERS, List.of()));
@@ -134,7 +134,7 @@ class SignalReaderTest {
     void anIgnoredSignalIsNeitherReadNorReported() {
         poll(POLL);
         asked.clear();
-        loop.execute(() -> reader.orderIs(new ReadingOrder("", IgnoredSignals.parse("pool"), "")));
+        loop.execute(() -> reader.orderIs(new ReadingOrder("", IgnoredSignals.parse("pool"), "", List.of())));
 
         poll(Duration.ofMinutes(2));
 

@@ -135,7 +135,10 @@ final class LapseTracker {
         }
         Optional<VmWork.Confirmation> confirmation = RoleWork.confirmation(vm, host, view);
         newFailure(vm, view, Optional.empty()).ifPresent(failure -> failed(failure, now));
-        if (RoleWork.isDownWith(vm, host, view) && !(isFirstPoll() && confirmation.isPresent())) {
+        Optional<String> beyondAgents = RoleWork.nodeWithoutAgent(vm, windows).filter(_ -> confirmation.isEmpty());
+        if (beyondAgents.isPresent()) {
+            runsUnseen(beyondAgents.get(), now);
+        } else if (RoleWork.isDownWith(vm, host, view) && !(isFirstPoll() && confirmation.isPresent())) {
             change(OutageCause.HOST_LOST, host, false, now);
         } else if (confirmation.isEmpty() && (isFirstPoll() || lapse.isPresent() || isOverdue(now))) {
             // A shorter gap may be the end of a live migration, and Windows has yet to give its reason for any other.
@@ -160,6 +163,17 @@ final class LapseTracker {
                     && failure.at().isAfter(view.now().minus(UnseenTime.SHORT)));
         }
         return lastFailure.equals(before) ? Optional.empty() : lastFailure;
+    }
+
+    /** Ends an outage with a return, because the unknown time after it would otherwise count as part of that outage. */
+    private void runsUnseen(String node, Instant now) {
+        if (lapse.filter(open -> open.cause != OutageCause.UNSEEN || open.isPresumedDown)
+                .isPresent()) {
+            close(now, node);
+            lapse = Optional.of(new Open(now, OutageCause.UNSEEN, "", false));
+        }
+        host = "";
+        change(OutageCause.UNSEEN, host, false, now);
     }
 
     private void failed(VmFailure failure, Instant now) {

@@ -7,9 +7,11 @@ import io.drover.model.NodeId;
 import io.drover.model.event.OutageCause;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
+import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Says what a Windows failover cluster adds to {@link VmWork} for a monitored role, whose record lags behind. Pure. */
@@ -50,11 +52,26 @@ final class RoleWork {
                 .isPresent();
     }
 
+    /** Returns whether a role may run on a node without an agent, where Windows does not say that it is down. */
+    private static boolean mayRunBeyondAgents(VmRecord vm, WindowsClusters windows) {
+        return windows.mayBeBeyondAgents(vm.id())
+                && windows.role(vm.id()).filter(role -> role.state().isAtRest()).isEmpty();
+    }
+
+    /** Returns the node without an agent on which Windows reports a role as online. */
+    static Optional<String> nodeWithoutAgent(VmRecord vm, WindowsClusters windows) {
+        return windows.role(vm.id())
+                .filter(role -> role.state() == RoleState.ONLINE && windows.isBeyondAgents(role))
+                .map(role -> role.owner().toLowerCase(Locale.ROOT));
+    }
+
     /** Returns why a role has no confirmation. Its record takes any guest that is off for one that somebody has stopped. */
     static OutageCause lack(VmRecord vm, ClusterView view, WindowsClusters windows) {
         Optional<WindowsCluster.Role> role = windows.role(vm.id());
         OutageCause byRecord = VmWork.lack(vm, view);
-        if (role.isEmpty()) {
+        if (mayRunBeyondAgents(vm, windows)) {
+            return OutageCause.UNSEEN;
+        } else if (role.isEmpty()) {
             return vm.phase() instanceof Phase.Stopped && windows.mayRunUnseen() ? OutageCause.UNSEEN : byRecord;
         }
         return switch (role.get().state()) {

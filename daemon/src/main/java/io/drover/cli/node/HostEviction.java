@@ -111,9 +111,11 @@ final class HostEviction {
             removal.planVote();
             removal.plan("hand over the node's ZooKeeper server, if any, and stop its agent", () -> {
                 removal.awaitNoVote();
+                removal.notePause();
                 PrivateFiles.write(marks.leaving(), String.join("\n", others));
                 removal.awaitDown("the node's agent is still running; ZooKeeper may have no quorum without this node");
                 PrivateFiles.write(marks.left(), "");
+                removal.awaitNoVms();
             });
             removal.planRemoval(node);
         });

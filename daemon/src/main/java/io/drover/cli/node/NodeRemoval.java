@@ -9,12 +9,16 @@ import io.drover.cli.output.Quantities;
 import io.drover.client.ClusterClient;
 import io.drover.client.ClusterPoller;
 import io.drover.model.problem.RefusalCode;
+import io.drover.model.problem.WindowsFaults;
 import io.drover.model.remedy.ActionKind;
+import io.drover.model.windows.WindowsNodeState;
+import io.drover.model.windows.WindowsState;
 import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.DrainStatus;
+import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
@@ -24,6 +28,7 @@ import io.drover.proto.v1.RemainingVm;
 import io.drover.proto.v1.RemoveNodeRequest;
 import io.drover.proto.v1.RemoveVoterRequest;
 import io.drover.proto.v1.RequestContext;
+import io.drover.proto.v1.ResumeNodeRequest;
 import io.drover.proto.v1.RevokeCertificateRequest;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
@@ -111,10 +116,16 @@ final class NodeRemoval {
         steps.plan(text, action);
     }
 
+    /** Plans to move Drover's own VMs off a node. Its roles stay, and a pause of Drover's in Windows is lifted first. */
     void planDrain(NodeStatus node) {
-        if (node.getWitness()
-                || node.getState() == NodeState.NODE_STATE_DOWN
-                || (node.getState() == NodeState.NODE_STATE_PAUSED && node.getVmsCount() == 0)) {
+        if (node.getWitness() || node.getState() == NodeState.NODE_STATE_DOWN) {
+            return;
+        }
+        boolean isPaused = node.getState() == NodeState.NODE_STATE_PAUSED;
+        boolean resumes = isPaused && node.getWindows().getPausedByDrover();
+        if (resumes) {
+            plan("resume " + name + " in its Windows cluster", this::resume);
+        } else if (isPaused && node.getVmsCount() == 0) {
             return;
         }
         boolean hasBegun = node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS;
@@ -125,8 +136,8 @@ final class NodeRemoval {
                     "some of its VMs cannot move",
                     "drover node drain " + name + " --dry-run");
         }
-        plan("drain " + name, () -> {
-            String operation = hasBegun
+        plan("drain " + name + (node.hasWindows() ? " of the VMs that are no roles" : ""), () -> {
+            String operation = hasBegun && !resumes
                     ? node.getDrainOperation()
                     : drain(false).getOperation().getId();
             ExitCode code = OperationWatch.verdict(program, new OperationWatch(program, client).untilEnd(operation));
@@ -140,11 +151,39 @@ final class NodeRemoval {
         });
     }
 
+    private void resume() {
+        ResumeNodeRequest request = ResumeNodeRequest.newBuilder()
+                .setContext(context(false))
+                .setNode(name)
+                .setFailback(FailbackMode.FAILBACK_MODE_NONE)
+                .build();
+        String operation =
+                client.write(stub -> stub.resumeNode(request)).getOperation().getId();
+        ExitCode code = OperationWatch.verdict(program, new OperationWatch(program, client).untilEnd(operation));
+        if (code != ExitCode.DONE) {
+            throw CommandException.of(
+                    code,
+                    "node " + name + " was not evicted",
+                    "its Windows cluster has not resumed it",
+                    "resume the node there, then run this command again");
+        }
+    }
+
+    /** Tells of a pause in Windows that outlasts the agent. A failing host keeps it, and so does a person's. */
+    void notePause() {
+        node().map(NodeStatus::getWindows)
+                .filter(windows -> windows.getPausedByDrover()
+                        || WindowsState.parse(windows.getState(), WindowsNodeState.UNKNOWN)
+                                .isPaused())
+                .ifPresent(windows -> program.note(WindowsFaults.staysPaused(windows.getNode())));
+    }
+
     private DrainNodeResponse drain(boolean isDry) {
         DrainNodeRequest request = DrainNodeRequest.newBuilder()
                 .setContext(context(isDry))
                 .setNode(name)
                 .setDeadline(Quantities.toProto(limit))
+                .setLeaveRoles(true)
                 .build();
         return client.write(stub -> stub.drainNode(request));
     }
@@ -177,6 +216,11 @@ final class NodeRemoval {
                 otherwise,
                 (status, node) -> node.getState() == NodeState.NODE_STATE_DOWN
                         && node.getGrpcAddress().isEmpty());
+    }
+
+    /** Waits until the coordinator has released the roles that stay on the node. */
+    void awaitNoVms() {
+        await("the node still owns VMs", (status, node) -> node.getVmsCount() == 0);
     }
 
     private void await(String otherwise, BiPredicate<GetStatusResponse, NodeStatus> isDone) {

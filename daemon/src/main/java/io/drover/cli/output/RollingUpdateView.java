@@ -2,6 +2,7 @@ package io.drover.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.model.problem.WindowsFaults;
 import io.drover.model.text.Printable;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.TurnReport;
@@ -36,6 +37,9 @@ public record RollingUpdateView(GetConfigResponse config, Instant now, ZoneId zo
         if (config.getHostUpdatesCount() > 0) {
             tree.set("hostUpdates", whole.get("hostUpdates"));
         }
+        if (config.getNotPatchedCount() > 0) {
+            tree.set("notPatched", whole.get("notPatched"));
+        }
         return tree;
     }
 
@@ -55,6 +59,7 @@ public record RollingUpdateView(GetConfigResponse config, Instant now, ZoneId zo
         }
         List<String> lines =
                 new ArrayList<>(table.isEmpty() ? List.of("no rolling update is in progress") : table.lines(colours));
+        WindowsFaults.notPatched(config.getNotPatchedList()).ifPresent(lines::add);
         if (config.hasNextWindow()) {
             lines.add("the next maintenance window opens at " + Quantities.date(config.getNextWindow(), zone));
         }

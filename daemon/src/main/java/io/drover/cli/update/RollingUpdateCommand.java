@@ -9,6 +9,7 @@ import io.drover.cli.output.RollingUpdateView;
 import io.drover.client.ClusterClient;
 import io.drover.model.NodeId;
 import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.WindowsFaults;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.update.RollingUpdate;
@@ -128,6 +129,8 @@ public final class RollingUpdateCommand {
             if (isDryRun()) {
                 run.interruptions(first.pending()).forEach(program()::note);
             }
+            WindowsFaults.notPatched(RollingUpdateCalls.config(client).getNotPatchedList())
+                    .ifPresent(program()::note);
             ExitCode code = store(
                             client,
                             "update " + String.join(", ", hosts) + ", one host at a time",

@@ -112,22 +112,24 @@ public final class HostReader {
     private Optional<WindowsMembership> membership(
             List<SystemFacts> guests, Map<String, String> names, Consumer<String> others) {
         List<RuntimeException> failures = new ArrayList<>();
-        return cluster.poll(names, failures::add).map(seen -> {
-            WindowsMembership membership = new WindowsMembership(seen, Optional.empty(), "");
-            if (!seen.trouble().isEmpty()) {
-                failures.stream().map(HostReader::ofCluster).forEach(gaps::add);
-                return membership;
-            }
-            seen.nodes().stream().map(WindowsCluster.Node::name).forEach(others);
-            // The slow queries come one after the other, as with an agent.
-            return membership.withSignals(Stream.of(
-                            signals(guests, Signal::isSlow),
-                            signals(guests, Signal.OWNERS::equals),
-                            signals(guests, signal -> !signal.isSlow() && signal != Signal.OWNERS))
-                    .flatMap(lane -> lane.get().stream())
-                    .map(reading -> SignalHistory.ifItLasted(reading, seen.nodes()))
-                    .toList());
-        });
+        return cluster.poll(names, failures::add)
+                .map(all -> all.toReport(List.of()))
+                .map(seen -> {
+                    WindowsMembership membership = new WindowsMembership(seen, Optional.empty(), "");
+                    if (!seen.trouble().isEmpty()) {
+                        failures.stream().map(HostReader::ofCluster).forEach(gaps::add);
+                        return membership;
+                    }
+                    seen.nodes().stream().map(WindowsCluster.Node::name).forEach(others);
+                    // The slow queries come one after the other, as with an agent.
+                    return membership.withSignals(Stream.of(
+                                    signals(guests, Signal::isSlow),
+                                    signals(guests, Signal.OWNERS::equals),
+                                    signals(guests, signal -> !signal.isSlow() && signal != Signal.OWNERS))
+                            .flatMap(lane -> lane.get().stream())
+                            .map(reading -> SignalHistory.ifItLasted(reading, seen.nodes()))
+                            .toList());
+                });
     }
 
     private Supplier<List<SignalReading>> signals(List<SystemFacts> guests, Predicate<Signal> isWanted) {

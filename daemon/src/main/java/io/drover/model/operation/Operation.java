@@ -95,6 +95,11 @@ public record Operation(
         return purpose == Purpose.HOST_SHUTDOWN;
     }
 
+    /** Whether it leaves the roles of its node to Windows, which drains a host that shuts down by itself. */
+    public boolean leavesRoles() {
+        return isForShutdown() || policy.leavesRoles();
+    }
+
     /** Whether the cluster began it to put VMs in better places. */
     public boolean isForPlacement() {
         return purpose == Purpose.PLACEMENT;

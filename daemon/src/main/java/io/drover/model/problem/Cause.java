@@ -123,6 +123,9 @@ public enum Cause implements Labelled {
     /** Windows keeps a node out of its cluster, because it has left too often. */
     WINDOWS_QUARANTINE,
 
+    /** A node of a Windows cluster has no agent, so Drover neither watches nor updates it. */
+    NO_AGENT,
+
     /** Windows could not start a role, or keep it running. */
     ROLE_FAILED,
 

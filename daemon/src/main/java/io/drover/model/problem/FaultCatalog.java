@@ -464,7 +464,8 @@ public final class FaultCatalog {
     }
 
     /** The time is the subject, so that each run is told once. */
-    public static Fault rollingUpdateEnded(RollingUpdate run, UpdateHistory history, Instant at) {
+    public static Fault rollingUpdateEnded(
+            RollingUpdate run, UpdateHistory history, List<String> withoutAgent, Instant at) {
         Instant second = at.truncatedTo(ChronoUnit.SECONDS);
         boolean isComplete = run.failed().isEmpty() && run.pending().isEmpty();
         List<TurnReport> turns = history.turnsOf(run);
@@ -475,6 +476,9 @@ public final class FaultCatalog {
                 + " with " + Summaries.count(run.done().size() - (int) skipped, "host") + " updated"
                 + (skipped == 0 ? "" : ", " + skipped + " already up to date")
                 + (isComplete ? "" : ", " + run.unfinished())
+                + WindowsFaults.notPatched(withoutAgent)
+                        .map(nodes -> "; " + nodes)
+                        .orElse("")
                 + turns.stream().map(turn -> "; " + turn.text()).collect(Collectors.joining());
         return Fault.of(FaultKind.MAINTENANCE_ENDED, second, text)
                 .because(isComplete ? Cause.NONE : Cause.UPDATE_FAILED)

@@ -41,6 +41,12 @@ public final class FaultRemedies {
                 .and(Remedy.of("then run on " + host, ActionKind.REJOIN));
     }
 
+    /** Says how a node of a Windows cluster gets an agent. */
+    static Remedy join(String host) {
+        return Remedy.of("get a token", ActionKind.INVITE_NODE, host)
+                .and(Remedy.of("then run on " + host + ": .\\windows\\Install-Drover.ps1 -Join 'TOKEN'"));
+    }
+
     /** The cluster fails a host's VMs over only once that host is confirmed to be off. */
     public static Remedy failOver(String text, String host) {
         return Remedy.later(text, Action.of(ActionKind.FAIL_OVER_NODE, host));
@@ -109,6 +115,7 @@ public final class FaultRemedies {
                 Remedy.of(
                         "check its cluster networks and its cluster service; unless it is back within a few minutes, Windows"
                                 + " restarts its roles elsewhere");
+            case INSTALL_AGENT -> join("NAME");
             case FREE_ROLE -> Remedy.of("remove what keeps the role there, then", ActionKind.DRAIN_NODE, subject);
             case START_ROLE ->
                 Remedy.of(

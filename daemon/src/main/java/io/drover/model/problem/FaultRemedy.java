@@ -54,6 +54,9 @@ public enum FaultRemedy implements Labelled {
     /** Restore the contact between a node and the rest of its Windows cluster. */
     RECONNECT_WINDOWS_NODE,
 
+    /** Install Drover on a node of a Windows cluster, and let it join. */
+    INSTALL_AGENT,
+
     /** Remove what keeps a role on its host, and repeat the drain. */
     FREE_ROLE,
 

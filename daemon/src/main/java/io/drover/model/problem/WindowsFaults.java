@@ -9,6 +9,8 @@ import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,34 @@ public final class WindowsFaults {
                         text)
                 .affecting(List.of(), stranded)
                 .withRemedy(remedy(node.state()));
+    }
+
+    /** Returns the fault of a node that takes part in its cluster, and has no agent. It affects the node's roles. */
+    public static Fault withoutAgent(WindowsCluster cluster, WindowsCluster.Node node) {
+        List<VmId> roles = roles(cluster)
+                .filter(role -> role.owner().equalsIgnoreCase(node.name()))
+                .map(WindowsCluster.Role::vm)
+                .toList();
+        String text = "node " + node.name() + " of the Windows cluster " + cluster.name()
+                + " has no agent, so Drover neither watches nor patches it"
+                + (roles.isEmpty() ? "" : "; it has " + Summaries.names(roles))
+                + (node.state().isPaused() ? "; " + staysPaused(node.name()) : "");
+        return fault(cluster, PartLabels.node(node.name()), Cause.NO_AGENT, text)
+                .affecting(List.of(), roles)
+                .withRemedy(FaultRemedy.INSTALL_AGENT)
+                .withToDo(FaultRemedies.join(node.name().toLowerCase(Locale.ROOT)));
+    }
+
+    /** Says how to lift the pause of a node that no agent will resume. */
+    public static String staysPaused(String node) {
+        return node + " stays paused in its Windows cluster until you run: Resume-ClusterNode -Name " + node;
+    }
+
+    /** Names the nodes that a rolling update leaves out; empty if there are none. */
+    public static Optional<String> notPatched(List<String> withoutAgent) {
+        return Optional.of(withoutAgent)
+                .filter(nodes -> !nodes.isEmpty())
+                .map(nodes -> "not patched, for lack of an agent: " + Printable.line(String.join(", ", nodes)));
     }
 
     /** Returns what brings back a node that is out. */
@@ -87,6 +117,8 @@ public final class WindowsFaults {
         return switch (lead.cause()) {
             case ROLE_FAILED ->
                 count == 1 ? "The " + lead.subject() + " has failed" : count + " Windows roles have failed";
+            case NO_AGENT ->
+                count == 1 ? "The Windows " + lead.subject() + " has no agent" : count + " Windows nodes have no agent";
             case WINDOWS_QUARANTINE -> "The Windows " + lead.subject() + " is quarantined";
             case VOLUME_WITHOUT_ACCESS -> "The " + lead.subject() + " is inaccessible";
             default -> SignalFaults.title(lead).orElse("The Windows " + lead.subject() + " is out of its cluster");

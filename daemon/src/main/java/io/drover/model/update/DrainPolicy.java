@@ -7,25 +7,27 @@ package io.drover.model.update;
  * @param leavesOthers whether a drain completes although VMs that the cluster does not move still run on its node
  * @param immovable what a drain does with the VMs that cannot leave at all
  * @param defersPlannedFailovers whether VMs that would move by a planned failover keep running, until a later drain
+ * @param leavesRoles whether the node stays in service in its Windows cluster, because its host only leaves Drover
  */
-public record DrainPolicy(boolean force, boolean leavesOthers, Immovable immovable, boolean defersPlannedFailovers) {
+public record DrainPolicy(
+        boolean force, boolean leavesOthers, Immovable immovable, boolean defersPlannedFailovers, boolean leavesRoles) {
     /** Interrupts no VM, and fails if one is left. Operations that empty no node have it too. */
     public static final DrainPolicy DEFAULT = new DrainPolicy(false, false, Immovable.FAIL);
 
     /** Creates a policy that defers nothing. */
     public DrainPolicy(boolean force, boolean leavesOthers, Immovable immovable) {
-        this(force, leavesOthers, immovable, false);
+        this(force, leavesOthers, immovable, false, false);
     }
 
     public DrainPolicy deferringPlannedFailovers() {
-        return new DrainPolicy(force, leavesOthers, immovable, true);
+        return new DrainPolicy(force, leavesOthers, immovable, true, leavesRoles);
     }
 
     public DrainPolicy withForce(boolean force) {
-        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers);
+        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles);
     }
 
     public DrainPolicy withImmovable(Immovable immovable) {
-        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers);
+        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles);
     }
 }

@@ -26,6 +26,6 @@ public enum VmState {
     /** It could not be started, kept running or stopped. Drover tries again later. */
     FAILED,
 
-    /** Its node is out of contact, so whether it is running is unknown. */
+    /** Its node is out of contact or has no agent, so whether it is running is unknown. */
     UNMONITORED
 }

@@ -14,8 +14,7 @@ import java.util.stream.Collectors;
  * @param self that host's name in it
  * @param name empty if it does not answer
  * @param roles the VMs that it has on that host
- * @param otherRoles those of its other VMs that have failed, or whose owner is {@linkplain WindowsNodeState#isOut out}.
- *     No agent may be left to report them.
+ * @param otherRoles its other VMs; in a report, only those that {@link #toReport} keeps
  * @param volumes its Cluster Shared Volumes
  * @param trouble why it does not answer; empty if it does
  * @param keepsOnlyRoles whether that host's drain has failed, and it is known to run no group that is not a VM
@@ -82,12 +81,21 @@ public record WindowsCluster(
             String self, String name, List<Node> nodes, List<Role> allRoles, List<Volume> volumes) {
         WindowsCluster cluster = new WindowsCluster(self, name, nodes, List.of(), List.of(), volumes, "");
         Map<Boolean, List<Role>> byIsOwn = allRoles.stream()
-                .filter(role -> role.owner().equalsIgnoreCase(self)
-                        || role.state() == RoleState.FAILED
-                        || cluster.stateOf(role.owner()).isOut())
                 .collect(Collectors.partitioningBy(role -> role.owner().equalsIgnoreCase(self)));
         return cluster.withRoles(byIsOwn.getOrDefault(true, List.of()))
                 .withOtherRoles(byIsOwn.getOrDefault(false, List.of()));
+    }
+
+    /**
+     * Returns a copy without the roles that other agents report. A role is kept if it has failed, or if its owner is
+     * {@linkplain WindowsNodeState#isOut out} or among the given nodes without an agent.
+     */
+    public WindowsCluster toReport(List<String> withoutAgent) {
+        return withOtherRoles(otherRoles.stream()
+                .filter(role -> role.state() == RoleState.FAILED
+                        || stateOf(role.owner()).isOut()
+                        || withoutAgent.stream().anyMatch(role.owner()::equalsIgnoreCase))
+                .toList());
     }
 
     /** Returns the state of the node with this name. */

@@ -20,6 +20,7 @@ public final class DrainPolicyCodec {
         DrainNodeRequest.Builder request = DrainNodeRequest.newBuilder()
                 .setForce(policy.force())
                 .setLeaveOthers(policy.leavesOthers())
+                .setLeaveRoles(policy.leavesRoles())
                 .setDeferPlannedFailovers(policy.defersPlannedFailovers());
         return policy.immovable() == Immovable.FAIL
                 ? request
@@ -32,12 +33,16 @@ public final class DrainPolicyCodec {
                 request.getForce(),
                 request.getLeaveOthers(),
                 request.getImmovableValue() == 0 ? Immovable.FAIL : IMMOVABLE.fromProto(request.getImmovable()),
-                request.getDeferPlannedFailovers());
+                request.getDeferPlannedFailovers(),
+                request.getLeaveRoles());
     }
 
     /** Begins a record with the policy. */
     public static OperationRecord.Builder toRecord(DrainPolicy policy) {
         OperationRecord.Builder record = OperationRecord.newBuilder().setForce(policy.force());
+        if (policy.leavesRoles()) {
+            record.setLeavesRoles(true);
+        }
         if (policy.defersPlannedFailovers()) {
             record.setDefersPlannedFailovers(true);
         }
@@ -55,6 +60,7 @@ public final class DrainPolicyCodec {
                 record.getForce(),
                 record.getLeavesOthers(),
                 IMMOVABLE.find(record.getImmovable()).orElse(Immovable.FAIL),
-                record.getDefersPlannedFailovers());
+                record.getDefersPlannedFailovers(),
+                record.getLeavesRoles());
     }
 }

@@ -87,7 +87,7 @@ export function windowsCluster({ name, nodes, volumes, others, notices }, isUpda
       ${list("Cluster Shared Volumes", volumes)}
       ${list("Storage", ofKinds("virtual disk", "repair", "storage job", "pool", "pool disk", "volume"))}
       ${list("Other groups and signals", ofKinds("group", "signal"))}
-      ${nodes.every(({ host }) => host) ? nothing : html`<p class="muted">Drover sees the roles of a node without an agent only if they are down.</p>`}
+      ${nodes.every(({ host }) => host) ? nothing : html`<p class="muted">No rolling update patches a node without an agent.</p>`}
     </section>`;
 }
 

@@ -62,6 +62,33 @@ class RoleUptimeTest {
         assertThat(ofTheRole().getAll().getUnknown().getSeconds()).isZero();
     }
 
+    @Test
+    void theTimeOnANodeWithoutAnAgentIsUnknown() {
+        windows.node("HV4", WindowsNodeState.UP);
+        cluster.host("hv2").forget("r2");
+        cluster.put(cluster.vm("r2").takenAwayFrom(new NodeId("hv2"), false));
+        watched.pass(8);
+        windows.role("r2", "HV4", RoleState.ONLINE);
+        watched.pass(60);
+
+        assertThat(ofTheRole().getOutagesList()).isEmpty();
+        assertThat(ofTheRole().getAll().getUnknown().getSeconds()).isGreaterThan(60);
+    }
+
+    @Test
+    void aFailoverToANodeWithoutAnAgentEndsWhenWindowsHasTheRoleOnline() {
+        windows.node("HV4", WindowsNodeState.UP);
+        cluster.host("hv2").powerOff();
+        windows.node("HV2", WindowsNodeState.DOWN);
+        watched.pass(20);
+        windows.role("r2", "HV4", RoleState.ONLINE);
+        watched.pass(120);
+
+        assertThat(ofTheRole().getOutagesList())
+                .singleElement()
+                .satisfies(outage -> assertThat(outage.getLength().getSeconds()).isBetween(20L, 25L));
+    }
+
     @ParameterizedTest
     @CsvSource({"0, 0", "2, 0", "12, 240"})
     void aFailoverIsAnOutageThatItsHostHasCaused(int missedAfter, int restartedAfter) {

@@ -330,7 +330,10 @@ class NotifierTest {
     void aGoodUpdateIsOneMessageThatIsNoWarning() {
         RollingUpdate run = RollingUpdate.NONE.followedBy(List.of(new NodeId("hv9")));
         last(300, List.of(FaultCatalog.vmKept(new VmId("db"), run.current()).planned(true)));
-        last(600, List.of(FaultCatalog.rollingUpdateEnded(run.afterSuccess(), UpdateHistory.NONE, Instant.EPOCH)));
+        last(
+                600,
+                List.of(FaultCatalog.rollingUpdateEnded(
+                        run.afterSuccess(), UpdateHistory.NONE, List.of(), Instant.EPOCH)));
 
         assertThat(messages)
                 .map(Notification::title)
@@ -363,7 +366,7 @@ class NotifierTest {
                         FaultCatalog.rollingUpdateStopped(run, "too many hosts have failed"),
                         failed,
                         down,
-                        FaultCatalog.rollingUpdateEnded(run, UpdateHistory.NONE, Instant.EPOCH)));
+                        FaultCatalog.rollingUpdateEnded(run, UpdateHistory.NONE, List.of(), Instant.EPOCH)));
 
         assertThat(messages).singleElement().satisfies(message -> {
             assertThat(message.title()).isEqualTo("[prod] CRITICAL: The update of hv9 has failed");

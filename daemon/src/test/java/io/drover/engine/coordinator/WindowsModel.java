@@ -148,17 +148,20 @@ public final class WindowsModel {
     /** Returns the cluster as a node sees it. Only a role's owner knows the name of its VM. */
     public WindowsCluster seenBy(String self) {
         return WindowsCluster.seenBy(
-                self,
-                "WIN",
-                nodes.entrySet().stream()
-                        .map(node -> new WindowsCluster.Node(node.getKey(), node.getValue()))
-                        .toList(),
-                roles.values().stream()
-                        .map(role -> role.owner().equals(self)
-                                ? role
-                                : new Role(role.group(), role.group(), role.owner(), role.state()))
-                        .toList(),
-                List.of(new WindowsCluster.Volume("csv1", volume)));
+                        self,
+                        "WIN",
+                        nodes.entrySet().stream()
+                                .map(node -> new WindowsCluster.Node(node.getKey(), node.getValue()))
+                                .toList(),
+                        roles.values().stream()
+                                .map(role -> role.owner().equals(self)
+                                        ? role
+                                        : new Role(role.group(), role.group(), role.owner(), role.state()))
+                                .toList(),
+                        List.of(new WindowsCluster.Volume("csv1", volume)))
+                .toReport(nodes.keySet().stream()
+                        .filter(node -> !cluster.hosts().containsKey(new NodeId(node.toLowerCase(Locale.ROOT))))
+                        .toList());
     }
 
     private void report() {

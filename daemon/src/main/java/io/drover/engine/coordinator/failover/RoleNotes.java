@@ -15,6 +15,7 @@ import io.drover.model.operation.StepState;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.vm.GuestState;
+import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsNotes;
@@ -247,7 +248,10 @@ public final class RoleNotes {
         for (NotedRole role : loss.down()) {
             Optional<NodeId> target =
                     windows.role(role, host).flatMap(windows::runsOn).map(NodeView::id);
-            (target.isPresent() ? back : down).add(role);
+            boolean runsBeyondAgents = windows.role(role, host)
+                    .filter(found -> found.state() == RoleState.ONLINE && windows.isBeyondAgents(found))
+                    .isPresent();
+            (target.isPresent() || runsBeyondAgents ? back : down).add(role);
             target.ifPresent(node -> backOn.put(role.group(), node));
             target.ifPresent(node -> events.add(Reason.of(
                             Severity.INFO,

@@ -11,6 +11,7 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeState;
 import io.drover.model.report.GuestReport;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
@@ -55,6 +56,7 @@ public final class RoleRecords {
             RoleRecords records = new RoleRecords(round);
             records.followKnown();
             records.recordNew();
+            records.releaseLeft();
         }
     }
 
@@ -98,6 +100,33 @@ public final class RoleRecords {
                 Set.of(host.id()),
                 Reason.of(
                         Severity.INFO, EventKind.VM_ADDED, guest.vm(), "is monitored, as a role of a Windows cluster"));
+    }
+
+    /** Releases the roles that a host has kept when it left Drover, so that no record holds its eviction up. */
+    private void releaseLeft() {
+        view.nodes().values().stream()
+                .filter(this::hasLeft)
+                .forEach(host -> view.vms().placedOn(host.id()).stream()
+                        .filter(vm -> vm.spec().isRole()
+                                && round.vm(vm.id()).filter(vm::equals).isPresent())
+                        .forEach(vm -> round.put(
+                                vm.stopped(host.id()),
+                                Set.of(host.id()),
+                                Reason.of(
+                                        Severity.INFO,
+                                        EventKind.VM,
+                                        vm.id(),
+                                        "stays on " + host.id() + ", which leaves Drover"))));
+    }
+
+    private boolean hasLeft(NodeView host) {
+        return host.record().isDrained()
+                && NodeStates.of(host, view) == NodeState.DOWN
+                && host.record()
+                        .drainOperation()
+                        .map(id -> view.operations().get(id))
+                        .filter(drain -> drain.policy().leavesRoles())
+                        .isPresent();
     }
 
     private void followKnown() {

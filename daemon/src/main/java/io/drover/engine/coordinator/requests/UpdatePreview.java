@@ -15,6 +15,7 @@ import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.problem.WindowsFaults;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.text.Summaries;
 import io.drover.model.update.DrainPolicy;
@@ -61,7 +62,9 @@ final class UpdatePreview {
                                 obstacles.add(host + ": " + each.vm().orElseThrow() + " would stay: " + each.why()));
             });
         }
-        return new Verdict.Planned(Plan.EMPTY.withNotes(obstacles), Verdict.sentences(effects));
+        List<String> sentences = new ArrayList<>(Verdict.sentences(effects));
+        WindowsFaults.notPatched(WindowsClusters.withoutAgent(view)).ifPresent(sentences::add);
+        return new Verdict.Planned(Plan.EMPTY.withNotes(obstacles), sentences);
     }
 
     /** Returns what happens to each guest that stops in a host's turn. None does if the host cannot be drained. */

@@ -22,7 +22,9 @@ final class WindowsNotices {
 
     /** Refuses a drain that could cost data. A rolling update waits instead, and an evacuation never asks. */
     static Optional<Verdict> unlessSafe(ClusterView view, Request.Drain request, NodeView host, String what) {
-        if (request.isForUpdate() || request.policy().force()) {
+        if (request.isForUpdate()
+                || request.policy().force()
+                || request.policy().leavesRoles()) {
             return Optional.empty();
         }
         return new WindowsClusters(view)

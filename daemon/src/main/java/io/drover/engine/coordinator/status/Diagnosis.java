@@ -12,7 +12,6 @@ import io.drover.model.problem.RecordedFailover;
 import io.drover.model.problem.ReplicaFaults;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.update.RollingUpdate;
-import io.drover.model.update.UpdateHistory;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmState;
 import java.time.Duration;
@@ -114,11 +113,9 @@ public record Diagnosis(
         problems.addAll(VmProblems.ofUnsafeVms(view, validation));
         problems.addAll(drains.problems());
         problems.addAll(WindowsProblems.of(view, windows));
+        problems.addAll(WindowsProblems.ofMissingAgents(windows));
         news.addAll(FailoverNews.after(view.now().minus(RECENT), view, windows, conditions, failovers));
-        view.settings()
-                .rollingUpdateRun()
-                .flatMap(run -> recentEnd(run, view.settings().updateHistory(), view.now()))
-                .ifPresent(news::add);
+        view.settings().rollingUpdateRun().flatMap(run -> recentEnd(run, view)).ifPresent(news::add);
         return new Diagnosis(
                 quorum,
                 Collections.unmodifiableMap(conditions),
@@ -142,10 +139,11 @@ public record Diagnosis(
                 .map(last -> FaultCatalog.vmRestarted(vm.id(), last, RECENT));
     }
 
-    private static Optional<Fault> recentEnd(RollingUpdate run, UpdateHistory history, Instant now) {
+    private static Optional<Fault> recentEnd(RollingUpdate run, ClusterView view) {
         boolean isOver = run.runner().isEmpty() && !run.isPaused();
         return run.changedAt()
-                .filter(at -> isOver && at.isAfter(now.minus(RECENT)))
-                .map(at -> FaultCatalog.rollingUpdateEnded(run, history, at));
+                .filter(at -> isOver && at.isAfter(view.now().minus(RECENT)))
+                .map(at -> FaultCatalog.rollingUpdateEnded(
+                        run, view.settings().updateHistory(), WindowsClusters.withoutAgent(view), at));
     }
 }

@@ -46,7 +46,9 @@ final class RoleStates {
                 list = restarted.computeIfAbsent(target.get(), _ -> new ArrayList<>());
             } else if (isGivenUp) {
                 list = down;
-            } else if (loss.back().contains(noted) || windows.of(host).isEmpty()) {
+            } else if (loss.back().contains(noted)
+                    || windows.of(host).isEmpty()
+                    || role.filter(windows::isBeyondAgents).isPresent()) {
                 list = unknown;
             } else if (isDue) {
                 list = starting;
@@ -76,6 +78,7 @@ final class RoleStates {
         }
         return role.state() == RoleState.UNKNOWN
                 ? "it was last seen on " + role.owner() + ", which its Windows cluster still counts on"
-                : "its Windows cluster reports it as " + role.state().text() + " on " + role.owner();
+                : "its Windows cluster reports it as " + role.state().text() + " on " + role.owner()
+                        + (windows.isBeyondAgents(role) ? ", which has no agent" : "");
     }
 }

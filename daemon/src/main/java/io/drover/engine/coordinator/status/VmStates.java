@@ -140,6 +140,9 @@ public final class VmStates {
         if ((vm.failed() && !isOffAsDesired) || FailureHistory.awaitsDiscard(vm, view)) {
             return new Found(VmState.FAILED, Cause.REPEATED_FAILURES, () -> failure(vm, view));
         }
+        if (vm.spec().isRole() && windows().mayBeBeyondAgents(vm.id())) {
+            return new Found(VmState.UNMONITORED, () -> RoleStates.message(vm.id(), windows()));
+        }
         return switch (phase) {
             case Phase.Migrating migrating ->
                 Stream.of(migrating.source(), migrating.target())

@@ -64,6 +64,16 @@ public final class WindowsProblems {
         return problems;
     }
 
+    /** Returns the problems of the nodes that have no agent. A node that is out has that problem instead. */
+    static List<Fault> ofMissingAgents(WindowsClusters windows) {
+        return windows.all().stream()
+                .flatMap(cluster -> cluster.nodes().stream()
+                        .filter(node -> !node.state().isOut()
+                                && windows.host(node.name()).isEmpty())
+                        .map(node -> WindowsFaults.withoutAgent(cluster, node)))
+                .toList();
+    }
+
     /** Returns the concerns of a cluster that are no problem, or not yet. */
     public static List<String> notices(ClusterView view, WindowsPicture picture) {
         boolean isUpdating = isUpdating(view);

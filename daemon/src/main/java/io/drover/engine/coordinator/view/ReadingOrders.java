@@ -8,7 +8,8 @@ public final class ReadingOrders {
     private ReadingOrders() {}
 
     public static ReadingOrder of(ClusterView view, String inquiry) {
-        return new ReadingOrder(occasion(view), view.settings().health().ignoredSignals(), inquiry);
+        return new ReadingOrder(
+                occasion(view), view.settings().health().ignoredSignals(), inquiry, WindowsClusters.withoutAgent(view));
     }
 
     /**

@@ -20,7 +20,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
@@ -67,6 +69,17 @@ public final class WindowsClusters {
         return reportOf(host).filter(seen -> !seen.name().isEmpty() && NodeStates.isInContact(host, view));
     }
 
+    /** Returns the sorted names of the nodes that a Windows cluster lists, and that are no hosts of Drover's. */
+    public static List<String> withoutAgent(ClusterView view) {
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        view.nodes().values().stream()
+                .flatMap(host -> answerOf(host, view).stream())
+                .flatMap(cluster -> cluster.nodes().stream())
+                .forEach(node -> names.add(node.name()));
+        view.nodes().values().forEach(host -> names.remove(nameOf(host)));
+        return List.copyOf(names);
+    }
+
     /** Returns whether a host is, or was last known to be, a node of a Windows cluster. */
     public static boolean isMember(NodeView host) {
         return reportOf(host).isPresent() || !host.record().windows().node().isEmpty();
@@ -87,7 +100,7 @@ public final class WindowsClusters {
 
     /**
      * Returns the clusters, sorted by name. Each has every known role once in {@link WindowsCluster#roles}, and no
-     * {@code self}. The roles of a node without an agent are known only if they have failed, or if that node is out.
+     * {@code self}. A role on a node without an agent has the name of its group, unless a host has noted its VM.
      */
     public List<WindowsCluster> all() {
         return clusters;
@@ -198,6 +211,33 @@ public final class WindowsClusters {
                         node.state() == WindowsNodeState.UP && !node.name().equalsIgnoreCase(nameOf(host)));
     }
 
+    /** Returns whether a role is on a node that has no agent and takes part in its cluster. */
+    public boolean isBeyondAgents(Role role) {
+        return host(role.owner()).isEmpty() && !isStranded(role);
+    }
+
+    /**
+     * Returns whether the VM of a role is, or may be, on a node without an agent. The old host lists a role for a moment
+     * after the guest has left, and the other hosts know only the name of the group.
+     */
+    public boolean mayBeBeyondAgents(VmId vm) {
+        boolean hasSuchNode = clusters.stream()
+                .flatMap(cluster -> cluster.nodes().stream())
+                .anyMatch(node -> !node.state().isOut() && host(node.name()).isEmpty());
+        return hasSuchNode
+                && Reports.runsOn(view, vm, Optional.empty()).isEmpty()
+                && role(vm).map(role -> isBeyondAgents(role) || hasJustLeft(role))
+                        .orElse(true);
+    }
+
+    private boolean hasJustLeft(Role role) {
+        return !role.state().isAtRest()
+                && host(role.owner())
+                        .filter(host -> answerOf(host, view).isPresent()
+                                && host.guest(role.vm()).isEmpty())
+                        .isPresent();
+    }
+
     /** Returns whether a role that no host reports may be running, on a node that has no agent or a silent one. */
     public boolean mayRunUnseen() {
         return clusters.stream()
@@ -260,7 +300,7 @@ public final class WindowsClusters {
                                     new Role(noted.vm().value(), noted.group(), node.name(), RoleState.UNKNOWN)));
                 }
                 // Other hosts know only the name of the group.
-                notes.all()
+                Stream.concat(notes.all(), notes.away().stream().map(WindowsNotes.AwayRole::role))
                         .forEach(noted -> byGroup.computeIfPresent(
                                 noted.group(),
                                 (group, role) -> role.name().equals(group)

@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.WindowsModel;
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Topic;
+import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedies;
@@ -23,11 +28,14 @@ import io.drover.model.report.FailoverFacts;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.Space;
 import io.drover.model.report.StorageFacts;
+import io.drover.model.update.DrainPolicy;
 import io.drover.model.update.HostTurn;
+import io.drover.model.update.Immovable;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.RollingUpdateLead;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmState;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
@@ -64,6 +72,44 @@ class WindowsHealthTest {
 
     private List<WindowsClusterPart> roles() {
         return windows.status().getWindowsClusters(0).getRolesList();
+    }
+
+    @Test
+    void aNodeWithoutAnAgentIsAProblemAndItsRolesAreCountedAndUnknown() {
+        windows.monitorAll();
+        windows.node("HV4", WindowsNodeState.UP);
+        windows.role("r1", "HV4", RoleState.ONLINE);
+        cluster.put(cluster.vm("r1").takenAwayFrom(new NodeId("hv1"), false)).ticks(3);
+
+        assertThat(problems()).singleElement().satisfies(fault -> {
+            assertThat(fault.cause()).isEqualTo(Cause.NO_AGENT);
+            assertThat(fault.toDo().toString()).contains("INVITE_NODE", "hv4", "-Join");
+        });
+        assertThat(roles()).hasSize(3);
+        assertThat(VmStates.of(cluster.vm("r1"), cluster.view()).state()).isEqualTo(VmState.UNMONITORED);
+        assertThat(VmStates.of(cluster.vm("r2"), cluster.view()).state()).isEqualTo(VmState.RUNNING);
+        assertThat(FaultCatalog.rollingUpdateEnded(
+                                RollingUpdate.NONE,
+                                cluster.settings().updateHistory(),
+                                WindowsClusters.withoutAgent(cluster.view()),
+                                cluster.now())
+                        .text())
+                .endsWith("not patched, for lack of an agent: HV4");
+    }
+
+    @Test
+    void aHostThatLeavesDroverKeepsItsRolesAndIsNotPausedInWindows() {
+        windows.monitorAll();
+        NodeId leaving = new NodeId("hv3");
+        DrainPolicy policy = new DrainPolicy(false, false, Immovable.FAIL, false, true);
+
+        OperationId drain =
+                cluster.begin(new Request.Drain(Requests.ADMIN, leaving, Optional.empty(), Optional.empty(), policy));
+
+        assertThat(cluster.end(drain).state()).isEqualTo(OperationState.COMPLETED);
+        assertThat(cluster.node("hv3").windowsPause()).isEmpty();
+        cluster.host("hv3").powerOff();
+        cluster.until(() -> cluster.view().vms().on(leaving).isEmpty(), Duration.ofMinutes(5));
     }
 
     @Test

@@ -94,7 +94,12 @@ public final class Trial {
         store(OperationBuilder.builder(asked)
                 .createdAt(asked.emptiesNode() ? asked.createdAt().minus(AGE) : asked.createdAt())
                 .deadline(Optional.empty())
-                .policy(new DrainPolicy(policy.force(), true, policy.immovable(), policy.defersPlannedFailovers()))
+                .policy(new DrainPolicy(
+                        policy.force(),
+                        true,
+                        policy.immovable(),
+                        policy.defersPlannedFailovers(),
+                        policy.leavesRoles()))
                 .build()
                 .mapSteps(step -> step.state() == StepState.FAILED
                         ? leave(

@@ -124,7 +124,7 @@ final class RoleProgress {
         return windows.stateOf(host).filter(WindowsNodeState::isOut).isPresent();
     }
 
-    /** Only its host's word shows that a role has left. No agent reports one that has arrived on a node without any. */
+    /** Only its host's word shows that a role has left. Agents of 0.8 report none that is on a node without an agent. */
     private RoleStep unlisted(RoleStep step, NodeView source) {
         if (step.isAsked() || !operation.emptiesNode()) {
             return step.isAsked() ? asked(step, source, false) : step.foundOn(source.id());
@@ -169,7 +169,7 @@ final class RoleProgress {
         };
     }
 
-    /** A role that was deleted, or that went to a node without an agent, never arrives. */
+    /** A role that was deleted never arrives. */
     private boolean isMissing(RoleStep step, NodeView source) {
         boolean isTargetHeard = step.step()
                 .target()

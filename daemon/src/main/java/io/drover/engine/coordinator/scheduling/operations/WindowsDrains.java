@@ -190,7 +190,7 @@ public final class WindowsDrains {
     /** Returns how far a node's Windows cluster is with a drain, an evacuation or a resume. */
     static Progress progress(ClusterView view, Operation operation) {
         Optional<NodeView> found = operation.node().flatMap(view::node);
-        if (found.isEmpty() || operation.isForShutdown()) {
+        if (found.isEmpty() || operation.leavesRoles()) {
             return new Progress.Done();
         }
         NodeView node = found.get();
@@ -273,11 +273,10 @@ public final class WindowsDrains {
         return operation.policy().leavesOthers() ? new Progress.Done() : new Progress.Failed(text);
     }
 
-    /** Windows drains a node by itself when its host shuts down. */
     private static Optional<Operation> emptying(ClusterView view, NodeId node) {
         return running(view, node)
                 .filter(operation ->
-                        operation.emptiesNode() && !operation.isForShutdown() && !operation.cancelRequested())
+                        operation.emptiesNode() && !operation.leavesRoles() && !operation.cancelRequested())
                 .findFirst();
     }
 

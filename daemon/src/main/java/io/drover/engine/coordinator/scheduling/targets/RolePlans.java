@@ -27,10 +27,10 @@ import java.util.stream.Collectors;
 public final class RolePlans {
     private RolePlans() {}
 
-    /** Adds the roles that a drain or an evacuation has no step for yet. Windows drains a host that shuts down by itself. */
+    /** Adds the roles that a drain or an evacuation has no step for yet. */
     public static Operation withLeaving(ClusterView view, WindowsClusters windows, Operation operation) {
         NodeView host = view.node(operation.node().orElseThrow()).orElseThrow();
-        if (operation.isForShutdown() || WindowsClusters.answerOf(host, view).isEmpty()) {
+        if (operation.leavesRoles() || WindowsClusters.answerOf(host, view).isEmpty()) {
             return operation;
         }
         List<RoleStep> steps = new ArrayList<>(operation.roles());
