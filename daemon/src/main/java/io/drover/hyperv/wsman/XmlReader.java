@@ -1,5 +1,7 @@
 package io.drover.hyperv.wsman;
 
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.io.ByteArrayInputStream;
 import java.io.StringReader;
 import java.util.ArrayDeque;
@@ -55,26 +57,31 @@ final class XmlReader {
      * @throws CimException of kind {@link CimException.Kind#PROTOCOL} if it is malformed or exceeds a limit
      */
     static XmlElement read(String what, byte[] document, WsmanLimits limits) {
-        return new XmlReader(what, limits.depth(), limits.elements())
-                .read(new StreamSource(new ByteArrayInputStream(document)));
+        return read(what, new StreamSource(new ByteArrayInputStream(document)), () -> XmlCharacters.decode(document), limits);
     }
 
     static XmlElement read(String what, String document, WsmanLimits limits) {
-        return new XmlReader(what, limits.depth(), limits.elements())
-                .read(new StreamSource(new StringReader(document)));
+        return read(what, new StreamSource(new StringReader(document)), () -> document, limits);
     }
 
-    private XmlElement read(Source source) {
+    /** Only a document that the parser refuses is searched for {@linkplain XmlCharacters forbidden characters}. */
+    private static XmlElement read(String what, Source source, Supplier<String> text, WsmanLimits limits) {
+        return parse(what, source, limits)
+                .or(() -> parse(what, new StreamSource(new StringReader(XmlCharacters.replaceForbidden(text.get()))), limits))
+                .orElseThrow(() -> CimException.protocol(what + " is not well-formed XML, or ends too early"));
+    }
+
+    /** Returns empty for a malformed document. The parser's message is dropped, because it quotes the document. */
+    private static Optional<XmlElement> parse(String what, Source source, WsmanLimits limits) {
         try {
             XMLStreamReader reader = newReader(source);
             try {
-                return read(reader);
+                return Optional.of(new XmlReader(what, limits.depth(), limits.elements()).read(reader));
             } finally {
                 reader.close();
             }
-        } catch (XMLStreamException e) {
-            // The cause is dropped because its message quotes the document.
-            throw refused("is not well-formed XML, or ends too early");
+        } catch (XMLStreamException _) {
+            return Optional.empty();
         }
     }
 
