@@ -46,7 +46,7 @@ class HypervShutdownInTurnTest {
         cluster.revive("node1");
 
         for (String vm : VMS) {
-            cluster.until(() -> assertThat(cluster.truth(vm)).startsWith("restarts 1"));
+            cluster.until(() -> assertThat(cluster.truth(vm)).startsWith("restarts 0"));
             cluster.awaitRunning(vm, "node1");
         }
     }

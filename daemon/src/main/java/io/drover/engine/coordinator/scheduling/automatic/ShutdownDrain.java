@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * Drains nodes whose hosts are shutting down. The host goes down regardless, so a highly available VM that cannot
- * migrate live is restarted elsewhere, and one that fits nowhere else is shut down. Any other VM that cannot migrate is
+ * migrate live is saved or shut down, and goes on wherever it can. Any other VM that cannot migrate is
  * {@linkplain LeftToHypervisor left to Hyper-V}, or shut down on QEMU. Shutting down a host counts as an
  * explicit request, so this also runs in a disarmed cluster. It takes precedence over a drain that is already running.
  */

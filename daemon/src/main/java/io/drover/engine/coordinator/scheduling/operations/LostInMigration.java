@@ -64,7 +64,7 @@ public final class LostInMigration {
     static OperationStep refuse(
             Round round, Operation operation, OperationStep step, VmRecord vm, Phase.Placed placed) {
         if (operation.isForShutdown()) {
-            return RestartSteps.start(round, operation, step.by(MoveKind.RESTART), vm, placed);
+            return ShutdownSteps.start(round, operation, step, vm, placed);
         }
         String text = "it is not moved automatically: it was lost in a move to "
                 + vm.lastMigration().map(MigrationResult::target).orElseThrow() + " less than " + REMEMBERED.toHours()

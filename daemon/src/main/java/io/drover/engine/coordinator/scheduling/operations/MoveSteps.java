@@ -69,7 +69,9 @@ public final class MoveSteps {
             return current;
         }
         if (current.isKept()) {
-            return KeptSteps.settle(round, operation, current, vm);
+            return operation.isForShutdown()
+                    ? ShutdownSteps.settleSavedInPlace(round, current, vm)
+                    : KeptSteps.settle(round, operation, current, vm);
         }
         if (current.isPlannedFailover()) {
             return PlannedFailoverSteps.settle(round, operation, current);
@@ -112,6 +114,7 @@ public final class MoveSteps {
             OperationStep told = OverdueMoves.told(round.view(), step, vm, migrating);
             boolean isOutOfTime = ShutdownRules.drainOf(round, migrating.source())
                     .filter(shutdown -> ShutdownRules.isOutOfTime(round, shutdown, false))
+                    .filter(shutdown -> !ShutdownRules.mayFinish(round.view(), shutdown, step, vm))
                     .isPresent();
             return isOutOfTime ? told.cancelling() : told;
         }
@@ -255,9 +258,8 @@ public final class MoveSteps {
                     round, operation, step, vm, placed.owner(), StepState.DONE, "it stays with its host");
         }
 
-        if (isOutOfTime) {
-            MoveKind kind = ShutdownRules.lastResort(round.view(), step, placed.owner());
-            return RestartSteps.start(round, operation, step.by(kind), vm, placed);
+        if (isOutOfTime || (operation.isForShutdown() && step.kind() != MoveKind.LIVE)) {
+            return ShutdownSteps.start(round, operation, step, vm, placed);
         }
         if (step.kind() == MoveKind.QUICK && operation.isRequestedDrain()) {
             return KeptSteps.savePaused(round, operation, step, vm);
@@ -301,7 +303,7 @@ public final class MoveSteps {
         NodeId owner = placed.owner();
         boolean runs = Reports.isRunningOn(round.view(), vm.id(), owner);
         if (!runs && isAdopted(round, placed) && operation.isForShutdown() && !isArriving(round, step, owner)) {
-            return RestartSteps.start(round, operation, step.by(MoveKind.RESTART), vm, placed);
+            return ShutdownSteps.start(round, operation, step, vm, placed);
         }
         if (!runs || !isAdopted(round, placed)) {
             Obstacle obstacle = vm.has(OutsideAct.Kind.SAVED)
@@ -323,7 +325,10 @@ public final class MoveSteps {
             return PlannedFailoverSteps.start(round, operation, step.byPlannedFailover(), vm);
         }
         if (!(decision instanceof MovePlanner.Target chosen)) {
-            return RestartSteps.waitOrShutDown(round, operation, step, vm, owner, (MovePlanner.Blocked) decision);
+            MovePlanner.Blocked blocked = (MovePlanner.Blocked) decision;
+            return ShutdownSteps.hasWaitedEnough(round, operation, blocked)
+                    ? ShutdownSteps.start(round, operation, step, vm, placed)
+                    : round.holdUp(operation, step, blocked.obstacle());
         }
         OperationStep begun = step.begun(chosen.node(), round.view().now());
         StoragePlan storage =

@@ -121,17 +121,14 @@ public final class RestartSteps {
     }
 
     /** A blocked VM waits. If no node has room and its host is shutting down, it is shut down too. */
-    static OperationStep waitOrShutDown(
+    private static OperationStep waitOrShutDown(
             Round round,
             Operation operation,
             OperationStep step,
             VmRecord vm,
             NodeId owner,
             MovePlanner.Blocked blocked) {
-        Duration waited = Duration.between(operation.createdAt(), round.view().now());
-        boolean hasNoHost =
-                blocked.obstacle().kind() == ObstacleKind.NO_HOST && waited.compareTo(Operation.IDLE_LIMIT) >= 0;
-        if ((hasNoHost && operation.isForShutdown()) || ShutdownRules.isOutOfTime(round, operation, false)) {
+        if (ShutdownSteps.hasWaitedEnough(round, operation, blocked)) {
             return shutDown(
                     round,
                     operation,
@@ -232,6 +229,9 @@ public final class RestartSteps {
         if (operation.cancelRequested()) {
             return step.ended(
                     StepState.CANCELLED, now, "cancelled; the VM keeps running", Remedy.NONE, Optional.empty());
+        }
+        if (operation.isForShutdown() && step.kind() == MoveKind.QUICK) {
+            return ShutdownSteps.afterFailedSave(round, step, vm);
         }
         // The request was not stored, the save failed, the target gave the VM back, or an operator restarted it here.
         String what = isSaved(round, step) ? "it was not saved, or not restored on its target" : "it was not stopped";

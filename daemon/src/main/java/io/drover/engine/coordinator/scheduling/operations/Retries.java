@@ -62,6 +62,10 @@ final class Retries {
         if (mayFailOver) {
             return byRestart(round, step, why, remedy).byPlannedFailover();
         }
+        if (mayRestart && operation.isForShutdown() && step.kind() == MoveKind.LIVE) {
+            // ShutdownSteps decides whether the VM can be saved.
+            return byRestart(round, step, why, remedy).by(MoveKind.QUICK);
+        }
         return mayRestart
                 ? byRestart(round, step, why, remedy)
                 : step.ended(StepState.FAILED, now, why, remedy, Optional.empty());

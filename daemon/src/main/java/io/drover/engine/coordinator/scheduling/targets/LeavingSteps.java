@@ -88,7 +88,7 @@ public final class LeavingSteps {
         Remedy remedy = Remedy.of(ActionKind.SHOW_VM, vm.id());
         boolean wasLeftToHypervisor = operation.isForShutdown() && step.state() == StepState.DONE && step.isKept();
         if (wasLeftToHypervisor && vm.spec().isProtected()) {
-            return step.by(ShutdownRules.kind(view, vm))
+            return step.by(ShutdownRules.kind(view, vm, operation.node().orElseThrow()))
                     .retry(Optional.empty(), view.now(), "it has become highly available", remedy);
         }
         return hasComeBack(view, operation, step, vm)
@@ -121,7 +121,7 @@ public final class LeavingSteps {
     private static OperationStep firstStep(ClusterView view, VmRecord vm, Operation operation) {
         Optional<NodeId> source = operation.node();
         if (operation.isForShutdown()) {
-            return OperationStep.queued(vm.id(), ShutdownRules.kind(view, vm), source);
+            return OperationStep.queued(vm.id(), ShutdownRules.kind(view, vm, source.orElseThrow()), source);
         }
         boolean isLastStep = operation.policy().force() && operation.purpose() == Purpose.FAILING_HOST;
         if (isLastStep && vm.spec().failsOver()) {

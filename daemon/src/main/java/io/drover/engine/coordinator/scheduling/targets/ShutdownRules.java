@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
+import io.drover.model.report.GuestReport;
+import java.time.Instant;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -38,6 +40,9 @@ public final class ShutdownRules {
     /** A VM whose backup has not ended by then may not be savable either, and needs the rest of the time to shut down. */
     private static final Duration BUSY_WAIT = Duration.ofMinutes(5);
 
+    /** Hosts that were shut down together boot at different speeds. */
+    private static final Duration KEEPER_WAIT = Duration.ofMinutes(3);
+
     private ShutdownRules() {}
 
     /**
@@ -55,11 +60,36 @@ public final class ShutdownRules {
                                 operation.createdAt().plus(isBusy ? TimeOrder.shorter(BUSY_WAIT, forMoves) : forMoves));
     }
 
-    /** Returns how a VM leaves once it is out of time. It is saved if only time has kept it from migrating live. */
-    public static MoveKind lastResort(ClusterView view, OperationStep step, NodeId owner) {
-        return step.kind() == MoveKind.LIVE && canSave(view, owner) && Reports.isRunningOn(view, step.vm(), owner)
-                ? MoveKind.QUICK
-                : MoveKind.RESTART;
+    /**
+     * Returns whether a migration may go on although its host's shutdown is out of time. A save would write more than the
+     * migration has left to send, so the migration gets the time of that save if its pace so far is enough.
+     */
+    public static boolean mayFinish(ClusterView view, Operation shutdown, OperationStep step, VmRecord vm) {
+        NodeId source = shutdown.node().orElseThrow();
+        Instant now = view.now();
+        long spentMillis = Duration.between(step.startedAt().orElse(now), now).toMillis();
+        long leftMillis =
+                Duration.between(now, shutdown.createdAt().plus(HOOK_WAITS)).toMillis();
+        return withoutMigration(view, vm, source) == MoveKind.QUICK
+                && !Links.isLosing(view, vm)
+                && Reports.guest(view, vm.id(), source)
+                        .flatMap(GuestReport::move)
+                        .filter(move -> move.bytesLeft() < vm.spec().memory())
+                        .filter(move -> (double) move.bytesLeft() * spentMillis < (double) move.bytesSent() * leftMillis)
+                        .isPresent();
+    }
+
+    /**
+     * Returns how a VM stops that does not leave its host live. It is saved, as Hyper-V would do, unless its own stop
+     * action or the policy says otherwise, or it has a device that rules a save out.
+     */
+    public static MoveKind withoutMigration(ClusterView view, VmRecord vm, NodeId owner) {
+        boolean isSaved = policy(view) == ShutdownPolicy.DRAIN
+                && canSave(view, owner)
+                && !vm.own().forbidsSave()
+                && vm.spec().traits().mobilityLimits().isEmpty()
+                && (Reports.isRunningOn(view, vm.id(), owner) || Reports.isResumable(view, vm));
+        return isSaved ? MoveKind.QUICK : MoveKind.RESTART;
     }
 
     /** Returns whether a host can save its guests so that another can restore them. QEMU cannot. */
@@ -128,8 +158,10 @@ public final class ShutdownRules {
     }
 
     /** Returns how a VM leaves a node whose host is shutting down. */
-    static MoveKind kind(ClusterView view, VmRecord vm) {
-        return vm.spec().movesLive() && policy(view) == ShutdownPolicy.DRAIN ? MoveKind.LIVE : MoveKind.RESTART;
+    static MoveKind kind(ClusterView view, VmRecord vm, NodeId owner) {
+        return vm.spec().movesLive() && policy(view) == ShutdownPolicy.DRAIN
+                ? MoveKind.LIVE
+                : withoutMigration(view, vm, owner);
     }
 
     /** Returns the node that a VM was shut down with, if the VM should try it first. */
@@ -147,13 +179,26 @@ public final class ShutdownRules {
         }
         Optional<NodeId> kept = keptFor(round.view(), vm);
         if (kept.isPresent() || policy(round.view()) != ShutdownPolicy.FREEZE) {
-            return kept.map(node -> "waiting for " + node + " to be resumed");
+            return kept.map(node -> "waiting for " + node + " to be resumed")
+                    .or(() -> awaitedKeeper(round, vm).map(node -> "waiting for " + node + ", which has its memory"));
         }
         return wasShutDownWith(vm)
                 .flatMap(round::node)
                 .filter(node -> node.mode() == NodeMode.LEAVING
                         && (node.fencing() == FencingState.CLEAR || node.fencing() == FencingState.LEFT))
                 .map(node -> "waiting for " + node.id() + ", with which it was shut down and will start again");
+    }
+
+    /** Returns the absent host that a VM was saved with, for a while. Any other host would boot the VM from its disks. */
+    private static Optional<NodeId> awaitedKeeper(Round round, VmRecord vm) {
+        ClusterView view = round.view();
+        return wasShutDownWith(vm)
+                .filter(host -> vm.savedState().isKeptBy(host) && Starts.isKeeperGone(view, vm))
+                .filter(host -> round.node(host).filter(node -> !node.isConfirmedOff()).isPresent())
+                .filter(host -> round.operations().stream()
+                        .filter(drain -> drain.isForShutdown() && drain.node().equals(Optional.of(host)))
+                        .map(drain -> TimeOrder.later(drain.finishedAt().orElse(drain.createdAt()), view.since()))
+                        .anyMatch(since -> view.now().isBefore(since.plus(KEEPER_WAIT))));
     }
 
     /** Returns the paused node whose drain has saved a VM or shut it down, because it could not leave. */
