@@ -5,7 +5,8 @@ Installs Windows updates on a host that a rolling update has drained.
 .DESCRIPTION
 Use this script as the update command of "drover rolling-update run". Run that command on a machine outside the cluster,
 as an administrator of the hosts. The script installs the software updates that Windows Update or WSUS has assigned to
-the host, and exits with 3010 if the host needs a reboot. It refuses Azure Local 23H2 and later, and Storage Spaces Direct
+the host, and exits with 3010 if the host needs a reboot. It leaves virus definitions to Defender. If an update fails,
+it installs the others, reports them, and then fails. It refuses Azure Local 23H2 and later, and Storage Spaces Direct
 before Windows Server 2022, which Microsoft's own tools must update.
 
 Windows Update refuses to install for a remote caller, so the host runs a copy of this script as SYSTEM, in the temporary
@@ -55,6 +56,7 @@ if ($Reboot -and $Here) {
 # OperationResultCode. The next value, "succeeded with errors", is a failure here.
 $succeeded = 2
 $outcome = @{ Messages = @(); Installed = 0; NeedsReboot = $false; Failure = ''; HResult = 0 }
+$failures = [System.Collections.Generic.List[string]]::new()
 
 # Returns why this host must be updated in another way; nothing if it need not. A query that fails is an error.
 function Get-Refusal {
@@ -85,22 +87,56 @@ function Test-PendingReboot {
     [bool] ($keys | Where-Object { Test-Path -LiteralPath "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\$_" })
 }
 
-function Assert-UpdateResult {
+# After a reboot, Windows answers while it is still installing. It may yet take an update back, or reboot again.
+function Wait-Servicing {
+    $key = 'HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Component Based Servicing\Interface'
+    $inProgress = 2
+    for ($seconds = 0; Test-Path -LiteralPath $key; $seconds += 10) {
+        $state = Get-ItemProperty -Path $key -Name 'ServicingInProgress' -ErrorAction SilentlyContinue
+        if (-not $state -or $state.ServicingInProgress -ne $inProgress) {
+            return
+        } elseif ($seconds -ge 1800) {
+            throw 'Windows is still installing earlier updates after 30 minutes.'
+        }
+        Start-Sleep -Seconds 10
+    }
+}
+
+# Definitions come several times a day, and need neither a drain nor a reboot.
+function Test-VirusDefinition {
+    param($Update)
+
+    $definitionUpdates = 'e0789628-ce08-4437-be74-2495b842f43b'
+    [bool] ($Update.Categories | Where-Object { $_.CategoryID -eq $definitionUpdates })
+}
+
+# Returns the updates for which a download or an installation has succeeded, and notes the failures of the others.
+function Select-SuccessfulUpdate {
     param($Result, [object[]] $Updates, [string] $Verb)
 
-    if ($Result.ResultCode -eq $succeeded) {
-        return
+    $known = $failures.Count
+    for ($i = 0; $i -lt $Updates.Count; $i++) {
+        $each = $Result.GetUpdateResult($i)
+        if ($each.ResultCode -eq $succeeded) {
+            $Updates[$i]
+        } else {
+            $failures.Add(('Could not {0} {1} (0x{2:X8}).' -f $Verb, $Updates[$i].Title, $each.HResult))
+        }
     }
-    $failures = @(for ($i = 0; $i -lt $Updates.Count; $i++) {
-            $each = $Result.GetUpdateResult($i)
-            if ($each.ResultCode -ne $succeeded) {
-                '{0} (0x{1:X8})' -f $Updates[$i].Title, $each.HResult
-            }
-        })
-    if ($failures.Count -eq 0) {
-        $failures = @('the updates (0x{0:X8})' -f $Result.HResult)
+    if ($Result.ResultCode -ne $succeeded -and $failures.Count -eq $known) {
+        $failures.Add(('Could not {0} the updates (0x{1:X8}).' -f $Verb, $Result.HResult))
     }
-    throw "Could not $Verb $($failures -join ', ')."
+}
+
+function ConvertTo-UpdateCollection {
+    param([object[]] $Updates)
+
+    $collection = New-Object -ComObject 'Microsoft.Update.UpdateColl'
+    foreach ($update in $Updates) {
+        $null = $collection.Add($update)
+    }
+    # The comma keeps PowerShell from unrolling the collection.
+    , $collection
 }
 
 function Install-UpdateBatch {
@@ -115,26 +151,28 @@ function Install-UpdateBatch {
         $outcome.Messages += "Postponed until the next rolling update, because Windows must restart first: $titles."
         return
     }
-    $collection = New-Object -ComObject 'Microsoft.Update.UpdateColl'
     foreach ($update in $Updates) {
         if (-not $update.EulaAccepted) {
             $update.AcceptEula()
         }
-        $null = $collection.Add($update)
     }
     $downloader = $Session.CreateUpdateDownloader()
-    $downloader.Updates = $collection
-    Assert-UpdateResult -Result ($downloader.Download()) -Updates $Updates -Verb 'download'
-    $installer.Updates = $collection
+    $downloader.Updates = ConvertTo-UpdateCollection -Updates $Updates
+    $downloaded = @(Select-SuccessfulUpdate -Result ($downloader.Download()) -Updates $Updates -Verb 'download')
+    if ($downloaded.Count -eq 0) {
+        return
+    }
+    $installer.Updates = ConvertTo-UpdateCollection -Updates $downloaded
     $installer.ForceQuiet = $true
     $result = $installer.Install()
-    Assert-UpdateResult -Result $result -Updates $Updates -Verb 'install'
-    $outcome.Messages += @($Updates | ForEach-Object { "Installed: $($_.Title)" })
-    $outcome.Installed += $Updates.Count
+    $installed = @(Select-SuccessfulUpdate -Result $result -Updates $downloaded -Verb 'install')
+    $outcome.Messages += @($installed | ForEach-Object { "Installed: $($_.Title)" })
+    $outcome.Installed += $installed.Count
     $outcome.NeedsReboot = $outcome.NeedsReboot -or $result.RebootRequired
 }
 
 function Install-AssignedUpdate {
+    Wait-Servicing
     $session = New-Object -ComObject 'Microsoft.Update.Session'
     $session.ClientApplicationID = 'Drover'
     $criteria = 'IsInstalled=0 AND IsHidden=0 AND IsAssigned=1'
@@ -144,14 +182,16 @@ function Install-AssignedUpdate {
     $found = $session.CreateUpdateSearcher().Search($criteria)
     if ($found.ResultCode -ne $succeeded) {
         throw "The search for updates was incomplete (result code $($found.ResultCode))."
-    } elseif ($SearchOnly) {
-        $outcome.Messages += @($found.Updates | ForEach-Object { "Pending: $($_.Title)" }) + "Pending updates: $($found.Updates.Count)"
+    }
+    $pending = @($found.Updates | Where-Object { -not (Test-VirusDefinition -Update $_) })
+    if ($SearchOnly) {
+        $outcome.Messages += @($pending | ForEach-Object { "Pending: $($_.Title)" }) + "Pending updates: $($pending.Count)"
         $outcome.NeedsReboot = Test-PendingReboot
         return
     }
     $requiresExclusiveHandling = 2
     $ordinary = @()
-    foreach ($update in $found.Updates) {
+    foreach ($update in $pending) {
         if ($null -ne $update.InstallationBehavior -and $update.InstallationBehavior.Impact -eq $requiresExclusiveHandling) {
             Install-UpdateBatch -Session $session -Updates @($update)
         } else {
@@ -214,8 +254,14 @@ if ($Here) {
             Install-AssignedUpdate
         }
     } catch {
-        $outcome.Failure = "Windows Update failed. $_"
+        $failures.Add("$_")
         $outcome.HResult = $_.Exception.GetBaseException().HResult
+    }
+    if ($failures.Count -gt 0) {
+        $outcome.Failure = "Windows Update failed. $($failures -join ' ')"
+        if ($outcome.NeedsReboot) {
+            $outcome.Failure += ' Reboot the host before you resume it, because other updates need that.'
+        }
     }
     if ($ResultFile) {
         [System.IO.File]::WriteAllText($ResultFile, (ConvertTo-Json -InputObject $outcome))

@@ -863,6 +863,23 @@ foreach ($form in @{ Here = $true }, @{ Here = $false }) {
         }
     }
 
+    Test-Case "a $kind update leaves virus definitions out" {
+        $definitions = @{ Title = 'KB2267602'; Categories = @{ CategoryID = 'other' }, @{ CategoryID = 'E0789628-CE08-4437-BE74-2495B842F43B' } }
+        $machine.Updates = [UpdateStandIn[]] @($definitions)
+        Assert-Equal (Update-Host ($form + @{ SearchOnly = $true })) 'Pending updates: 0; 0'
+        $machine.Updates = [UpdateStandIn[]] ($definitions, @{ Title = 'KB1' })
+        Assert-Equal (Update-Host $form) 'Installed: KB1; Installed updates: 1; 0'
+    }
+
+    Test-Case "a $kind update that fails hides neither the others nor their reboot" {
+        $machine.Updates = [UpdateStandIn[]] (@{ Title = 'KB1' }, @{ Title = 'KB2'; NeedsReboot = $true })
+        foreach ($step in 'Download', 'Install') {
+            $env:FAILING = $step
+            $said = & { try { Update-Host $form } catch { "$_" } }
+            Assert-Like $said "Installed: KB2; Installed updates: 1; Windows Update failed. Could not $step KB1 (0x80070070). Reboot the host*"
+        }
+    }
+
     Test-Case "a $kind update fails if any part of it does" {
         $machine.Updates = [UpdateStandIn[]] (@{ Title = 'KB1' }, @{ Title = 'KB2' })
         $reasons = @{ wuauserv = '0x80070422'; Search = 'incomplete'; Download = 'download KB1 (0x80070070).'; Install = 'install KB1 (0x80070070).' }
@@ -872,6 +889,15 @@ foreach ($form in @{ Here = $true }, @{ Here = $false }) {
             Assert-NoTask
         }
     }
+}
+
+Test-Case 'a check for updates waits while Windows is still servicing, but not for ever' {
+    $machine.Registry['HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Component Based Servicing\Interface'] = @{}
+    $machine.Registry['ServicingInProgress'] = 2
+    $check = @{ Here = $true; SearchOnly = $true }
+    Assert-Failure { Update-Host $check -TaskEnd {} } '*still installing earlier updates*'
+    Assert-Equal (Update-Host $check -TaskEnd { $machine.Registry['ServicingInProgress'] = 0 }) 'Pending updates: 0; 0'
+    Assert-Equal $machine.Uptime '100'
 }
 
 Test-Case 'a remote update waits for the task of a lost connection, and trusts no old result' {

@@ -104,6 +104,7 @@ class UpdateStandIn {
     [bool] $EulaAccepted
     [bool] $IsDownloaded
     [bool] $NeedsReboot
+    [hashtable[]] $Categories = @()
     [hashtable] $InstallationBehavior = @{ Impact = 0 }
     [void] AcceptEula() { $this.EulaAccepted = $true }
 }
