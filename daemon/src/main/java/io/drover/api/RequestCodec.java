@@ -329,7 +329,7 @@ public final class RequestCodec {
                                         .map(text -> " (" + text + ")")
                                         .orElse(""))
                 .collect(Collectors.joining(", "));
-        return new Request.Configure(context(message.getContext()), settings -> settings.with(values), what);
+        return new Request.Configure(context(message.getContext()), settings -> settings.choosing(values), what);
     }
 
     private static Request addRule(AddRuleRequest message) {

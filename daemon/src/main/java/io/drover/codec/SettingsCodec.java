@@ -1,5 +1,7 @@
 package io.drover.codec;
 
+import java.util.Set;
+import java.util.TreeSet;
 import io.drover.model.NodeId;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.ClusterSettingsBuilder;
@@ -35,6 +37,7 @@ public final class SettingsCodec {
         return toProto(settings).toBuilder()
                 .setProvenance(provenance)
                 .setDefaultsRevision(settings.defaultsRevision())
+                .addAllChosen(new TreeSet<>(settings.chosen()))
                 .addAllIntegrations(IntegrationCodec.toProto(settings.integrations()))
                 .build();
     }
@@ -81,6 +84,7 @@ public final class SettingsCodec {
                         message.hasLongestLease() ? message.getLongestLease() : message.getLease()))
                 .featureLevel(Math.max(FeatureLevel.FIRST, message.getFeatureLevel()))
                 .defaultsRevision(message.getDefaultsRevision())
+                .chosen(Set.copyOf(message.getChosenList()))
                 .forcedQuorum(
                         message.hasForcedQuorum()
                                 ? Optional.of(fromProto(message.getForcedQuorum()))

@@ -334,6 +334,7 @@ final class Samples {
 
     static ClusterSettings settings() {
         ClusterSettings settings = ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
+                .chosen(Set.of("failover.closeHandles", "migrationsPerNode"))
                 .health(new HealthPolicy(
                         3,
                         Duration.ofMinutes(5),

@@ -1,5 +1,7 @@
 package io.drover.model.settings;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.drover.model.BackOff;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.RollingUpdateLead;
@@ -19,6 +21,8 @@ import java.util.Optional;
  *     than {@code lease}
  * @param featureLevel the cluster's {@link FeatureLevel}; may exceed what this version knows
  * @param defaultsRevision the revision of the {@link OldDefaults} that have been replaced
+ * @param chosen the stored names of the settings that a person has set, even to their defaults. Releases before 0.9 did
+ *     not store them
  * @param forcedQuorum present from a forced quorum until a majority is back
  * @param rollingUpdateRun the current or last rolling update
  */
@@ -90,6 +94,7 @@ public record ClusterSettings(
         LeaseTerms longestLease,
         int featureLevel,
         int defaultsRevision,
+        Set<String> chosen,
         Optional<ForcedQuorum> forcedQuorum,
         @Setting.Group PlacementPolicy placement,
         @Setting.Group HealthPolicy health,
@@ -116,6 +121,7 @@ public record ClusterSettings(
             LeaseTerms.UNSTORED,
             FeatureLevel.FIRST,
             0,
+            Set.of(),
             Optional.empty(),
             PlacementPolicy.DEFAULTS,
             HealthPolicy.UNSTORED,
@@ -138,6 +144,7 @@ public record ClusterSettings(
 
     public ClusterSettings {
         rules = List.copyOf(rules);
+        chosen = Set.copyOf(chosen);
         longestLease = lease.orLonger(longestLease);
     }
 
@@ -160,6 +167,21 @@ public record ClusterSettings(
                 : next.withUpdateHistory(updateHistory.withWindowsCheckedAt(Optional.empty()));
     }
 
+    /** Returns the settings with values that a person has given. A blank value resets a setting, which undoes the choice. */
+    public ClusterSettings choosing(Map<String, String> texts) {
+        ClusterSettings next = with(texts);
+        Set<String> names = new HashSet<>(chosen);
+        texts.forEach((name, text) -> {
+            Set<String> stored = SETTINGS.parse(Map.of(name, text)).keySet();
+            if (text.isBlank()) {
+                names.removeAll(stored);
+            } else {
+                names.addAll(stored);
+            }
+        });
+        return ClusterSettingsBuilder.builder(next).chosen(names).build();
+    }
+
     public ClusterSettings withLease(LeaseTerms lease) {
         return ClusterSettingsBuilder.builder(this).lease(lease).build();
     }
@@ -179,7 +201,7 @@ public record ClusterSettings(
     public static ClusterSettings initial(boolean isHyperv, Map<String, String> given) {
         boolean hasOwnTerms = LeaseTerms.SET_FOR_HYPERV.keySet().stream().anyMatch(given::containsKey);
         return (isHyperv && !hasOwnTerms ? DEFAULTS.withLease(LeaseTerms.HYPERV) : DEFAULTS)
-                .with(given)
+                .choosing(given)
                 .leaseKnown();
     }
 
@@ -192,7 +214,7 @@ public record ClusterSettings(
         return featureLevel >= FeatureLevel.NEWEST && defaultsRevision >= OldDefaults.REVISION;
     }
 
-    /** Returns a copy in which every value counts as chosen. */
+    /** Returns a copy in which no value is replaced any more. */
     public ClusterSettings upToDate() {
         return ClusterSettingsBuilder.builder(this)
                 .featureLevel(Math.max(featureLevel, FeatureLevel.NEWEST))

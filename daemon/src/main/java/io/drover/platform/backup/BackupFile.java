@@ -85,7 +85,7 @@ public final class BackupFile {
         ClusterSettings present = ClusterSettings.DEFAULTS.with(now.getSettingsMap());
         ClusterSettings saved = ClusterSettings.DEFAULTS.with(backup.getSettingsMap());
         Map<String, String> wanted = new TreeMap<>(ClusterSettings.SETTINGS.differences(
-                backup.getRelease().isEmpty() ? OldDefaults.replaced(saved, present) : saved, present));
+                backup.getRelease().isEmpty() ? OldDefaults.allReplaced(saved, present) : saved, present));
         if (!isLost) {
             boolean isHyperv = now.getSettingsMap().entrySet().containsAll(LeaseTerms.SET_FOR_HYPERV.entrySet());
             wanted.keySet()

@@ -50,9 +50,23 @@ public final class Upgrades {
                             EventKind.SETTINGS_CHANGED,
                             "settings: " + name + "=" + value + ", because " + before.get(name)
                                     + " followed from an earlier release's defaults")));
+            reasons.addAll(advice(next, initial));
         }
         round.put(next.upToDate(), reasons.toArray(Reason[]::new));
         return true;
+    }
+
+    /** Names the old defaults that stay, because a person may have chosen them. */
+    private static List<Reason> advice(ClusterSettings kept, ClusterSettings initial) {
+        ClusterSettings advised = OldDefaults.allReplaced(kept, initial);
+        Map<String, String> present = ClusterSettings.SETTINGS.differences(kept, advised);
+        return ClusterSettings.SETTINGS.differences(advised, kept).entrySet().stream()
+                .map(setting -> reason(
+                        EventKind.OPERATION,
+                        "keeps " + setting.getKey() + "=" + present.get(setting.getKey())
+                                + ", an earlier release's default that you may have chosen; today's is "
+                                + setting.getValue()))
+                .toList();
     }
 
     private static Reason reason(EventKind kind, String text) {

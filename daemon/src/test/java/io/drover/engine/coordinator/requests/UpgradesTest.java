@@ -53,6 +53,33 @@ class UpgradesTest {
     }
 
     @Test
+    void aClusterThatMayHaveBegunWithTodaysDefaultsKeepsItsValuesAndIsAdvised() {
+        Map<String, String> choices = Map.of("failover.closeHandles", "false", "health.emptyOnFault", "false");
+        cluster.settings(ClusterSettings.DEFAULTS.with(choices).asOfLevel(9)).running("vm1", "hv1", 4);
+
+        cluster.ticks(2);
+
+        assertThat(cluster.settings().isUpToDate()).isTrue();
+        assertThat(ClusterSettings.SETTINGS.differences(cluster.settings(), ClusterSettings.DEFAULTS))
+                .isEqualTo(choices);
+        assertThat(cluster.told())
+                .filteredOn(line -> line.contains("earlier release"))
+                .hasSize(2)
+                .allMatch(line -> line.contains("keeps ") && line.contains("today's is true"));
+    }
+
+    @Test
+    void aValueThatAPersonHasSetIsNeverReplacedUntilItIsReset() {
+        ClusterSettings chosen = ClusterSettings.UNSTORED.choosing(
+                Map.of("failover.closeHandles", "false", "lease.pauseBefore", "1s", "lease.duration", "3500ms"));
+
+        assertThat(ClusterSettings.SETTINGS.differences(OldDefaults.replaced(chosen, HYPERV), chosen))
+                .containsOnlyKeys("health.emptyOnFault");
+        assertThat(chosen.choosing(Map.of("failover.closeHandles", "")).chosen())
+                .containsExactlyInAnyOrder("lease.pauseBefore", "lease.duration");
+    }
+
+    @Test
     void aHypervClusterGetsTheTimeToPauseAndKeepsItsToleratedInterruption() {
         ClusterSettings stored = ClusterSettings.UNSTORED.with(Map.of("lease.toleratedInterruption", "30s"));
 
