@@ -14,7 +14,7 @@ public enum Assumption {
             "The service's account can search for updates with the query of a rolling update.",
             "A rolling update stops at its first host."),
     UPDATE_SERVICING(
-            Coverage.CLUSTER,
+            Coverage.ROLLING_UPDATE,
             "ServicingInProgress is 2 while Windows installs after a reboot, and virus definitions are in the category Definition Updates.",
             "A host returns to service while it still installs, or is drained for definitions."),
     STATE_FILE_SIZE(
