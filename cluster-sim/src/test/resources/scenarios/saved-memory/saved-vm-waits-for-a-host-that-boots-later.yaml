@@ -1,18 +1,15 @@
-name: after all hosts have shut down at once, a saved VM waits for its host although others have room
+name: a VM that was saved with its host waits a while for that host, although room appears elsewhere
 registrations: true
 atomicSwitchOver: true
-nodes: {count: 3}
+nodes: {count: 3, memory: 16GiB}
 vms:
-  - {name: db, owner: node1, share: vms}
-  - {name: web, owner: node2, share: vms}
-  - {name: mail, owner: node3, share: vms}
+  - {name: db, owner: node1, share: vms, memory: 10GiB}
+  - {name: web, owner: node2, share: vms, memory: 10GiB}
+  - {name: mail, owner: node3, share: vms, memory: 10GiB}
 timeline:
-  - {at: 20s, shutdown: [{node: node1}, {node: node2}, {node: node3}]}
-  - {at: 5m, power: [{node: node1, on: true}, {node: node2, on: true}]}
-  - {at: 7m, power: {node: node3, on: true}}
-until: 9m
+  - {at: 20s, shutdown: {node: node1}}
+  - {at: 100s, stop: {vm: mail}}
+  - {at: 160s, power: {node: node1, on: true}}
+until: 5m
 expect:
-  vms:
-    db: {node: node1, state: running, restarts: 0}
-    web: {node: node2, state: running, restarts: 0}
-    mail: {node: node3, state: running, restarts: 0}
+  vms: {db: {node: node1, state: running, restarts: 0}}

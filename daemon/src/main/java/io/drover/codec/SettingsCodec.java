@@ -1,7 +1,5 @@
 package io.drover.codec;
 
-import java.util.Set;
-import java.util.TreeSet;
 import io.drover.model.NodeId;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.ClusterSettingsBuilder;
@@ -18,6 +16,8 @@ import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.ForcedQuorumRecord;
 import io.drover.proto.v1.Provenance;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Converts the cluster settings to and from protobuf. */
 public final class SettingsCodec {

@@ -1,7 +1,5 @@
 package io.drover.hyperv.wsman;
 
-import java.util.Optional;
-import java.util.function.Supplier;
 import java.io.ByteArrayInputStream;
 import java.io.StringReader;
 import java.util.ArrayDeque;
@@ -9,6 +7,8 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import javax.xml.namespace.QName;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -57,7 +57,11 @@ final class XmlReader {
      * @throws CimException of kind {@link CimException.Kind#PROTOCOL} if it is malformed or exceeds a limit
      */
     static XmlElement read(String what, byte[] document, WsmanLimits limits) {
-        return read(what, new StreamSource(new ByteArrayInputStream(document)), () -> XmlCharacters.decode(document), limits);
+        return read(
+                what,
+                new StreamSource(new ByteArrayInputStream(document)),
+                () -> XmlCharacters.decode(document),
+                limits);
     }
 
     static XmlElement read(String what, String document, WsmanLimits limits) {
@@ -67,7 +71,8 @@ final class XmlReader {
     /** Only a document that the parser refuses is searched for {@linkplain XmlCharacters forbidden characters}. */
     private static XmlElement read(String what, Source source, Supplier<String> text, WsmanLimits limits) {
         return parse(what, source, limits)
-                .or(() -> parse(what, new StreamSource(new StringReader(XmlCharacters.replaceForbidden(text.get()))), limits))
+                .or(() -> parse(
+                        what, new StreamSource(new StringReader(XmlCharacters.replaceForbidden(text.get()))), limits))
                 .orElseThrow(() -> CimException.protocol(what + " is not well-formed XML, or ends too early"));
     }
 

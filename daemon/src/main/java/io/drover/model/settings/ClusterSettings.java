@@ -1,7 +1,5 @@
 package io.drover.model.settings;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.drover.model.BackOff;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.RollingUpdateLead;
@@ -9,9 +7,11 @@ import io.drover.model.update.RollingUpdateOrder;
 import io.drover.model.update.UpdateHistory;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Cluster-wide settings, stored in ZooKeeper.

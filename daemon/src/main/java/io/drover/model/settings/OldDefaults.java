@@ -1,9 +1,9 @@
 package io.drover.model.settings;
 
-import java.util.Set;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** The defaults of earlier releases that cost guests their memory or their failover. Pure. */
 public final class OldDefaults {
@@ -39,10 +39,12 @@ public final class OldDefaults {
         ClusterSettings old = ClusterSettings.UNSTORED;
         Set<String> chosen = stored.chosen();
         Map<String, Object> values = new HashMap<>();
-        if (level < CLOSE_HANDLES && stored.failover().closeHandles() == old.failover().closeHandles()) {
+        if (level < CLOSE_HANDLES
+                && stored.failover().closeHandles() == old.failover().closeHandles()) {
             values.put("failover.closeHandles", today.failover().closeHandles());
         }
-        if (level < EMPTY_ON_FAULT && stored.health().emptyOnFault() == old.health().emptyOnFault()) {
+        if (level < EMPTY_ON_FAULT
+                && stored.health().emptyOnFault() == old.health().emptyOnFault()) {
             values.put("health.emptyOnFault", today.health().emptyOnFault());
         }
         values.keySet().removeAll(chosen);

@@ -9,7 +9,6 @@ import io.drover.model.operation.StepState;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.MigrationResult;
-import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;

@@ -1,24 +1,24 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
-import io.drover.model.remedy.ActionKind;
-import java.time.Duration;
-import io.drover.model.event.EventKind;
-import io.drover.model.vm.MoveKind;
+import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
+import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.model.NodeId;
-import io.drover.model.problem.ObstacleKind;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
-import java.util.Optional;
-import io.drover.model.vm.Phase;
-import io.drover.model.event.Reason;
-import io.drover.model.remedy.Remedy;
-import io.drover.engine.coordinator.round.Round;
-import io.drover.model.event.Severity;
-import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.model.operation.StepState;
+import io.drover.model.problem.ObstacleKind;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.Phase;
 import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.VmRecord;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Stops a VM that does not leave a host live before that host shuts down. The first of these that is possible applies:

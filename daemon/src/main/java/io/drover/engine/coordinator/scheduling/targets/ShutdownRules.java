@@ -1,7 +1,5 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
-import io.drover.model.report.GuestReport;
-import java.time.Instant;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -19,6 +17,7 @@ import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.report.AbilityReport;
+import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.ShutdownPolicy;
 import io.drover.model.update.Immovable;
@@ -26,6 +25,7 @@ import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +75,8 @@ public final class ShutdownRules {
                 && Reports.guest(view, vm.id(), source)
                         .flatMap(GuestReport::move)
                         .filter(move -> move.bytesLeft() < vm.spec().memory())
-                        .filter(move -> (double) move.bytesLeft() * spentMillis < (double) move.bytesSent() * leftMillis)
+                        .filter(move ->
+                                (double) move.bytesLeft() * spentMillis < (double) move.bytesSent() * leftMillis)
                         .isPresent();
     }
 
@@ -194,7 +195,8 @@ public final class ShutdownRules {
         ClusterView view = round.view();
         return wasShutDownWith(vm)
                 .filter(host -> vm.savedState().isKeptBy(host) && Starts.isKeeperGone(view, vm))
-                .filter(host -> round.node(host).filter(node -> !node.isConfirmedOff()).isPresent())
+                .filter(host ->
+                        round.node(host).filter(node -> !node.isConfirmedOff()).isPresent())
                 .filter(host -> round.operations().stream()
                         .filter(drain -> drain.isForShutdown() && drain.node().equals(Optional.of(host)))
                         .map(drain -> TimeOrder.later(drain.finishedAt().orElse(drain.createdAt()), view.since()))
