@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.drover.api.ClusterAccess.Submitted;
 import io.drover.api.history.HistoryQueries;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.VmId;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RefusalCode;
@@ -11,6 +12,7 @@ import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.model.text.NameMatch;
 import io.drover.platform.backup.BackupFile;
+import io.drover.platform.messages.RemedyText;
 import io.drover.platform.update.Interruption;
 import io.drover.proto.v1.CancelMaintenanceResponse;
 import io.drover.proto.v1.ClusterServiceGrpc;
@@ -45,6 +47,7 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -226,7 +229,7 @@ public final class ClusterServiceServer implements BindableService {
                             done.plan().replicas().stream()
                                     .map(ReplicationResponses::of)
                                     .toList());
-                case "notes" -> response.setField(field, done.plan().notes());
+                case "notes" -> response.setField(field, hasPlan ? done.plan().notes() : withRemedies(done.plan()));
                 case "operation" -> {
                     // A dry run that has no plan to show is answered with an empty operation.
                     if (done.operation().isPresent() || !hasPlan) {
@@ -359,5 +362,13 @@ public final class ClusterServiceServer implements BindableService {
                                         "drover op list")
                                 .coded(RefusalCode.NO_SUCH_OPERATION))))
                         .build());
+    }
+
+    /** Returns the notes for a response that cannot hold the plan's obstacles, followed by their remedies. */
+    private static List<String> withRemedies(Plan plan) {
+        Stream<String> remedies = plan.blocked().stream()
+                .flatMap(obstacle ->
+                        obstacle.vm().map(vm -> "for " + vm + ": " + RemedyText.of(obstacle.remedy())).stream());
+        return Stream.concat(plan.notes().stream(), remedies).toList();
     }
 }

@@ -57,6 +57,7 @@ public final class ReportCodec {
             message.setWindowsReading(SignalCodec.toProto(orders.reading()));
         }
         orders.roles().forEach(order -> message.addRoleOrders(WindowsCodec.toProto(order)));
+        orders.power().forEach(order -> message.addPowerOrders(RolePowerCodec.toProto(order)));
         orders.trial().map(FencingCodec::toProto).ifPresent(message::setProbeTrial);
         orders.shares()
                 .forEach((share, disks) ->
@@ -99,6 +100,9 @@ public final class ReportCodec {
                 SignalCodec.fromProto(response.getWindowsReading()),
                 response.getRoleOrdersList().stream()
                         .map(WindowsCodec::fromProto)
+                        .toList(),
+                response.getPowerOrdersList().stream()
+                        .flatMap(order -> RolePowerCodec.fromProto(order).stream())
                         .toList(),
                 response.getClearedList().stream().map(VmId::new).toList(),
                 response.getResetsList().stream().map(VmId::new).toList(),

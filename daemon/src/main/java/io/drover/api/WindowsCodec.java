@@ -31,6 +31,7 @@ final class WindowsCodec {
                 .ifPresent(answers -> message.getRoleAnswersBuilder()
                         .addAllAnswers(
                                 answers.stream().map(WindowsCodec::toProto).toList()));
+        membership.powerAnswers().map(RolePowerCodec::toProto).ifPresent(message::setPowerAnswers);
         membership.obeyed().map(WindowsCodec::toProto).ifPresent(message::setObeyed);
         membership.late().map(WindowsCodec::toProto).ifPresent(message::setLate);
         return message.build();
@@ -61,7 +62,9 @@ final class WindowsCodec {
                                 .map(WindowsCodec::fromProto)
                                 .toList())
                         .filter(_ -> message.hasRoleAnswers()),
-                fromProto(message.getLate()));
+                fromProto(message.getLate()),
+                Optional.of(RolePowerCodec.fromProto(message.getPowerAnswers()))
+                        .filter(_ -> message.hasPowerAnswers()));
     }
 
     private static io.drover.proto.v1.RoleAnswer toProto(RoleAnswer answer) {

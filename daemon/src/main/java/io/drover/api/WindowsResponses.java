@@ -6,9 +6,12 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.engine.coordinator.view.WindowsTurn;
+import io.drover.engine.windows.RoleFit;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.problem.RoleObstacles;
 import io.drover.model.windows.WindowsCluster;
+import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.NodeWindowsStatus;
@@ -56,7 +59,8 @@ final class WindowsResponses {
                 .setUpdateHoldup(turn.holdup().orElse(""))
                 .setUpdateAwaitsReading(turn.awaitsReading())
                 .setAwaitedRepair(turn.awaitedRepair().orElse(""))
-                .setDrainFutility(turn.futility().orElse(""))
+                .setDrainFutility(
+                        turn.futility().map(WindowsResponses::futility).orElse(""))
                 .setRefusal(WindowsDrains.refusal(host.view(), host.host().id()).orElse(""));
         host.windows().of(host.host()).ifPresent(cluster -> {
             place.setCluster(cluster.name())
@@ -70,6 +74,13 @@ final class WindowsResponses {
                 .ifPresent(clearance -> place.setCanBeEmptied(SignalResponses.toProto(clearance.canBeEmptied()))
                         .setMayGoDown(SignalResponses.toProto(clearance.mayGoDown())));
         return place;
+    }
+
+    /** The command comes first, because an update stores only the beginning of a long reason. */
+    private static String futility(RoleFit pinned) {
+        return "role " + pinned.role().name() + " would stay; for --immovable to stop it, run: "
+                + RemedyText.command(RoleObstacles.permitStop(pinned.role().vm()))
+                + pinned.concern().map(concern -> " (" + concern.why() + ")").orElse("");
     }
 
     private static String hostOf(String windowsNode, WindowsClusters windows) {

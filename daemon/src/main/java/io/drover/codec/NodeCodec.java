@@ -85,6 +85,7 @@ public final class NodeCodec {
         if (!node.windows().equals(WindowsNotes.NONE)) {
             message.setWindows(WindowsNotesCodec.toProto(node.windows()));
         }
+        node.stoppedRoles().forEach(role -> message.addStoppedRoles(WindowsNotesCodec.toProto(role)));
         if (node.isVoteChosen()) {
             message.setVoteChosen(true);
         }
@@ -140,7 +141,10 @@ public final class NodeCodec {
                         message.getHost().getReachedByList().stream()
                                 .map(NodeId::new)
                                 .collect(Collectors.toSet())),
-                WindowsNotesCodec.fromProto(message.getWindows()));
+                WindowsNotesCodec.fromProto(message.getWindows()),
+                message.getStoppedRolesList().stream()
+                        .map(WindowsNotesCodec::fromProto)
+                        .toList());
     }
 
     public static List<io.drover.proto.v1.HostEndpoint> toProto(List<HostEndpoint> endpoints) {

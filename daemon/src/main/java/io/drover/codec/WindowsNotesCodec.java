@@ -2,8 +2,11 @@ package io.drover.codec;
 
 import com.google.common.collect.Maps;
 import io.drover.model.NodeId;
+import io.drover.model.OperationId;
 import io.drover.model.VmId;
+import io.drover.model.windows.StoppedRole;
 import io.drover.model.windows.WindowsNotes;
+import io.drover.model.windows.WindowsState;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.NotedRole;
 import io.drover.proto.v1.RoleLoss;
@@ -76,5 +79,25 @@ final class WindowsNotesCodec {
 
     private static WindowsNotes.NotedRole fromProto(NotedRole role) {
         return new WindowsNotes.NotedRole(VmId.of(role.getName()), role.getGroup());
+    }
+
+    static io.drover.proto.v1.StoppedRole toProto(StoppedRole stopped) {
+        return io.drover.proto.v1.StoppedRole.newBuilder()
+                .setGroup(stopped.group())
+                .setVm(stopped.role().vm().value())
+                .setDrain(stopped.drain().value())
+                .setStage(stopped.stage().text())
+                .setSince(Times.toProto(stopped.since()))
+                .setIncarnation(stopped.incarnation())
+                .build();
+    }
+
+    static StoppedRole fromProto(io.drover.proto.v1.StoppedRole message) {
+        return new StoppedRole(
+                new WindowsNotes.NotedRole(VmId.of(message.getVm()), message.getGroup()),
+                new OperationId(message.getDrain()),
+                WindowsState.parse(message.getStage(), StoppedRole.Stage.STOPPING),
+                Times.fromProto(message.getSince()),
+                message.getIncarnation());
     }
 }

@@ -12,6 +12,8 @@ import io.drover.model.vm.BootChange;
 import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.PowerAnswer;
+import io.drover.model.windows.PowerOrder;
 import io.drover.model.windows.RoleRemoval;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
@@ -128,6 +130,15 @@ public interface HostManagement {
 
     /** Returns Hyper-V's error for the latest live migration of a role of this host; empty if it has none. */
     Optional<String> roleMigrationError(String group);
+
+    /**
+     * Begins to save a role of this host or to shut its guest down, or takes the next step to bring a role online here. It
+     * never turns a guest off, and may be repeated.
+     *
+     * @return {@code OPEN} if another call has to follow
+     * @throws HypervisorException of the kind {@code REFUSED} only if nothing has begun
+     */
+    PowerAnswer.Course changeRolePower(PowerOrder order);
 
     WindowsRole.Owners roleOwners(String role);
 

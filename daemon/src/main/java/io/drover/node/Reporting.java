@@ -355,6 +355,7 @@ final class Reporting {
         windows.ifPresent(node -> node.orderIs(orders.windows()));
         windows.ifPresent(node -> node.roleOrdersAre(orders.roles()));
         windows.ifPresent(node -> node.nodesWithoutAgentAre(orders.reading().withoutAgent()));
+        windows.ifPresent(node -> node.powerOrdersAre(orders.power()));
         windows.ifPresent(node -> node.signals().orderIs(orders.reading()));
         replicas.ifPresent(tasks -> tasks.obey(orders.replicas()));
         plannedFailovers.ifPresent(tasks -> tasks.obey(orders.replicas()));

@@ -1,6 +1,7 @@
 package io.drover.node;
 
 import io.drover.model.NodeId;
+import io.drover.model.windows.PowerOrder;
 import io.drover.model.windows.RoleOrder;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
@@ -38,6 +39,7 @@ final class WindowsNode {
     private final SignalReader signals;
     private final RoleMoves moves;
     private final NodePauses pauses;
+    private final RolePower power;
     private Optional<WindowsMembership> membership = Optional.empty();
     private Instant changedAt = Instant.MIN;
     private Instant polledAt = Instant.MIN;
@@ -47,6 +49,7 @@ final class WindowsNode {
     WindowsNode(NodeId self, Loop loop, Management host, Disk disk, Log log, Runnable onChange, Runnable onSignal) {
         this.signals = new SignalReader(loop, host::readSignal, onSignal);
         this.moves = new RoleMoves(loop, host);
+        this.power = new RolePower(loop, host);
         this.onChange = onChange;
         this.pauses = new NodePauses(self, loop, host, disk, log);
         this.loop = loop;
@@ -76,6 +79,11 @@ final class WindowsNode {
         withoutAgent = nodes;
     }
 
+    /** Notes the roles that the coordinator wants stopped, or online again. */
+    void powerOrdersAre(List<PowerOrder> orders) {
+        power.ordersAre(orders);
+    }
+
     /** Notes that a guest has come or gone, which Windows may have done. */
     void guestsChanged() {
         changedAt = loop.instant();
@@ -83,7 +91,9 @@ final class WindowsNode {
 
     /** Returns empty if the host is in no Windows cluster. */
     Optional<WindowsMembership> membership() {
-        return membership.map(known -> known.withSignals(signals.reports()).withRoleAnswers(moves.answers()));
+        return membership.map(known -> known.withSignals(signals.reports())
+                .withRoleAnswers(moves.answers())
+                .withPowerAnswers(power.answers()));
     }
 
     SignalReader signals() {
@@ -94,6 +104,7 @@ final class WindowsNode {
         Instant now = loop.instant();
         return !pauses.hasOrder()
                 && !moves.hasOrders()
+                && !power.hasOrders()
                 && now.isAfter(changedAt.plus(IDLE_AFTER))
                 && now.isBefore(polledAt.plus(WHILE_IDLE));
     }
@@ -119,6 +130,7 @@ final class WindowsNode {
             if (failure == null) {
                 membership = found.map(cluster -> pauses.clusterIs(withLeaving(cluster.toReport(withoutAgent)), from));
                 found.ifPresent(cluster -> moves.clusterIs(cluster, membership.flatMap(WindowsMembership::obeyed)));
+                found.ifPresent(power::clusterIs);
                 lastRoles = found.map(WindowsCluster::roles).orElse(List.of());
             } else {
                 // The last answer must not pass for the present state.

@@ -90,6 +90,7 @@ import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
+import io.drover.model.windows.StoppedRole;
 import io.drover.model.windows.WindowsNotes;
 import io.drover.proto.v1.Provenance;
 import java.time.Duration;
@@ -317,7 +318,8 @@ final class Samples {
                         true,
                         "b007",
                         true,
-                        true));
+                        true),
+                List.of(new StoppedRole(role("sql4"), OPERATION, StoppedRole.Stage.STARTING, AT, 4)));
     }
 
     private static WindowsNotes.NotedRole role(String vm) {

@@ -19,6 +19,8 @@ import io.drover.model.vm.BootChange;
 import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.PowerAnswer;
+import io.drover.model.windows.PowerOrder;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
@@ -131,6 +133,11 @@ class WindowsNodeTest {
         @Override
         public CompletionStage<Void> migrateRole(String group, String node) {
             return CompletableFuture.failedStage(new IllegalStateException("no role may be migrated"));
+        }
+
+        @Override
+        public CompletionStage<PowerAnswer.Course> changeRolePower(PowerOrder order) {
+            return CompletableFuture.failedStage(new IllegalStateException("no role may be stopped or started"));
         }
 
         @Override

@@ -91,6 +91,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         if (cluster.plan().windows().isPresent()) {
             WindowsIsLeftAlone leftAlone = new WindowsIsLeftAlone(cluster, judgements);
             invariants.add(leftAlone);
+            invariants.add(new StoppedRolesReturn(cluster, judgements));
             invariants.add(new UpdatesAwaitWindows(cluster, leftAlone, judgements));
             invariants.add(new RebootsAreCleared(cluster, judgements));
             invariants.add(new RefusalsAreOutlasted(cluster, judgements));

@@ -7,7 +7,6 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.VmRecord;
-import io.drover.model.windows.RoleState;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.WindowsRoles;
 import java.time.Instant;
@@ -76,9 +75,7 @@ final class HealthyIsTrue extends Invariant {
     /** Windows decides whether a role is wanted, whatever its record says. */
     private boolean isOfflineRole(VmId vm) {
         WindowsRoles roles = cluster.world().windows().roles();
-        return roles.contains(vm)
-                && roles.state(vm) == RoleState.OFFLINE
-                && !cluster.world().windows().state(roles.owner(vm)).isOut();
+        return roles.contains(vm) && roles.isKeptOffline(vm);
     }
 
     private static boolean bearsOn(Fault fault, VmId vm) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Drover never starts or stops a role, or moves one other than through Windows, and never resumes a node that a person has paused in Windows. */
+/** Drover never starts, stops or moves a role other than through Windows or its guest, which {@link StoppedRolesReturn} judges. It never resumes a node that a person has paused in Windows. */
 final class WindowsIsLeftAlone extends Invariant {
     private final SimWindowsCluster windows;
 

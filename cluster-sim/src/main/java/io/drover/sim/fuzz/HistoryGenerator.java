@@ -262,6 +262,9 @@ final class HistoryGenerator {
                             ? List.of(update.ambush(trouble))
                             : trouble.apply(dice.between(2 * SECOND, dice.chance(0.5) ? 60 * SECOND : end / 2)));
         }
+        plan.windows()
+                .map(found -> new PinnedRoles(dice.of("pinned roles"), found))
+                .ifPresent(pinned -> moments.addAll(pinned.moments(hasUpdate, update::trouble)));
         return history(plan, FaultRates.FAIR, moments, end);
     }
 

@@ -372,7 +372,15 @@ public sealed interface Act {
         /** A test copy runs. */
         TEST_STARTED,
         /** A test copy is gone. */
-        TEST_REMOVED
+        TEST_REMOVED,
+        /** A role's stop is stored. */
+        ROLE_STOPPING,
+        /** That role has been seen off. */
+        ROLE_OFF,
+        /** That role is to be brought online. */
+        ROLE_STARTING,
+        /** Windows has taken that role over again. */
+        ROLE_BACK
     }
 
     /** An operator's command. */

@@ -11,6 +11,7 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.PlannedFailover;
 import io.drover.model.vm.VmRecord;
+import io.drover.model.windows.StoppedRole;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
@@ -58,6 +59,13 @@ final class Ambushes {
             return Optional.of(Act.Point.FENCING);
         } else if (after instanceof NodeRecord node && node.fencing() == FencingState.FENCED) {
             return Optional.of(Act.Point.FENCED);
+        } else if (after instanceof NodeRecord node
+                && change.before() instanceof NodeRecord before
+                && !node.stoppedRoles().equals(before.stoppedRoles())) {
+            return node.stoppedRoles().stream()
+                    .filter(role -> !before.stoppedRoles().contains(role))
+                    .findFirst()
+                    .map(role -> point(role.stage()));
         } else if (after instanceof VmRecord vm && vm.phase() instanceof Phase.Assigned) {
             return Optional.of(Act.Point.ASSIGNED);
         } else if (after instanceof VmRecord vm && vm.phase() instanceof Phase.Migrating) {
@@ -81,6 +89,15 @@ final class Ambushes {
             case CHECKING -> Optional.of(Act.Point.CHECKING);
             case SYNCHRONIZING -> Optional.of(Act.Point.SYNCHRONIZING);
             case CANCELLING, REVERSING, NOT_BEGUN, CANCELLED, REVERSED, NOT_REVERSED -> Optional.empty();
+        };
+    }
+
+    private static Act.Point point(StoppedRole.Stage stage) {
+        return switch (stage) {
+            case STOPPING -> Act.Point.ROLE_STOPPING;
+            case OFF -> Act.Point.ROLE_OFF;
+            case STARTING -> Act.Point.ROLE_STARTING;
+            case BACK -> Act.Point.ROLE_BACK;
         };
     }
 

@@ -20,6 +20,7 @@ import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmState;
+import io.drover.model.windows.StoppedRole;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.sim.checks.Seating;
 import io.drover.sim.shell.ClusterPlan;
@@ -71,6 +72,14 @@ public final class LivenessCheck {
         for (NodeId node : windows.nodes()) {
             if (windows.state(node) != WindowsNodeState.UP) {
                 return Optional.of(node + " is " + windows.state(node).text() + " in Windows");
+            }
+        }
+        for (NodeRecord node : cluster.world().ensemble().truth(RecordKind.NODES)) {
+            for (StoppedRole role : node.stoppedRoles()) {
+                if (role.stage() != StoppedRole.Stage.STOPPING) {
+                    return Optional.of("the role " + role.role().vm() + " is "
+                            + role.stage().text() + " on " + node.id());
+                }
             }
         }
         List<VmSpec> missing = missing(cluster);

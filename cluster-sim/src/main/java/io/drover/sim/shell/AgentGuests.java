@@ -29,6 +29,8 @@ import io.drover.model.vm.SavedState.Saver;
 import io.drover.model.vm.ShutdownProgress;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.PowerAnswer;
+import io.drover.model.windows.PowerOrder;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsOrder;
@@ -46,6 +48,7 @@ import io.drover.sim.world.SimHypervisor;
 import io.drover.sim.world.SimRestraint;
 import io.drover.sim.world.SimWindowsCluster;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -422,6 +425,13 @@ final class AgentGuests implements Guests, GuestMoves {
         @Override
         public CompletionStage<Void> migrateRole(String group, String node) {
             return call(done -> cluster.world().windows().migrateRole(machine.id(), program, group, node, done));
+        }
+
+        @Override
+        public CompletionStage<PowerAnswer.Course> changeRolePower(PowerOrder order) {
+            List<PowerAnswer.Course> said = new ArrayList<>();
+            return call(done -> cluster.world().windows().power().change(machine.id(), program, order, said::add, done))
+                    .thenApply(_ -> said.getLast());
         }
 
         @Override

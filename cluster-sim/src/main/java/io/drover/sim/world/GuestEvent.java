@@ -30,6 +30,8 @@ public enum GuestEvent {
     ARRIVES_LATE(Source.OUTSIDER, "has arrived by a late call"),
     STARTED_BY_WINDOWS(Source.OUTSIDER, "is started by Windows"),
     STOPPED_BY_WINDOWS(Source.OUTSIDER, "is turned off by Windows"),
+    SAVED_BY_WINDOWS(Source.OUTSIDER, "is saved by Windows"),
+    RESTORED_BY_WINDOWS(Source.OUTSIDER, "is restored by Windows"),
     MOVED_AWAY_BY_WINDOWS(Source.OUTSIDER, "is moved away by Windows"),
     MOVED_HERE_BY_WINDOWS(Source.OUTSIDER, "is moved here by Windows"),
 

@@ -46,11 +46,22 @@ public final class GuestStops {
         call(caller, vm, Math.min(wait, needed), done, guest -> {
             if (wasWanted && needed < wait) {
                 host.become(guest, GuestState.OFF, GuestEvent.SHUTS_DOWN, calls.isLate(decidedAt));
-            } else if (wasWanted && guest.shutdown == null && works(guest)) {
-                guest.shutdown = new Shutdown(decidedAt);
-                advance(guest, guest.shutdown);
+            } else if (wasWanted && works(guest)) {
+                beginShutdown(guest, decidedAt);
             }
         });
+    }
+
+    /** Returns whether a guest listens to a request to shut down. One that is shutting down no longer does. */
+    boolean takesShutdown(Guest guest) {
+        return works(guest) && guest.shutdown == null;
+    }
+
+    void beginShutdown(Guest guest, long askedAt) {
+        if (guest.shutdown == null) {
+            guest.shutdown = new Shutdown(askedAt);
+            advance(guest, guest.shutdown);
+        }
     }
 
     /** Lets a guest that has migrated to this host go on with its shutdown, if it has begun one. */

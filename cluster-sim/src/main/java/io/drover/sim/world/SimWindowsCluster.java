@@ -38,6 +38,7 @@ public final class SimWindowsCluster {
     private final WindowsParts parts;
     private final WindowsSignals signals;
     private final WindowsAnswers answers;
+    private final SimRolePower power;
     private final Map<NodeId, Long> isolatedUntil = new TreeMap<>();
     private final Set<NodeId> quarantined = new TreeSet<>();
     private final Map<NodeId, Pause> pauses = new TreeMap<>();
@@ -72,6 +73,7 @@ public final class SimWindowsCluster {
         this.answers = new WindowsAnswers(world);
         this.storage = new WindowsStorage(world, this);
         this.parts = new WindowsParts(this);
+        this.power = new SimRolePower(world, this);
     }
 
     /**
@@ -95,6 +97,10 @@ public final class SimWindowsCluster {
 
     public WindowsRoles roles() {
         return roles;
+    }
+
+    public SimRolePower power() {
+        return power;
     }
 
     public WindowsSignals signals() {

@@ -72,6 +72,9 @@ public final class WindowsRoles {
 
         private boolean isFailed;
 
+        /** Whether its saved guest is to be restored. */
+        private boolean isToBeRestored;
+
         /** Whether it starts on no node. */
         private boolean isBroken;
 
@@ -132,7 +135,7 @@ public final class WindowsRoles {
         return "SCVMM " + role + " Resources";
     }
 
-    Optional<VmId> inGroup(String group) {
+    public Optional<VmId> inGroup(String group) {
         return all().stream().filter(vm -> group(vm).equalsIgnoreCase(group)).findFirst();
     }
 
@@ -198,6 +201,25 @@ public final class WindowsRoles {
         role(vm).error = Optional.empty();
     }
 
+    /** Returns whether a role was saved or shut down, so that no node starts it by itself. */
+    public boolean isKeptOffline(VmId vm) {
+        Role role = role(vm);
+        return !role.isFailed && !guest(role).hasMemory() && !needsStart(role);
+    }
+
+    /** Has Windows start a role that is offline or has failed. */
+    void bringOnline(VmId vm) {
+        Role role = role(vm);
+        role.isFailed = false;
+        role.isToBeRestored = guest(role).state == GuestState.SAVED;
+        guest(role).isShutDown = false;
+    }
+
+    /** Gives a role that does not run to another node. */
+    void moveOffline(VmId vm, NodeId target) {
+        transfer(role(vm), target);
+    }
+
     /** Returns a role's state as Windows reports it. */
     public RoleState state(VmId vm) {
         Role role = role(vm);
@@ -260,6 +282,7 @@ public final class WindowsRoles {
         NodeId owner = owner(role.vm);
         Guest guest = guest(role);
         role.isFailed &= !guest.hasMemory();
+        role.isToBeRestored &= guest.state == GuestState.SAVED;
         role.startedAt = guest.hasMemory()
                 ? role.startedAt.or(() -> Optional.of(world.kernel().now()))
                 : Optional.empty();
@@ -288,7 +311,9 @@ public final class WindowsRoles {
     /** A role that somebody has turned off or saved stays offline. */
     private boolean needsStart(Role role) {
         Guest guest = guest(role);
-        return !role.isFailed && guest.state == GuestState.OFF && !guest.isShutDown;
+        return !role.isFailed
+                && ((guest.state == GuestState.OFF && !guest.isShutDown)
+                        || (guest.state == GuestState.SAVED && role.isToBeRestored));
     }
 
     /** Tries the owner, and otherwise hands the role to the next node. It fails when none is left. */
@@ -301,9 +326,14 @@ public final class WindowsRoles {
         boolean hasStarted = !role.isBroken
                 && host.memoryFree() >= guest.spec.memory()
                 && !world.faults().isDue(role.vm, GuestFaults.Act.START, host.self)
-                && host.execute(guest.spec, guest, GuestEvent.STARTED_BY_WINDOWS, true)
+                && host.execute(
+                                guest.spec,
+                                guest,
+                                role.isToBeRestored ? GuestEvent.RESTORED_BY_WINDOWS : GuestEvent.STARTED_BY_WINDOWS,
+                                true)
                         .isEmpty();
         if (hasStarted) {
+            role.isToBeRestored = false;
             role.startedAt = Optional.of(world.kernel().now());
             role.tried.clear();
             return;

@@ -20,6 +20,8 @@ import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.Priority;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
+import io.drover.model.windows.PowerAnswer;
+import io.drover.model.windows.PowerOrder;
 import io.drover.model.windows.RoleRemoval;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
@@ -297,6 +299,66 @@ class FailoverClusterTest extends EstateFixture {
         assertThat(poll().isEmptied()).isTrue();
         cluster().pause(hv2, false);
         assertThat(poll().isEmptied()).as("with the core group").isFalse();
+    }
+
+    private PowerAnswer.Course change(PowerOrder.Change change) {
+        return management(site.one).changeRolePower(new PowerOrder(OPERATION, ROLE, change));
+    }
+
+    private void awaitRole(RoleState state, GuestState guest) {
+        await().atMost(LIMIT).untilAsserted(() -> {
+            assertThat(poll().roles())
+                    .singleElement()
+                    .extracting(WindowsCluster.Role::state)
+                    .isEqualTo(state);
+            assertThat(site.one.guests())
+                    .singleElement()
+                    .extracting(found -> found.state())
+                    .isEqualTo(guest);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SAVE, SAVED", "SHUT_DOWN, OFF"})
+    void aRoleStopsAsAskedAlthoughWindowsWouldTurnItOff(PowerOrder.Change way, GuestState stopped) {
+        role(RolePolicy.USUAL);
+        cluster().setStopActions(ROLE, 0, false);
+        cluster().pause(hv1, false);
+
+        await().atMost(LIMIT).ignoreExceptions().until(() -> change(way) == PowerAnswer.Course.ACCEPTED);
+
+        awaitRole(RoleState.OFFLINE, stopped);
+        assertThatThrownBy(() -> change(PowerOrder.Change.START)).hasMessageContaining("paused");
+        cluster().resume(hv1, 0);
+        assertThat(change(PowerOrder.Change.START)).isEqualTo(PowerAnswer.Course.ACCEPTED);
+        awaitRole(RoleState.ONLINE, GuestState.RUNNING);
+        assertThat(change(PowerOrder.Change.START)).isEqualTo(PowerAnswer.Course.NEEDLESS);
+    }
+
+    @Test
+    void aGuestIsNotShutDownIfWindowsWouldRestartIt() {
+        role(RolePolicy.USUAL);
+        cluster().setStopActions(ROLE, 1, true);
+
+        assertThatThrownBy(() -> change(PowerOrder.Change.SHUT_DOWN))
+                .hasMessageContaining("Set-ClusterParameter ShutdownAction 0");
+        assertThat(site.hosts.site().touches().all()).isEmpty();
+    }
+
+    @Test
+    void aRoleThatIsOffOnAnotherNodeIsBroughtOnlineOnThisOne() {
+        role(RolePolicy.USUAL);
+        change(PowerOrder.Change.SAVE);
+        awaitRole(RoleState.OFFLINE, GuestState.SAVED);
+        management(site.one).obey(DRAIN);
+        awaitState(WindowsNodeState.DRAINED);
+        cluster().resume(hv1, 0);
+
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .until(() -> change(PowerOrder.Change.START) == PowerAnswer.Course.NEEDLESS);
+
+        awaitRole(RoleState.ONLINE, GuestState.RUNNING);
     }
 
     @Test

@@ -8,7 +8,8 @@ import picocli.CommandLine.Option;
 public final class DrainOptions {
     @Option(
             names = "--leave-others",
-            description = "Treat a host as drained even if monitor-only or unclustered VMs are still running on it.")
+            description = "Treat a host as drained even if monitor-only or unclustered VMs are still running on it."
+                    + " This does not cover the roles of a Windows cluster.")
     private boolean leaveOthers;
 
     @Option(
@@ -17,7 +18,8 @@ public final class DrainOptions {
             converter = Choices.IfImmovable.class,
             description = "What to do with VMs that cannot be migrated."
                     + " fail: the drain fails; run: leave them running; save or shut-down: save them or"
-                    + " shut them down until the node is resumed. Default: fail.")
+                    + " shut them down until the node is resumed. A role of a Windows cluster needs the setting"
+                    + " stopForMaintenance. Default: fail.")
     private Immovable immovable = Immovable.FAIL;
 
     public DrainPolicy policy() {

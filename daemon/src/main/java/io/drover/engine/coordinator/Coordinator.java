@@ -46,6 +46,7 @@ import io.drover.engine.coordinator.scheduling.operations.Operations;
 import io.drover.engine.coordinator.scheduling.operations.PlannedFailoverStages;
 import io.drover.engine.coordinator.scheduling.operations.StopFailures;
 import io.drover.engine.coordinator.scheduling.operations.StopRequests;
+import io.drover.engine.coordinator.scheduling.operations.StoppedRoles;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -100,6 +101,7 @@ public final class Coordinator {
         Evacuations.advance(round);
         UnheardFailingHosts.advance(round);
         WindowsDrains.advance(round);
+        StoppedRoles.advance(round);
         Starts.whatShouldRun(round);
         UpdatePauses.close(round);
         Starts.reassignUnclaimed(round);

@@ -6,6 +6,7 @@ import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.ObservationOrder;
 import io.drover.model.report.ProbeTrial;
 import io.drover.model.report.ReplicaOrder;
+import io.drover.model.windows.PowerOrder;
 import io.drover.model.windows.ReadingOrder;
 import io.drover.model.windows.RoleOrder;
 import io.drover.model.windows.WindowsOrder;
@@ -31,6 +32,7 @@ import java.util.TreeSet;
  * @param windows what its Windows failover cluster is to do
  * @param reading how it is to read that cluster's signals
  * @param roles the roles that it is to have that cluster live migrate
+ * @param power the roles that it is to stop, or to bring online again
  * @param cleared the node's VMs that have waited for their dependencies or for a check of other copies, and may start now
  * @param resets the node's guests that are to be reset, if they are still silent
  * @param resumes the node's paused guests that an operator has asked to start
@@ -49,6 +51,7 @@ public record NodeOrders(
         Optional<WindowsOrder> windows,
         ReadingOrder reading,
         List<RoleOrder> roles,
+        List<PowerOrder> power,
         List<VmId> cleared,
         List<VmId> resets,
         List<VmId> resumes,
@@ -69,6 +72,7 @@ public record NodeOrders(
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             Map.of(),
             List.of(),
             Optional.empty());
@@ -84,6 +88,7 @@ public record NodeOrders(
         observations = List.copyOf(observations);
         separations = List.copyOf(separations);
         roles = List.copyOf(roles);
+        power = List.copyOf(power);
         cleared = List.copyOf(cleared);
         resets = List.copyOf(resets);
         resumes = List.copyOf(resumes);

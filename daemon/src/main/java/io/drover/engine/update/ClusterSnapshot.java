@@ -179,7 +179,7 @@ public sealed interface ClusterSnapshot {
      * @param watchedOn its node, if the cluster only watches it
      * @param movesLiveFrom its node, if it runs and a drain would migrate it live
      * @param isMobile whether nothing about the VM itself keeps it on its host
-     * @param isPinned whether its settings rule out every live migration
+     * @param isPinned whether its settings rule out every live migration, or expect a role to be unable to leave
      */
     record Vm(
             String name,

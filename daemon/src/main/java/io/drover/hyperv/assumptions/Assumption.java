@@ -310,6 +310,15 @@ public enum Assumption {
                     + " live migration, moves one role live, also while a pause is refused. A failure leaves an"
                     + " Msvm_MigrationJob.",
             "Roles stay on a failing host. Use Move-ClusterVirtualMachineRole -MigrationType Live."),
+    WINDOWS_ROLE_STOP(
+            Coverage.WINDOWS_CLUSTER,
+            "TakeOfflineParams with the action for a save overrides a role's OfflineAction, and a failed save does not turn"
+                    + " the guest off. With the ShutdownAction 0, a role goes offline when its guest shuts down.",
+            "A drain that stops a role fails, or the guest loses its power. Stop the role yourself before the drain."),
+    WINDOWS_ROLE_START(
+            Coverage.WINDOWS_CLUSTER,
+            "MoveToNewNodeParams moves a role that is offline, and BringOnline starts it on its owner.",
+            "A role that Drover has stopped stays off, and the status says so. Use Start-ClusterGroup."),
     WINDOWS_STORAGE_MAINTENANCE(
             Coverage.WINDOWS_CLUSTER,
             "From build 20348 on, a drain puts the node's disks into maintenance mode (OperationalStatus 53270), and"

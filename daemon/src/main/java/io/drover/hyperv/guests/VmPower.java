@@ -210,7 +210,7 @@ public final class VmPower {
         long end = System.nanoTime() + wait.toNanos();
         boolean isAccepted = false;
         while (isWanted.getAsBoolean()) {
-            isAccepted = isAccepted || ask(guid);
+            isAccepted = isAccepted || askToShutDown(guid);
             if (isIn(inventory.one(guid), GuestState.OFF)) {
                 return ShutdownProgress.OFF;
             } else if (System.nanoTime() >= end) {
@@ -225,7 +225,7 @@ public final class VmPower {
      * Returns whether the guest accepted the shutdown request; one that is not listening yet is asked again. A guest
      * locked by its user needs a forced shutdown.
      */
-    private boolean ask(String guid) {
+    public boolean askToShutDown(String guid) {
         try {
             List<CimInstance> components = calls.list(
                     "the shutdown service of a guest",

@@ -34,7 +34,7 @@ import java.util.function.Function;
 
 /**
  * The Windows failover cluster that this host may be a node of. Drover reads it, has it drain and resume this node, and
- * removes a role on request. It never starts, stops or fails over one. Thread-safe.
+ * removes a role on request. It never fails one over, and only {@link RolePowerCalls} stops and starts one. Thread-safe.
  */
 public final class FailoverCluster {
     private static final String GROUPS =

@@ -12,6 +12,7 @@ import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Definitions;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.guests.VmPower;
 import io.drover.hyperv.host.DiskCounters;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HostManagement;
@@ -33,6 +34,8 @@ import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.PowerAnswer;
+import io.drover.model.windows.PowerOrder;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsOrder;
@@ -57,6 +60,7 @@ public final class HypervManagement implements HostManagement {
     private final Definitions definitions;
     private final FailoverCluster cluster;
     private final ClusterSignals signals;
+    private final RolePowerCalls rolePower;
     private final Surveyor surveyor;
     private final FileServers fileServers;
     private final DiskHandles disks;
@@ -86,6 +90,7 @@ public final class HypervManagement implements HostManagement {
         this.cluster = new FailoverCluster(calls);
         this.signals = new ClusterSignals(calls, inventory::systems);
         this.surveyor = new Surveyor(calls, inventory, connections, cluster, isTestingReplica);
+        this.rolePower = new RolePowerCalls(calls, new VmPower(calls, inventory));
         this.fileServers = fileServers;
         this.disks = new DiskHandles(parts.files());
         this.failovers = failovers;
@@ -297,6 +302,11 @@ public final class HypervManagement implements HostManagement {
     @Override
     public Optional<String> roleMigrationError(String group) {
         return new RoleMigrations(calls).error(group);
+    }
+
+    @Override
+    public PowerAnswer.Course changeRolePower(PowerOrder order) {
+        return rolePower.change(order);
     }
 
     @Override

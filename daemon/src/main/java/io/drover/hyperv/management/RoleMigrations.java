@@ -8,11 +8,7 @@ import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hypervisor.HypervisorException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,16 +21,8 @@ record RoleMigrations(HostCalls calls) {
     /** CLUSCTL_RESOURCE_VM_START_MIGRATION. */
     private static final int START_MIGRATION = 0x01600004;
 
-    /** VmResdllContextLiveMigration. */
-    private static final int LIVE = 4;
-
     private static final int RETURN_TO_SOURCE_ON_ERROR = 2;
     private static final int QUEUE = 4;
-
-    // The syntaxes of a cluster property list.
-    private static final int NAME = 0x00040003;
-    private static final int NUMBER = 0x00010002;
-    private static final int END = 0;
 
     /**
      * The control code can do nothing but a live migration, so it comes first. MS-CMRP advises servers to reject it,
@@ -50,14 +38,9 @@ record RoleMigrations(HostCalls calls) {
                         ClusterCalls.reference("MSCluster_Resource", ClusterCalls.name(resource)),
                         "ExecuteResourceControl")
                 .number("ControlCode", START_MIGRATION)
-                .bytes("InputBuffer", terminated(node))
+                .bytes("InputBuffer", VmAction.terminated(node))
                 .build();
-        CimInvocation move = CimInvocation.of(
-                        ClusterCalls.reference("MSCluster_ResourceGroup", group), "MoveToNewNodeParams")
-                .text("NodeName", node)
-                .bytes("Parameters", liveFor("Virtual Machine", "Virtual Machine Configuration"))
-                .number("Flags", RETURN_TO_SOURCE_ON_ERROR | QUEUE)
-                .build();
+        CimInvocation move = move(group, node).build();
         ClusterCalls windows = new ClusterCalls(calls);
         Optional<HypervisorException> fault = windows.request(control)
                 .flatMap(first -> first.kind() == HypervisorException.Kind.TIMEOUT
@@ -76,20 +59,12 @@ record RoleMigrations(HostCalls calls) {
                 : ofMove;
     }
 
-    /** Returns the cluster property list that asks each of these resource types for a live migration. */
-    private static byte[] liveFor(String... types) {
-        ByteBuffer list = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
-        list.putInt(types.length);
-        for (String type : types) {
-            byte[] name = terminated(type);
-            list.putInt(NAME).putInt(name.length).put(name).put(new byte[name.length % Integer.BYTES]);
-            list.putInt(NUMBER).putInt(Integer.BYTES).putInt(LIVE).putInt(END);
-        }
-        return Arrays.copyOf(list.array(), list.position());
-    }
-
-    private static byte[] terminated(String text) {
-        return (text + "\0").getBytes(StandardCharsets.UTF_16LE);
+    /** Returns the call that moves a role, live if it runs. */
+    static CimInvocation.Builder move(String group, String node) {
+        return CimInvocation.of(ClusterCalls.reference("MSCluster_ResourceGroup", group), "MoveToNewNodeParams")
+                .text("NodeName", node)
+                .bytes("Parameters", VmAction.LIVE_MIGRATION.parameters())
+                .number("Flags", RETURN_TO_SOURCE_ON_ERROR | QUEUE);
     }
 
     /** Returns the error of the role's latest migration job. Hyper-V keeps a job for five minutes after its end. */
@@ -116,7 +91,7 @@ record RoleMigrations(HostCalls calls) {
         return ErrorCodes.evidence(errors.isEmpty() ? JobView.of(job).asErrors() : errors);
     }
 
-    private Optional<CimInstance> vmResource(String group) {
+    Optional<CimInstance> vmResource(String group) {
         return new ClusterCalls(calls)
                 .list(ClusterCalls.VM_RESOURCES + " AND OwnerGroup = " + CimQuery.quoted(group)).stream()
                         .findFirst();

@@ -7,6 +7,7 @@ import io.drover.model.operation.Purpose;
 import io.drover.model.settings.Integration;
 import io.drover.model.settings.IntegrationType;
 import io.drover.model.settings.Integrations;
+import io.drover.model.windows.StoppedRole;
 import io.drover.model.windows.WindowsNotes;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -47,6 +48,7 @@ import java.util.Optional;
  * @param powerOffRequestedAt when an administrator asked to fence this incarnation
  * @param host what its agent has last reported about its host
  * @param windows its roles in a Windows failover cluster
+ * @param stoppedRoles those that Drover has stopped on it, and has yet to bring back
  */
 @RecordBuilder
 public record NodeRecord(
@@ -78,7 +80,8 @@ public record NodeRecord(
         ProofKind proof,
         Optional<Instant> powerOffRequestedAt,
         HostIdentity host,
-        WindowsNotes windows) {
+        WindowsNotes windows,
+        List<StoppedRole> stoppedRoles) {
 
     /** No agent announces a longer absence, so a longer one indicates a wrong clock. */
     private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(5);
@@ -91,6 +94,7 @@ public record NodeRecord(
         int surplus = Math.max(0, departures.size() - DEPARTURES_KEPT);
         departures = List.copyOf(departures.subList(surplus, departures.size()));
         faults = List.copyOf(faults);
+        stoppedRoles = List.copyOf(stoppedRoles);
         isPausedByUpdate &= mode == NodeMode.PAUSED;
         if (fencing != FencingState.FENCED) {
             proof = ProofKind.NONE;
@@ -133,7 +137,8 @@ public record NodeRecord(
                 ProofKind.NONE,
                 Optional.empty(),
                 HostIdentity.UNKNOWN,
-                WindowsNotes.NONE);
+                WindowsNotes.NONE,
+                List.of());
     }
 
     /** A witness before it first joins. */
@@ -228,6 +233,20 @@ public record NodeRecord(
 
     public NodeRecord withWindows(WindowsNotes notes) {
         return NodeRecordBuilder.builder(this).windows(notes).build();
+    }
+
+    public NodeRecord withStoppedRoles(List<StoppedRole> roles) {
+        return NodeRecordBuilder.builder(this).stoppedRoles(roles).build();
+    }
+
+    /** Returns what is stored about a role that Drover has stopped here, by the role's name in its Windows cluster. */
+    public Optional<StoppedRole> stoppedRole(String group) {
+        return stoppedRoles.stream().filter(role -> role.group().equals(group)).findFirst();
+    }
+
+    /** Returns whether Drover may have lifted its pause in Windows, to start a role that it has stopped. */
+    public boolean hasReturningRoles() {
+        return stoppedRoles.stream().anyMatch(StoppedRole::isReturning);
     }
 
     public NodeRecord withPowerCycle(Optional<PowerCycle> cycle) {

@@ -37,9 +37,14 @@ public record RoleStep(String group, OperationStep step) {
         return !step.state().isFinal();
     }
 
+    /** Whether a drain has settled for leaving the role on its node. See {@link Immovable}. */
+    public boolean isKept() {
+        return step.isKept();
+    }
+
     /** Whether Drover is asking for its move. Windows does not say where it sends a role by itself. */
     public boolean isAsked() {
-        return is(StepState.RUNNING) && step.target().isPresent();
+        return is(StepState.RUNNING) && step.target().isPresent() && !isKept();
     }
 
     public RoleStep map(UnaryOperator<OperationStep> change) {

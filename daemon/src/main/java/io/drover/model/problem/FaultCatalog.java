@@ -13,6 +13,7 @@ import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.settings.ForcedQuorum;
 import io.drover.model.text.DurationText;
+import io.drover.model.text.ShellWords;
 import io.drover.model.text.Summaries;
 import io.drover.model.text.Words;
 import io.drover.model.update.RollingUpdate;
@@ -24,6 +25,7 @@ import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmState;
+import io.drover.model.windows.WindowsNotes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -253,6 +255,15 @@ public final class FaultCatalog {
 
     public static Fault windowsNodePaused(NodeId node, String cmdlet) {
         return windowsCluster(node, "has not resumed it; run: " + cmdlet);
+    }
+
+    /** A role that Drover has stopped for a drain of the node should run again. */
+    public static Fault roleNotBack(NodeId node, WindowsNotes.NotedRole role, String why) {
+        return windowsCluster(
+                        node,
+                        "has not started " + role.vm() + ", which Drover stopped for a drain (" + why
+                                + "); run: Start-ClusterGroup " + ShellWords.powerShell(role.group()))
+                .affecting(List.of(node), List.of(role.vm()));
     }
 
     private static Fault windowsCluster(NodeId node, String what) {

@@ -1,9 +1,14 @@
 package io.drover.model.problem;
 
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.ActionOption;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Summaries;
+import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.Immovable;
 import io.drover.model.windows.RoleAnswer;
 import io.drover.model.windows.RoleOrder;
 import io.drover.model.windows.RoleState;
@@ -66,6 +71,58 @@ public final class RoleObstacles {
     /** Takes why a role fits on no other node, and files that as an obstacle of a role. */
     public static Obstacle staying(Obstacle why) {
         return of(ObstacleKind.CLUSTER_ROLE, why.why(), why.remedy());
+    }
+
+    /** Returns the command with which a role permits its stop. */
+    public static Action permitStop(VmId role) {
+        return Action.setVm(role, "stopForMaintenance", true);
+    }
+
+    /** Takes why a role cannot leave, whose setting does not permit its stop. */
+    public static Obstacle stopNotPermitted(Obstacle pin, VmId role, DrainPolicy policy) {
+        Remedy permit = Remedy.of("allow Drover to stop it for maintenance", permitStop(role));
+        return policy.immovable() == Immovable.FAIL
+                ? amended(pin, despiteLeavingOthers(policy), permit.and(askForStop("and add")))
+                : amended(pin, ", and its settings do not permit stopping it", permit);
+    }
+
+    /** Takes why a role cannot leave, which its drain was not told to stop. */
+    public static Obstacle stopNotAsked(Obstacle pin, DrainPolicy policy) {
+        return amended(pin, despiteLeavingOthers(policy), askForStop("to have it stopped, add"));
+    }
+
+    private static Remedy askForStop(String text) {
+        return Remedy.of(text, Action.repeat(ActionOption.IMMOVABLE, "shut-down"));
+    }
+
+    private static String despiteLeavingOthers(DrainPolicy policy) {
+        return policy.leavesOthers() ? ", and leaving other VMs does not cover a role" : "";
+    }
+
+    /** Takes why a role cannot leave, whose guest is paused. A stop and a start would make it run. */
+    public static Obstacle paused(Obstacle pin) {
+        return amended(
+                pin,
+                ", and it is not stopped while it is paused",
+                Remedy.of("resume or save it in Failover Cluster Manager"));
+    }
+
+    /** Takes why a role cannot leave, and a node whose agent is of an earlier release. */
+    public static Obstacle tooOldToStop(Obstacle pin, NodeId node) {
+        return amended(
+                pin,
+                ", and the agent of " + node + " is too old to bring back a role that is stopped",
+                Remedy.of("upgrade Drover on " + node));
+    }
+
+    private static Obstacle amended(Obstacle pin, String clause, Remedy first) {
+        return new Obstacle(
+                pin.kind(),
+                pin.vm(),
+                pin.host(),
+                pin.cause(),
+                pin.parts(),
+                new Obstacle.Wording(pin.why() + clause, pin.wording().general(), first.or(pin.remedy())));
     }
 
     public static Obstacle notOnline(RoleState state) {

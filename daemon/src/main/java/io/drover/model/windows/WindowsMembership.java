@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param signals those that have been read, at times of their own
  * @param roleAnswers empty from an agent up to release 0.7.0, which migrates no single role
  * @param late the order whose call has paused or resumed the node after the order was over
+ * @param powerAnswers empty from an agent up to release 0.8.0, which stops and starts no role
  */
 public record WindowsMembership(
         WindowsCluster cluster,
@@ -19,7 +20,8 @@ public record WindowsMembership(
         String refusal,
         List<SignalReport> signals,
         Optional<List<RoleAnswer>> roleAnswers,
-        Optional<WindowsOrder> late) {
+        Optional<WindowsOrder> late,
+        Optional<List<PowerAnswer>> powerAnswers) {
     public WindowsMembership {
         refusal = Printable.line(refusal);
         signals = List.copyOf(signals);
@@ -27,18 +29,32 @@ public record WindowsMembership(
 
     /** Describes what a poll has found, without any signal. */
     public WindowsMembership(WindowsCluster cluster, Optional<WindowsOrder> obeyed, String refusal) {
-        this(cluster, obeyed, refusal, List.of(), Optional.empty(), Optional.empty());
+        this(cluster, obeyed, refusal, List.of(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public WindowsMembership withSignals(List<SignalReport> read) {
-        return new WindowsMembership(cluster, obeyed, refusal, read, roleAnswers, late);
+        return new WindowsMembership(cluster, obeyed, refusal, read, roleAnswers, late, powerAnswers);
     }
 
     public WindowsMembership withRoleAnswers(List<RoleAnswer> answers) {
-        return new WindowsMembership(cluster, obeyed, refusal, signals, Optional.of(List.copyOf(answers)), late);
+        return new WindowsMembership(
+                cluster, obeyed, refusal, signals, Optional.of(List.copyOf(answers)), late, powerAnswers);
     }
 
     public WindowsMembership withLate(Optional<WindowsOrder> order) {
-        return new WindowsMembership(cluster, obeyed, refusal, signals, roleAnswers, order);
+        return new WindowsMembership(cluster, obeyed, refusal, signals, roleAnswers, order, powerAnswers);
+    }
+
+    public WindowsMembership withPowerAnswers(List<PowerAnswer> answers) {
+        return new WindowsMembership(
+                cluster, obeyed, refusal, signals, roleAnswers, late, Optional.of(List.copyOf(answers)));
+    }
+
+    /** Returns what the agent says about this order. */
+    public Optional<PowerAnswer> answerTo(PowerOrder order) {
+        return powerAnswers.stream()
+                .flatMap(List::stream)
+                .filter(answer -> answer.order().equals(order))
+                .findFirst();
     }
 }

@@ -13,6 +13,8 @@ import io.drover.model.vm.BootChange;
 import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.PowerAnswer;
+import io.drover.model.windows.PowerOrder;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsOrder;
@@ -56,6 +58,8 @@ public interface Management {
     CompletionStage<Void> migrateRole(String group, String node);
 
     CompletionStage<Optional<String>> roleMigrationError(String group);
+
+    CompletionStage<PowerAnswer.Course> changeRolePower(PowerOrder order);
 
     CompletionStage<StorageFacts> inspectStorage(Set<String> shares);
 }

@@ -17,6 +17,7 @@ import io.drover.engine.coordinator.requests.GuestNames;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.scheduling.operations.RoleOrders;
+import io.drover.engine.coordinator.scheduling.operations.StoppedRoles;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.status.BlockedProbes;
@@ -320,6 +321,7 @@ public final class CoordinatorSeat implements Election.Listener {
                         .map(_ -> ReadingOrders.of(view.get(), requests.inquiry()))
                         .orElse(ReadingOrder.NONE),
                 report.windows().map(_ -> RoleOrders.of(view.get(), node)).orElse(List.of()),
+                report.windows().map(_ -> StoppedRoles.orders(view.get(), node)).orElse(List.of()),
                 StartOrder.cleared(view, report),
                 GuestResets.due(view, report),
                 ResumeOrders.due(view, report),

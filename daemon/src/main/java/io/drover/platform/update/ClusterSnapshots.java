@@ -198,7 +198,7 @@ public final class ClusterSnapshots {
                 host.filter(_ -> isWatched),
                 host.filter(_ -> movesLive && !isWatched && vm.getState() == VmState.VM_STATE_RUNNING),
                 movesLive || (vm.getSpec().getPlannedFailover() && !hasOneOwner),
-                isPinned,
+                isPinned || (isWatched && vm.getSpec().getStopForMaintenance()),
                 vm.getSpec().getPlannedFailover(),
                 !vm.getSpec().getTraits().getTiesList().contains(Tie.TIE_ASSIGNED_DEVICE),
                 withoutRoom.contains(vm.getName()) && !hasOneOwner ? Cause.NO_CAPACITY : cause);

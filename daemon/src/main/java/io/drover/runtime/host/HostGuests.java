@@ -32,6 +32,8 @@ import io.drover.model.vm.SavedState.Saver;
 import io.drover.model.vm.ShutdownProgress;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.PowerAnswer;
+import io.drover.model.windows.PowerOrder;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsOrder;
@@ -362,6 +364,11 @@ public final class HostGuests implements Guests, GuestMoves {
         @Override
         public CompletionStage<Void> migrateRole(String group, String node) {
             return call(() -> host.migrateRole(group, node));
+        }
+
+        @Override
+        public CompletionStage<PowerAnswer.Course> changeRolePower(PowerOrder order) {
+            return workers.call(() -> host.changeRolePower(order));
         }
 
         @Override

@@ -177,7 +177,8 @@ public final class WindowsModel {
                     refusals.getOrDefault(id, ""),
                     signals.reports(),
                     Optional.of(answers),
-                    Optional.empty()));
+                    Optional.empty(),
+                    Optional.of(List.of())));
         });
     }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 enum ClusterFault {
     INVALID_FUNCTION(1, "Incorrect function."),
     ACCESS_DENIED(5, "Access is denied."),
+    NODE_PAUSED(70, "The remote server has been paused or is in the process of being started."),
     NO_ENDPOINT(1753, "The cluster service cannot be reached."),
     NODE_NOT_AVAILABLE(5005, "A cluster node is not available for this operation."),
     NO_POSSIBLE_OWNER(5016, "The node is not a possible owner of the group."),

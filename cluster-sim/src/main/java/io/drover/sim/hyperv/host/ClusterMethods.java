@@ -21,6 +21,7 @@ final class ClusterMethods {
         methods.add("MSCluster_ResourceGroup", "GetPreferredOwners", this::preferred);
         methods.add("MSCluster_Resource", "GetPossibleOwners", this::possible);
         new RoleMigrationMethods(host).addTo(methods);
+        new RolePowerMethods(host).addTo(methods);
     }
 
     private EmulatedCluster cluster() {

@@ -206,7 +206,9 @@ final class ClusterObjects {
     private CimObject privateProperties(ClusterRole role, String kind) {
         CimObject own = new CimObject(type("MSCluster_Property_Resource_PrivateProperties"));
         if (kind.equals(VM)) {
-            own.with("DefaultMoveType", role.moveType.code);
+            own.with("DefaultMoveType", role.moveType.code)
+                    .with("OfflineAction", role.offlineAction)
+                    .with("ShutdownAction", bit(role.failsOnShutdown));
         }
         return host.misbehaviours().has(Misbehaviour.CLUSTER_SPELLS_OTHERWISE)
                 ? own.with("VmId", role.vmId.toLowerCase(Locale.ROOT))

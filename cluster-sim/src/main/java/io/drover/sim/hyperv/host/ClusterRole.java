@@ -50,6 +50,15 @@ final class ClusterRole {
     /** Whether its VM has failed or could not start, and has not run since. */
     boolean hasFailed;
 
+    /** What the cluster does to take its VM offline: 0 turn off, 1 save, 2 shut down, 3 force a shutdown. */
+    long offlineAction = 1;
+
+    /** Whether its ShutdownAction makes a stop that the cluster has not ordered a failure. */
+    boolean failsOnShutdown;
+
+    /** Whether the cluster has ordered its VM to stop, which has yet to do so. */
+    boolean isTakenOffline;
+
     /** Where it is queued to move, or is moving. */
     Optional<EmulatedHost> target = Optional.empty();
 
@@ -78,7 +87,7 @@ final class ClusterRole {
     }
 
     State state() {
-        if (move.isPresent() || isStoppedToMove) {
+        if (move.isPresent() || isStoppedToMove || isTakenOffline) {
             return State.PENDING;
         }
         if (hasFailed) {

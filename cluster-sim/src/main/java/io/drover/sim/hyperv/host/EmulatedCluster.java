@@ -191,6 +191,14 @@ public final class EmulatedCluster {
         }
     }
 
+    /** Sets the OfflineAction and the ShutdownAction of a role's VM, as Set-ClusterParameter does. */
+    public void setStopActions(String role, long offlineAction, boolean failsOnShutdown) {
+        synchronized (site.lock()) {
+            role(role).offlineAction = offlineAction;
+            role(role).failsOnShutdown = failsOnShutdown;
+        }
+    }
+
     /** Puts a disk without a drive letter into the group of a role. */
     public void addDisk(String role, String disk) {
         synchronized (site.lock()) {
@@ -365,12 +373,14 @@ public final class EmulatedCluster {
         });
     }
 
-    /** Notes that a host has lost its power. One that is paused and has no roles counts as shut down in order. */
+    /** Notes that a host has lost its power. One that is paused and runs no role counts as shut down in order. */
     void lose(EmulatedHost host) {
         if (has(host)) {
             ClusterNode node = node(host);
             node.isServiceStopped = false;
-            boolean isInOrder = node.isActive && node.isPaused && roles.stream().noneMatch(role -> role.owner == host);
+            boolean isInOrder = node.isActive
+                    && node.isPaused
+                    && roles.stream().noneMatch(role -> role.owner == host && role.isOnline);
             boolean hadQuorum = hasQuorum();
             if (isInOrder) {
                 pool.checkShutdown(host);

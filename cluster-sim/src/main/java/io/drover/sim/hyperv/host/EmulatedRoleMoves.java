@@ -150,6 +150,14 @@ final class EmulatedRoleMoves {
             return;
         }
         Vm vm = role.vm().get();
+        if (role.failsOnShutdown
+                && role.isOnline
+                && !role.isTakenOffline
+                && !role.isStoppedToMove
+                && vm.state == EnabledState.OFF) {
+            RolePowerMethods.start(role, vm);
+        }
+        role.isTakenOffline &= vm.isShuttingDown || !vm.state.isSettled();
         role.isOnline = vm.state.isInMemory() || role.isStoppedToMove;
         role.hasFailed &= vm.state != EnabledState.RUNNING;
         if (role.move.filter(Job::isOver).isPresent()) {

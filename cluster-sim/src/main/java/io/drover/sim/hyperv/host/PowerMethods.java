@@ -201,8 +201,11 @@ final class PowerMethods {
         if (found.isEmpty() || found.get().state != EnabledState.RUNNING) {
             return MethodResult.of(ReturnCode.INVALID_STATE);
         }
-        Vm vm = found.get();
-        boolean isForced = inputs.getOrDefault("Force", false).equals(true);
+        return shutDown(found.get(), inputs.getOrDefault("Force", false).equals(true));
+    }
+
+    /** Asks a running guest to shut down. */
+    Map<String, Object> shutDown(Vm vm, boolean isForced) {
         if (vm.isShuttingDown) {
             return MethodResult.of(ReturnCode.SHUTDOWN_IN_PROGRESS);
         }

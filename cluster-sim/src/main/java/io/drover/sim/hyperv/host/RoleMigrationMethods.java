@@ -68,7 +68,7 @@ record RoleMigrationMethods(EmulatedHost host) {
     }
 
     /** Reads a cluster property list of numbers. */
-    private static Map<String, Integer> actions(ByteBuffer list) {
+    static Map<String, Integer> actions(ByteBuffer list) {
         Map<String, Integer> actions = new TreeMap<>();
         try {
             for (int left = list.getInt(); left > 0; left--) {
@@ -104,7 +104,7 @@ record RoleMigrationMethods(EmulatedHost host) {
         return text.substring(0, text.length() - 1);
     }
 
-    private static ByteBuffer bytes(Map<String, Object> inputs, String name) {
+    static ByteBuffer bytes(Map<String, Object> inputs, String name) {
         ByteBuffer buffer = ByteBuffer.allocate(HostMethods.list(inputs, name).size());
         HostMethods.list(inputs, name).forEach(each -> buffer.put(((Number) each).byteValue()));
         return buffer.flip().order(ByteOrder.LITTLE_ENDIAN);

@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.scheduling.targets.PlannedFailoverPermission
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
 import io.drover.engine.coordinator.scheduling.targets.ReturningSteps;
 import io.drover.engine.coordinator.scheduling.targets.RolePlans;
+import io.drover.engine.coordinator.scheduling.targets.RoleStops;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
@@ -75,8 +76,8 @@ final class NodeRequests {
                 .build();
         operation = RolePlans.withLeaving(view, new WindowsClusters(view), operation);
         round.put(found.get().record().pausedFor(operation));
-        Plan plan = WindowsNotices.addedTo(
-                RolePlans.preview(round, operation, MovePreview.of(round, operation)), view, found.get());
+        Plan moves = RolePlans.preview(round, operation, MovePreview.of(round, operation));
+        Plan plan = WindowsNotices.addedTo(RoleStops.addedTo(moves, view, operation), view, found.get());
         operation = MovePreview.following(round, operation, plan);
         if (request.asker() == Request.Drain.Asker.UPDATE) {
             HostTurns.recordDrain(round, operation);

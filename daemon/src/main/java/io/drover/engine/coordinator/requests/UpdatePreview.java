@@ -13,8 +13,10 @@ import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.problem.RoleObstacles;
 import io.drover.model.problem.WindowsFaults;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.text.Summaries;
@@ -40,6 +42,7 @@ final class UpdatePreview {
         WindowsClusters windows = new WindowsClusters(view);
         List<Reason> effects = new ArrayList<>(PendingPreview.of(view, hosts).toList());
         List<String> obstacles = new ArrayList<>();
+        List<Obstacle> forSettings = new ArrayList<>();
         for (NodeId host : hosts) {
             view.node(host)
                     .flatMap(node -> new WindowsHost(view, windows, node).updateHoldup())
@@ -57,6 +60,11 @@ final class UpdatePreview {
                                 EventKind.VM,
                                 doubt.vm().orElseThrow(),
                                 "could not leave " + host + " at once: " + doubt.why())));
+                drain.blocked().stream()
+                        .filter(each -> each.remedy()
+                                .actions()
+                                .anyMatch(RoleObstacles.permitStop(each.vm().orElseThrow())::equals))
+                        .forEach(forSettings::add);
                 drain.blocked()
                         .forEach(each ->
                                 obstacles.add(host + ": " + each.vm().orElseThrow() + " would stay: " + each.why()));
@@ -64,7 +72,7 @@ final class UpdatePreview {
         }
         List<String> sentences = new ArrayList<>(Verdict.sentences(effects));
         WindowsFaults.notPatched(WindowsClusters.withoutAgent(view)).ifPresent(sentences::add);
-        return new Verdict.Planned(Plan.EMPTY.withNotes(obstacles), sentences);
+        return new Verdict.Planned(Plan.EMPTY.withNotes(obstacles).withBlocked(forSettings), sentences);
     }
 
     /** Returns what happens to each guest that stops in a host's turn. None does if the host cannot be drained. */
@@ -93,7 +101,13 @@ final class UpdatePreview {
                         move.step().step().vm(),
                         (move.kind().equals(Optional.of(MoveKind.QUICK)) ? "is saved" : "is stopped")
                                 + " by Windows when " + host + " is drained, and goes on elsewhere"));
-        return Stream.of(restarted, roles, kept, others).flatMap(Function.identity());
+        Set<String> leaving =
+                drain.roles().stream().map(move -> move.step().group()).collect(Collectors.toSet());
+        Stream<Reason> pinned = view.node(host).flatMap(node -> WindowsClusters.answerOf(node, view)).stream()
+                .flatMap(cluster -> cluster.roles().stream())
+                .filter(role -> !role.state().isAtRest() && !leaving.contains(role.group()))
+                .map(role -> staying(role.vm(), host, policy.immovable()));
+        return Stream.of(restarted, roles, kept, pinned, others).flatMap(Function.identity());
     }
 
     private static Reason staying(VmId vm, NodeId host, Immovable immovable) {

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.status;
 
+import io.drover.engine.coordinator.scheduling.operations.StoppedRoles;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
@@ -59,6 +60,7 @@ public final class WindowsProblems {
                             .filter(WindowsNodeState::isOut)
                             .isEmpty())
                     .flatMap(membership -> ofMembership(host.record(), membership, view))
+                    .or(() -> StoppedRoles.problems(view, host).findFirst())
                     .ifPresent(problems::add);
         }
         return problems;

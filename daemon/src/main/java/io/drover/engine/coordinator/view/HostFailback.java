@@ -2,6 +2,8 @@ package io.drover.engine.coordinator.view;
 
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.RoleStep;
+import io.drover.model.operation.StepState;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.update.HostTurn;
 import io.drover.model.windows.RoleState;
@@ -10,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What has come back to a host at the end of its turn in a rolling update. Pure. */
@@ -37,21 +40,34 @@ public record HostFailback(WindowsHost host, HostTurn turn) {
     public boolean expectsRoles() {
         return resume().isPresent()
                 && Stream.concat(drain().stream(), resume().stream())
-                        .anyMatch(operation -> !operation.roles().isEmpty());
+                        .flatMap(operation -> operation.roles().stream())
+                        .anyMatch(step -> !hasStayed(step));
     }
 
     /** A role that has failed over to the host was started there, which a patch that breaks migrations allows. */
     public boolean hasTakenARole() {
         Instant begun = drain().map(Operation::createdAt).orElse(Instant.MIN);
         Set<String> restarted = host.rolesLostSince(begun);
+        Set<String> stayed = drain().stream()
+                .flatMap(drain -> drain.roles().stream())
+                .filter(HostFailback::hasStayed)
+                .map(RoleStep::group)
+                .collect(Collectors.toSet());
         return !host.hasUnseenRebootSince(begun, turn.otherBootIds())
                 && rolesHere().stream()
-                        .anyMatch(role -> role.state() == RoleState.ONLINE && !restarted.contains(role.group()));
+                        .anyMatch(role -> role.state() == RoleState.ONLINE
+                                && !restarted.contains(role.group())
+                                && !stayed.contains(role.group()));
     }
 
     public List<WindowsCluster.Role> rolesHere() {
         return host.allRoles().stream()
                 .filter(role -> role.owner().equalsIgnoreCase(WindowsClusters.nameOf(host.host())))
                 .toList();
+    }
+
+    /** A role that was kept on the host, or was off, comes back by a start. */
+    private static boolean hasStayed(RoleStep step) {
+        return step.isKept() || step.is(StepState.CANCELLED);
     }
 }

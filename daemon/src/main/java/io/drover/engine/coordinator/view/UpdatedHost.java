@@ -6,15 +6,20 @@ import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeState;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.RoleStep;
 import io.drover.model.update.HostTurn;
 import io.drover.model.update.Immovable;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.VmRecord;
+import io.drover.model.windows.StoppedRole;
+import io.drover.model.windows.WindowsCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The state of one host in a rolling update, whoever leads that. Pure. */
@@ -125,10 +130,28 @@ public record UpdatedHost(ClusterView view, NodeView host) {
                         : OtherVms.left(view, host.id()).stream().flatMap(obstacle -> obstacle.vm().stream());
         Stream<VmId> failingOver =
                 PlannedFailovers.needing(view, view.vms(), host.id()).stream().map(VmRecord::id);
-        return Stream.of(managed, others, failingOver)
+        return Stream.of(managed, others, failingOver, blockingRoles(drain))
                 .flatMap(Function.identity())
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the roles that run on the host or are about to, except those that the drain has left running. */
+    private Stream<VmId> blockingRoles(Optional<Operation> drain) {
+        Set<String> left = drain.filter(known -> known.policy().immovable() == Immovable.RUN).stream()
+                .flatMap(known -> known.roles().stream())
+                .filter(RoleStep::isKept)
+                .map(RoleStep::group)
+                .collect(Collectors.toSet());
+        Stream<VmId> running = WindowsClusters.answerOf(host, view).stream()
+                .flatMap(cluster -> cluster.roles().stream())
+                .filter(role -> !role.state().isAtRest() && !left.contains(role.group()))
+                .map(WindowsCluster.Role::vm);
+        return Stream.concat(
+                running,
+                host.record().stoppedRoles().stream()
+                        .filter(StoppedRole::isReturning)
+                        .map(stopped -> stopped.role().vm()));
     }
 
     /** Returns whether the update has saved a VM or shut it down for this host's turn. */

@@ -193,9 +193,13 @@ public final class WindowsClusters {
                 .allMatch(cluster -> cluster.stateOf(role.owner()).isOut());
     }
 
-    /** Returns whether somebody has taken a role offline. One whose node is out is offline too, but will fail over. */
+    /** Returns whether a person has taken a role offline. A role whose node is out will fail over, and one that Drover has stopped comes back. */
     public boolean isStoppedOnPurpose(Role role) {
-        return role.state() == RoleState.OFFLINE && !isStranded(role);
+        return role.state() == RoleState.OFFLINE
+                && !isStranded(role)
+                && hosts.values().stream()
+                        .noneMatch(
+                                host -> host.record().stoppedRole(role.group()).isPresent());
     }
 
     /** Returns the host on which a role is online. */

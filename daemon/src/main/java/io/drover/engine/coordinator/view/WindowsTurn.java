@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.engine.windows.Clearance;
+import io.drover.engine.windows.RoleFit;
 import io.drover.engine.windows.WindowsPicture;
 import io.drover.model.Grade;
 import io.drover.model.settings.Signal;
@@ -94,14 +95,18 @@ public final class WindowsTurn {
                 .map(known -> "a repair of its storage may be about to begin");
     }
 
-    /** Returns why a drain could never complete. The memory of the other nodes is Windows' to judge, by trying. */
-    public Optional<String> futility() {
+    /** Returns a role with which no drain could complete. The memory of the other nodes is Windows' to judge, by trying. */
+    public Optional<RoleFit> futility() {
         return clearance.stream()
                 .flatMap(known -> known.roles().stream())
                 .filter(fit -> !fit.role().state().isAtRest())
-                .flatMap(fit -> fit.concern().stream()
+                .filter(fit -> fit.concern()
                         .filter(concern -> concern.kind() == ConcernKind.ROLE_PINNED)
-                        .map(concern -> "role " + fit.role().name() + " would stay: " + concern.why()))
+                        .isPresent())
+                .filter(fit -> host.view()
+                        .vm(fit.role().vm())
+                        .filter(vm -> vm.spec().stopForMaintenance())
+                        .isEmpty())
                 .findFirst();
     }
 }

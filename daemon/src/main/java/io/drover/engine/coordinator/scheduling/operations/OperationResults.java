@@ -45,7 +45,9 @@ final class OperationResults {
                         .filter(step ->
                                 step.state() == StepState.DONE && !step.isKept() && !hasStopped(operation, step))
                         .count()
-                + roles(operation, StepState.DONE).count();
+                + roles(operation, StepState.DONE)
+                        .filter(step -> !step.isKept())
+                        .count();
         if (operation.cancelRequested()) {
             return operation.ended(
                     OperationState.CANCELLED, now, "cancelled with " + done + " of " + total(operation) + " done");
@@ -96,7 +98,7 @@ final class OperationResults {
         if (operation.kind() == OperationKind.STOP) {
             return "it is off";
         }
-        List<VmId> kept = operation.steps().stream()
+        List<VmId> kept = operation.shownSteps().stream()
                 .filter(OperationStep::isKept)
                 .map(OperationStep::vm)
                 .toList();

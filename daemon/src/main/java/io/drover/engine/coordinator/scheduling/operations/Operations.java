@@ -98,7 +98,7 @@ public final class Operations {
                 ? KeptSteps.settleOutsideActs(round, operation)
                 : Optional.empty();
         current = current.mapSteps(step -> settle(round, operation, SlowShutdowns.extend(round, operation, step)));
-        current = RoleSteps.advance(round, current);
+        current = RoleSteps.advance(round, KeptRoles.advance(round, current));
         if (current.isPastDeadline(round.view().now())) {
             current = current.mapSteps(
                     step -> giveUp(round, step, "the deadline passed", OperationResults.LONGER_DEADLINE));

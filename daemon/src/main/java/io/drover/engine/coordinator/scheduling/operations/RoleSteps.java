@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains.Progress;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.RolePlans;
+import io.drover.engine.coordinator.scheduling.targets.RoleStops;
 import io.drover.engine.coordinator.scheduling.targets.RoleTargets;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HostHealth;
@@ -111,8 +112,9 @@ final class RoleSteps {
         // Until all hosts have reported, a role that has arrived on one of them is missing.
         if (!NodeStates.isSettling(view)) {
             RoleProgress progress = new RoleProgress(view, windows, targets, operation);
-            operation = operation.withRoles(
-                    operation.roles().stream().map(progress::follow).toList());
+            operation = operation.withRoles(operation.roles().stream()
+                    .map(step -> step.isKept() ? step : progress.follow(step))
+                    .toList());
         }
         if (operation.cancelRequested()) {
             endOpen(
@@ -201,7 +203,7 @@ final class RoleSteps {
     /** Waits for the roles that are still leaving, and for the errors of the others. */
     private void failStaying() {
         boolean isOver = operation.roles().stream()
-                .filter(RoleStep::isOpen)
+                .filter(step -> step.isOpen() && !step.isKept())
                 .allMatch(step -> step.is(StepState.WAITING)
                         && isOnItsSource(step)
                         && RoleOrders.answer(view, operation, step)
@@ -220,6 +222,7 @@ final class RoleSteps {
         String error =
                 RoleOrders.answer(view, operation, step).map(RoleAnswer::error).orElse("");
         return targets.whyStaying(step)
+                .map(pin -> RoleStops.objection(view, operation, step, pin).orElse(pin))
                 .orElseGet(() -> RoleObstacles.stayed(
                         error, WindowsClusters.nameOf(view.node(step.source()).orElseThrow())));
     }

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Resumes;
+import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -20,6 +21,7 @@ import io.drover.model.operation.StepState;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.windows.RoleState;
+import io.drover.model.windows.StoppedRole;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
@@ -98,7 +100,9 @@ public final class WindowsDrains {
                         .or(() -> windows.late().filter(WindowsOrder::isDrain).map(WindowsOrder::operation));
                 if (emptying.isPresent() && (isUp || next.isPresent())) {
                     next = emptying.map(Operation::id);
-                } else if (isUp && isResumed) {
+                } else if (isUp
+                        && isResumed
+                        && (isInService(node, round.view()) || !node.record().hasReturningRoles())) {
                     next = Optional.empty();
                 }
                 if (!next.equals(record.windowsPause())) {
@@ -124,6 +128,10 @@ public final class WindowsDrains {
             return emptying.filter(_ -> pause.equals(emptying) || state != WindowsNodeState.UP)
                     .map(WindowsOrder::drain);
         }
+        Optional<WindowsOrder> forRoles = orderForStoppedRoles(view, node);
+        if (forRoles.isPresent()) {
+            return forRoles;
+        }
         // Until it is paused, Windows may give roles to a host that has been evacuated without a pause.
         if (state == WindowsNodeState.UP && (isEvacuated(view, node) || isResumedLate(node, windows))) {
             return pause.map(WindowsOrder::drain);
@@ -140,6 +148,19 @@ public final class WindowsDrains {
     private static boolean isResumedLate(NodeView node, WindowsMembership windows) {
         return node.record().isDrained()
                 && windows.late().filter(order -> !order.isDrain()).isPresent();
+    }
+
+    /** Lifts the pause of a host that is out of service while a role starts there, and then renews it. See {@link StoppedRoles}. */
+    private static Optional<WindowsOrder> orderForStoppedRoles(ClusterView view, NodeView node) {
+        boolean lifts =
+                node.record().stoppedRoles().stream().anyMatch(role -> role.stage() == StoppedRole.Stage.STARTING);
+        return node.record()
+                .windowsPause()
+                .filter(_ -> node.record().hasReturningRoles()
+                        && new UpdatedHost(view, node).isUp()
+                        && !isInService(node, view))
+                .map(pause ->
+                        lifts ? new WindowsOrder(pause, Optional.of(FailbackMode.NONE)) : WindowsOrder.drain(pause));
     }
 
     private static boolean isEvacuated(ClusterView view, NodeView node) {
@@ -183,7 +204,7 @@ public final class WindowsDrains {
                 .orElse(usual);
     }
 
-    private static boolean isInService(NodeView node, ClusterView view) {
+    static boolean isInService(NodeView node, ClusterView view) {
         return NodeStates.of(node, view) == NodeState.UP && !HostHealth.isCritical(node, view);
     }
 
@@ -204,16 +225,25 @@ public final class WindowsDrains {
         }
         WindowsMembership windows = known.get();
         WindowsCluster cluster = windows.cluster();
-        boolean isDone = operation.emptiesNode() ? cluster.isEmptied() : !isPaused || !isInService(node, view);
+        // The agent may be about to lift the pause for a role that was to come back.
+        boolean mayBeEmptied = operation.emptiesNode() && !node.record().hasReturningRoles();
+        boolean isDone =
+                operation.emptiesNode() ? mayBeEmptied && cluster.isEmptied() : !isPaused || !isInService(node, view);
         if (isDone) {
             return operation.emptiesNode() ? new Progress.Emptied(true) : new Progress.Done();
         } else if (!cluster.trouble().isEmpty()) {
             return silent(view, operation, cluster.trouble());
         }
+        if (StayingRoles.mayKeepRoles(operation)) {
+            StayingRoles staying = new StayingRoles(new Round(view), operation, node);
+            if (staying.mayBeEmptied(cluster)) {
+                return mayBeEmptied && staying.isEmptied(cluster) ? new Progress.Emptied(true) : new Progress.Pending();
+            }
+        }
         Optional<WindowsOrder> obeyed = standingObeyed(view, node, windows);
         // Windows reports a drain as failed while other roles are still leaving.
-        boolean hasFailed = operation.emptiesNode()
-                && cluster.ownState() == WindowsNodeState.DRAIN_FAILED
+        boolean hasFailed = cluster.ownState() == WindowsNodeState.DRAIN_FAILED
+                && mayBeEmptied
                 && cluster.roles().stream().noneMatch(role -> role.state() == RoleState.PENDING);
         if (obeyed.isEmpty() || (windows.refusal().isEmpty() && !hasFailed)) {
             return new Progress.Pending();
@@ -273,7 +303,7 @@ public final class WindowsDrains {
         return operation.policy().leavesOthers() ? new Progress.Done() : new Progress.Failed(text);
     }
 
-    private static Optional<Operation> emptying(ClusterView view, NodeId node) {
+    static Optional<Operation> emptying(ClusterView view, NodeId node) {
         return running(view, node)
                 .filter(operation ->
                         operation.emptiesNode() && !operation.leavesRoles() && !operation.cancelRequested())

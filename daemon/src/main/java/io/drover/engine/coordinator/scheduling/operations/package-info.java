@@ -12,6 +12,7 @@
  *   <li>Which VM of a stopping cluster shuts down next, and when does the cluster start again? {@link ClusterStop}.
  *   <li>When is a Windows cluster asked to drain a node? {@link WindowsDrains}.
  *   <li>When is it asked to migrate one role? {@link RoleSteps}. How far has a role got? {@link RoleProgress}.
+ *   <li>When is a role stopped that cannot leave? {@link KeptRoles}. When does it come back? {@link StoppedRoles}.
  * </ul>
  */
 @NullMarked
