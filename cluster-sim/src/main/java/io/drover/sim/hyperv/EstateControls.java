@@ -83,6 +83,7 @@ final class EstateControls {
         all.put("/vm/restore", query -> backups(query).restore(query.seconds()));
         all.put("/cluster/role", this::addRole);
         all.put("/cluster/role/fail", this::failRole);
+        all.put("/cluster/role/remove", this::removeRole);
         all.putAll(new ClusterControls(hosts).requests());
         return all;
     }
@@ -213,6 +214,11 @@ final class EstateControls {
     private void failRole(ControlQuery query) {
         Found found = find(query);
         hosts.site().cluster().failRole(found.host(), found.vm());
+    }
+
+    private void removeRole(ControlQuery query) {
+        Found found = find(query);
+        hosts.site().cluster().removeRole(found.host(), found.vm());
     }
 
     private void addRole(ControlQuery query) {

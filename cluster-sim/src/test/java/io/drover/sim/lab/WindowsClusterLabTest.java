@@ -59,6 +59,14 @@ class WindowsClusterLabTest {
         aRefusedCallFailsTheDrainWithItsCmdlet();
         failingHealthEvacuatesItsRolesToo();
         aRoleIsTakenOverWithItsPoliciesAndHandedBackWhileItRuns();
+        aVmThatIsNoRoleAnyMoreIsForgotten();
+    }
+
+    private void aVmThatIsNoRoleAnyMoreIsForgotten() throws Exception {
+        cluster.control("cluster/role/remove?vm=role-4");
+
+        cluster.awaitStatus("unclustered +on node.: role-4");
+        assertThat(cluster.run("vm list")).contains("role-5").doesNotContain("role-4");
     }
 
     private void theStatusShowsItsNodesRolesAndVolumesAndRolesAreNotAdded() {

@@ -166,6 +166,13 @@ public final class EmulatedCluster {
         }
     }
 
+    /** Removes a role and keeps its VM, as Remove-ClusterGroup does. */
+    public void removeRole(EmulatedHost host, Vm vm) {
+        synchronized (site.lock()) {
+            remove(role(host, vm).orElseThrow(() -> new IllegalArgumentException(vm.name() + " is no role")));
+        }
+    }
+
     public void setAntiAffinityEnforced(boolean isEnforced) {
         synchronized (site.lock()) {
             enforcesAntiAffinity = isEnforced;

@@ -138,7 +138,7 @@ public final class RoleRecords {
     }
 
     private void follow(VmRecord vm) {
-        Optional<WindowsCluster.Role> role = windows.role(vm.id());
+        Optional<WindowsCluster.Role> role = windows.role(vm.id()).filter(found -> !isOfNamesake(found, vm));
         Optional<NodeId> restsOn = role.flatMap(found -> newRestingPlace(vm, found));
         Optional<NodeId> evicted =
                 vm.phase().node().filter(node -> view.node(node).isEmpty() && !view.isUnreadable(node));
@@ -155,6 +155,16 @@ public final class RoleRecords {
         } else if (!view.now().isBefore(vm.missingSince().get().plus(MISSED_FOR))) {
             forget(vm, "it is gone from its Windows cluster");
         }
+    }
+
+    /** Returns whether the role's host has another VM of that name instead, as after a restore with a new GUID. */
+    private boolean isOfNamesake(WindowsCluster.Role role, VmRecord vm) {
+        return vm.phase() instanceof Phase.Stopped
+                && windows.host(role.owner()).filter(host -> guestOf(vm, host).isEmpty()).stream()
+                        .flatMap(host -> host.guests().values().stream())
+                        .filter(guest -> !guest.identifier().isEmpty())
+                        .anyMatch(guest ->
+                                guest.vm().equals(vm.id()) || guest.nameOnHost().equals(role.name()));
     }
 
     /** Returns the host to which Windows has moved a role that is offline. No agent claims a guest that is off. */

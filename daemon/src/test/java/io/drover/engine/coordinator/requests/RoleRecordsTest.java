@@ -127,6 +127,16 @@ class RoleRecordsTest {
     }
 
     @Test
+    void aRoleThatIsMadeAgainWithANewGuidTakesThePlaceOfTheOldOne() {
+        leavesItsHost();
+        windows.role("r1", "HV1", RoleState.ONLINE);
+        windows.identifyGuest("r1", "restored");
+        pass(RoleRecords.MISSED_FOR.plusSeconds(5));
+
+        assertThat(cluster.vm("r1").spec().hypervisorId()).isEqualTo("restored");
+    }
+
+    @Test
     void aRenamedVmGetsNoSecondRecord() {
         leavesItsHost();
         windows.role("renamed", "HV2", RoleState.ONLINE);

@@ -115,6 +115,8 @@ public final class Strays {
                         Severity.INFO,
                         EventKind.VM,
                         vm.id(),
-                        OutsideAct.followed(isStarted ? "started on" : "moved to", finder.id())));
+                        vm.spec().isRole()
+                                ? "is on " + finder.id() + ", as its Windows cluster has decided"
+                                : OutsideAct.followed(isStarted ? "started on" : "moved to", finder.id())));
     }
 }
