@@ -333,9 +333,10 @@ function Clear-DroverMissedUpdate {
     <#
     .SYNOPSIS
     Stops reporting missed updates as problems, for example after you have updated a host yourself.
+    A host that you name is no longer unproven, so its patch may reach the next host.
 
     .PARAMETER Node
-    The hosts. By default, all.
+    The hosts. By default, all that are not unproven.
 
     .PARAMETER Reason
     The reason for the change, which is recorded in the events.

@@ -7,6 +7,7 @@ import io.drover.model.update.TestStart;
 import io.drover.node.port.Irreversible;
 import io.drover.runtime.process.EventLoop;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -17,11 +18,11 @@ final class TestVmWiring {
 
     private TestVmWiring() {}
 
-    /** Starts clearing away an earlier agent's test VM, and returns how to start one. */
-    static Supplier<CompletionStage<TestStart>> open(AgentBasics agent, TestFailovers testFailovers) {
+    /** Starts clearing away an earlier agent's test VM, and returns how to start one; empty unless the host runs Hyper-V. */
+    static Optional<Supplier<CompletionStage<TestStart>>> open(AgentBasics agent, TestFailovers testFailovers) {
         AgentConfig config = agent.config();
         if (config.isWitness() || !(config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv)) {
-            return () -> CompletableFuture.completedStage(TestStart.notChecked("only Hyper-V hosts start one"));
+            return Optional.empty();
         }
         TestVm vm = agent.closing()
                 .add(
@@ -36,7 +37,7 @@ final class TestVmWiring {
                 .add("test VM thread", new EventLoop("drover-test-vm", agent.clock(), Thread.NORM_PRIORITY));
         thread.execute(vm::tend);
         thread.every(TEND_EVERY, vm::tend);
-        return () -> CompletableFuture.supplyAsync(vm::start, thread::execute)
-                .exceptionally(failure -> TestStart.notChecked(String.valueOf(failure.getMessage())));
+        return Optional.of(() -> CompletableFuture.supplyAsync(vm::start, thread::execute)
+                .exceptionally(failure -> TestStart.failed(String.valueOf(failure.getMessage()))));
     }
 }

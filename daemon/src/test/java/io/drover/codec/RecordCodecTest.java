@@ -289,7 +289,11 @@ class RecordCodecTest {
                     && message.hasOneof(field.getRealContainingOneof())
                     && !message.hasField(field);
             boolean isOfRolesOnly = field.getFullName().equals("drover.v1.OperationStep.role");
+            boolean excludesDone = field.getFullName().equals("drover.v1.HostUpdateRecord.unproven");
+            boolean isOfFormerRelease = field.getFullName().equals("drover.v1.HostTurn.other_boot_ids");
             if (hasAlternative
+                    || isOfFormerRelease
+                    || excludesDone
                     || isOfRolesOnly
                     || PHASES.contains(field.getName())
                     || OUTCOMES.contains(field.getName())) {

@@ -52,6 +52,7 @@ import io.drover.model.settings.RuleScope;
 import io.drover.model.settings.ShutdownPolicy;
 import io.drover.model.settings.TestedHost;
 import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.GuestStop;
 import io.drover.model.update.HostTurn;
 import io.drover.model.update.Immovable;
 import io.drover.model.update.PendingUpdates;
@@ -392,35 +393,6 @@ final class Samples {
                         List.of(new VmId("sql1"), new VmId("sql2")),
                         true,
                         RuleScope.RACK)))
-                .updateHistory(new UpdateHistory(
-                        Map.of(
-                                HV1,
-                                new UpdateHistory.Entry(
-                                        Optional.of(AT),
-                                        Optional.of(
-                                                new UpdateHistory.Miss(AT.plusSeconds(9), "it was down", true, true)),
-                                        Optional.of(new TurnReport(
-                                                HV1,
-                                                7,
-                                                AT,
-                                                Optional.of(AT.plusSeconds(8)),
-                                                Optional.of(new UpdateQuestion(UpdateQuestion.Kind.TEST_AFTER, AT)),
-                                                Optional.of(new PendingUpdates(
-                                                        AT,
-                                                        PendingUpdates.Need.SOME,
-                                                        new UpdateList(List.of("KB1"), 2),
-                                                        true,
-                                                        "slow")),
-                                                true,
-                                                Optional.of(new UpdateList(List.of("KB2"), 3)),
-                                                Optional.of(TestStart.notChecked("full")),
-                                                Optional.of(TestStart.failed("no worker")),
-                                                4,
-                                                true,
-                                                true,
-                                                true,
-                                                Optional.of("b007"))))),
-                        Optional.of(AT)))
                 .build()
                 .withPlacement(new PlacementPolicy(
                         50,
@@ -443,6 +415,7 @@ final class Samples {
                                         new NodeId("hv3"),
                                         new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, "exited with 1")),
                                 true,
+                                1,
                                 Optional.of(Instant.ofEpochSecond(1_800_000_000))),
                         new RollingUpdateLead(
                                 Optional.of(new RollingUpdateOrder(
@@ -460,8 +433,7 @@ final class Samples {
                                         new OperationId("3-1"),
                                         Optional.of(new HostTurn.OrderedReboot(AT, "b007")),
                                         List.of(new VmId("web")),
-                                        List.of("SQL role"),
-                                        List.of("b008")))))
+                                        List.of("SQL role")))))
                 .with(Map.of(
                         "maintenance.window",
                         "sat 02:00-06:00 UTC",
@@ -474,7 +446,38 @@ final class Samples {
                 .withForcedQuorum(Optional.of(
                         new ForcedQuorum(NodeId.setOf(List.of("hv1", "hv2")), NodeId.setOf(List.of("hv3")), "fire")));
         // A new window has cleared it.
-        return settings.withUpdateHistory(settings.updateHistory().withWindowsCheckedAt(Optional.of(AT)));
+        TurnReport turn = new TurnReport(
+                HV1,
+                7,
+                AT,
+                Optional.of(AT.plusSeconds(8)),
+                Optional.of(new UpdateQuestion(UpdateQuestion.Kind.TEST_AFTER, AT)),
+                Optional.of(new PendingUpdates(
+                        AT, PendingUpdates.Need.SOME, new UpdateList(List.of("KB1"), 2), true, "slow")),
+                true,
+                Optional.of(new UpdateList(List.of("KB2"), 3)),
+                Optional.of(TestStart.notChecked("full")),
+                Optional.of(TestStart.failed("no worker")),
+                4,
+                true,
+                true,
+                true,
+                Optional.of("b007"),
+                Optional.of(AT.plusSeconds(5)),
+                "b008",
+                Optional.of(new PendingUpdates(
+                        AT, PendingUpdates.Need.SOME, new UpdateList(List.of("KB3"), 1), true, "slow")),
+                true,
+                true,
+                true,
+                Optional.of("no worker"),
+                List.of(new GuestStop(new VmId("sql1"), Duration.ofSeconds(3), Optional.of(AT))));
+        UpdateHistory.Miss miss = new UpdateHistory.Miss(AT.plusSeconds(9), "it was down", true);
+        return settings.withUpdateHistory(new UpdateHistory(
+                Map.of(
+                        HV1,
+                        new UpdateHistory.Entry(Optional.of(AT), Optional.of(miss), Optional.of(turn), List.of(turn))),
+                Optional.of(AT)));
     }
 
     static Epoch epoch() {

@@ -37,6 +37,7 @@ public enum Excuse {
             "a person pauses a node in Windows while Drover is about to, or after a call without an answer, so that the pause passes for Drover's"),
     DRAINED_BY_A_PERSON(
             "a host counts as updated and stays paused in Windows, because a person has drained it in Drover"),
+    NO_LIVE_MIGRATION("a patch that breaks migrations passes a host to and from which no VM can migrate live"),
     PROBLEM_OF_THE_SETUP("a problem lasts that the hosts' room, a rule or a VM's ties really cause"),
     HOST_SHUTS_DOWN("a guest is stopped, or its migration is cancelled, to end before its host does"),
     HOST_IN_TROUBLE("a migration is cancelled on a host that has just lost its lease, agent, network or storage"),

@@ -265,6 +265,10 @@ final class HistoryGenerator {
         plan.windows()
                 .map(found -> new PinnedRoles(dice.of("pinned roles"), found))
                 .ifPresent(pinned -> moments.addAll(pinned.moments(hasUpdate, update::trouble)));
+        Dice sequels = dice.of("sequels");
+        if (hasUpdate && sequels.chance(0.4)) {
+            moments.addAll(new UpdateTroubles(new Chance(sequels, nodes, vms)).sequels(end));
+        }
         return history(plan, FaultRates.FAIR, moments, end);
     }
 

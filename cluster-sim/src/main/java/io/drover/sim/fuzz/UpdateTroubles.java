@@ -5,6 +5,7 @@ import static io.drover.sim.fuzz.Chance.at;
 
 import io.drover.engine.update.RollingUpdateTerms.Reboots;
 import io.drover.model.NodeId;
+import io.drover.model.settings.FailbackMode;
 import io.drover.model.update.Immovable;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
@@ -78,6 +79,44 @@ final class UpdateTroubles {
                         ? new Act.StartMaintenance(immovable, SHORT_LIMIT, maxFailures, List.of())
                         : new Act.RollingUpdate(
                                 immovable, reboots, SHORT_LIMIT, maxFailures, List.of(), Optional.empty())));
+        return moments;
+    }
+
+    /** Returns what people do around an update that may fail: they break test VMs, stop VMs, cancel, resume and begin again. */
+    List<Scenario.Moment> sequels(long end) {
+        List<Scenario.Moment> moments = new ArrayList<>();
+        if (dice.chance(0.25)) {
+            chance.nodes().stream()
+                    .filter(_ -> dice.chance(0.8))
+                    .forEach(node -> moments.add(at(SECOND, new Act.BreakTestVm(node))));
+        }
+        if (dice.chance(0.3)) {
+            Act[] stops = chance.vms().stream()
+                    .filter(_ -> dice.chance(0.6))
+                    .map(vm -> new Act.Stop(vm.id(), false))
+                    .toArray(Act[]::new);
+            moments.add(ambush(delay ->
+                    List.of(at(delay / 4, stops.length == 0 ? new Act[] {new Act.Stop(chance.vm(), false)} : stops))));
+        }
+        if (dice.chance(0.4)) {
+            moments.add(ambush(delay -> List.of(at(delay / 2, new Act.CancelMaintenance()))));
+        }
+        for (long time = dice.between(150, 250) * SECOND;
+                time < end - 60 * SECOND;
+                time += dice.between(120, 250) * SECOND) {
+            FailbackMode failback = dice.chance(0.5) ? FailbackMode.IMMEDIATE : FailbackMode.NONE;
+            for (NodeId node : chance.nodes()) {
+                if (dice.chance(0.7)) {
+                    moments.add(at(time, new Act.Resume(node, failback)));
+                }
+            }
+            if (dice.chance(0.15)) {
+                moments.add(at(time, new Act.DismissMissedUpdate(chance.node())));
+            }
+            moments.add(at(
+                    time + dice.between(1, 40) * SECOND,
+                    new Act.StartMaintenance(Immovable.SHUT_DOWN, SHORT_LIMIT, 0, List.of())));
+        }
         return moments;
     }
 

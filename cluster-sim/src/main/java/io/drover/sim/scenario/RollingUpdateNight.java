@@ -74,6 +74,7 @@ final class RollingUpdateNight {
         List<NodeId> hosts = snapshot() instanceof ClusterSnapshot.Seen seen ? seen.hostsInService() : List.of();
         update(
                 last -> (last.pending().isEmpty() ? last.followedBy(hosts) : last)
+                        .withMaxUnproven(act.maxFailures())
                         .ledBy(name)
                         .revised(),
                 stored -> stored.ifPresentOrElse(this::lead, this::beginAgain));
@@ -85,8 +86,7 @@ final class RollingUpdateNight {
                 .filter(state ->
                         state.run().isBeforeCommand() || state.run().pending().isEmpty())
                 .filter(state ->
-                        !state.view().settings().updateHistory().suspectHosts().isEmpty()
-                                || !state.failedAndDrained().isEmpty())
+                        !state.view().settings().updateHistory().unprovenHosts().isEmpty())
                 .isPresent();
         after(SECOND, hasFailedHost ? this::kill : this::begin);
     }

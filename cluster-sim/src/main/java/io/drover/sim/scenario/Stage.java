@@ -325,6 +325,9 @@ public final class Stage {
     }
 
     private void command(Act.Command command) {
+        if (command instanceof Act.DismissMissedUpdate dismissal) {
+            cluster.updates().dismiss(dismissal.node());
+        }
         long at = world.kernel().now();
         cluster.disturb();
         Optional<NodeId> drained = command instanceof Act.Drain drain ? Optional.of(drain.node()) : Optional.empty();

@@ -47,7 +47,7 @@ final class AgentUpdates implements RollingUpdateLeader.Ports, HostTasks.Command
                 loop,
                 new HostAnswers.Ports(
                         Optional.of(() -> updates.checks().check(machine.id(), loop)),
-                        () -> updates.checks().startTestVm(machine.id(), loop),
+                        Optional.of(() -> updates.checks().startTestVm(machine.id(), loop)),
                         () -> updates.installed(machine.id()),
                         tasks::applied)));
         node.tellSettingsTo(new RollingUpdateLeader(loop, node.seat(), this, log)::settingsAre);

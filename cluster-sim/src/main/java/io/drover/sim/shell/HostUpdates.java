@@ -43,6 +43,7 @@ public final class HostUpdates {
     private Duration rebootTime = HostShutdown.BEFORE_BOOT;
     private final Set<NodeId> awaitingReboot = new HashSet<>();
     private final Set<Running> rebooted = new HashSet<>();
+    private final Set<NodeId> dismissed = new HashSet<>();
     private final Set<NodeId> failing = new HashSet<>();
     private final Set<Immovable> permitted = EnumSet.noneOf(Immovable.class);
     private Function<ClusterView, ClusterSnapshot> snapshots =
@@ -81,6 +82,15 @@ public final class HostUpdates {
 
     public boolean isPermitted(Immovable immovable) {
         return permitted.contains(immovable);
+    }
+
+    /** Notes that a person accepts a host as it is. */
+    public void dismiss(NodeId host) {
+        dismissed.add(host);
+    }
+
+    public boolean isDismissed(NodeId host) {
+        return dismissed.contains(host);
     }
 
     /** Notes what a person has asked of a rolling update in a terminal. The cluster does not store that. */
@@ -140,6 +150,7 @@ public final class HostUpdates {
                 int code = timesOut ? -1 : exitCode(host);
                 if (code == 0 || code == 3010) {
                     cluster.world().patches().install(host, code != 0);
+                    checks.installed(host);
                 }
                 onExit.accept(code);
             }
@@ -190,6 +201,7 @@ public final class HostUpdates {
     /** Gives these hosts an update that needs a reboot, and makes the command fail on those. */
     public void publish(Collection<NodeId> hosts, Collection<NodeId> failsOn) {
         awaitingReboot.addAll(hosts);
+        checks.offer(hosts);
         failing.clear();
         failing.addAll(failsOn);
     }

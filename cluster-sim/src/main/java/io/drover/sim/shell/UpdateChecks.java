@@ -8,6 +8,7 @@ import io.drover.model.update.TestStart;
 import io.drover.node.port.Loop;
 import io.drover.sim.world.BadPatches;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -22,7 +23,10 @@ public final class UpdateChecks {
 
     /** What a host's check command does. */
     public enum Finding {
+        /** It lists an update until that is installed. */
         SOME(0, "Pending: KB1", "Pending updates: 1"),
+        /** It lists the update also after its installation, as when Windows has taken it back. */
+        AGAIN(0, "Pending: KB1", "Pending updates: 1"),
         NONE(0, "Pending updates: 0"),
         /** It fails after it has printed that nothing is pending. */
         ERROR(1, "Pending updates: 0"),
@@ -41,6 +45,7 @@ public final class UpdateChecks {
 
     private final SimCluster cluster;
     private final Map<NodeId, Finding> findings = new HashMap<>();
+    private final Set<NodeId> updated = new HashSet<>();
     private final Set<NodeId> withoutTestVm = new HashSet<>();
 
     UpdateChecks(SimCluster cluster) {
@@ -49,6 +54,16 @@ public final class UpdateChecks {
 
     public void setFinding(NodeId host, Finding finding) {
         findings.put(host, finding);
+    }
+
+    /** Notes that a host has installed the update. */
+    void installed(NodeId host) {
+        updated.add(host);
+    }
+
+    /** Offers these hosts the update anew. */
+    void offer(Collection<NodeId> hosts) {
+        updated.removeAll(hosts);
     }
 
     /** Makes every test VM fail on a host, as an unusable default folder would. Its own VMs are not affected. */
@@ -63,7 +78,8 @@ public final class UpdateChecks {
 
     CompletionStage<PendingUpdates> check(NodeId host, Loop loop) {
         CompletableFuture<PendingUpdates> answer = new CompletableFuture<>();
-        Finding finding = findings.getOrDefault(host, Finding.SOME);
+        Finding set = findings.getOrDefault(host, Finding.SOME);
+        Finding finding = set == Finding.SOME && updated.contains(host) ? Finding.NONE : set;
         if (finding != Finding.HANGS) {
             loop.after(
                     CHECK,

@@ -3,10 +3,10 @@ package io.drover.sim.world;
 import io.drover.model.NodeId;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /** An update that installs without an error, and breaks its host. */
 public final class BadPatches {
@@ -24,7 +24,6 @@ public final class BadPatches {
     private final Map<NodeId, Effect> installed = new TreeMap<>();
     private final Map<NodeId, Effect> active = new TreeMap<>();
     private Optional<Effect> published = Optional.empty();
-    private Consumer<NodeId> onFailure = host -> {};
 
     BadPatches(World world) {
         this.world = world;
@@ -60,18 +59,9 @@ public final class BadPatches {
         return active.get(host) == effect;
     }
 
-    /** Returns whether a start or a migration fails because of the patch, and tells the listener if so. */
-    boolean fails(NodeId host, Effect effect) {
-        boolean fails = has(host, effect);
-        if (fails) {
-            onFailure.accept(host);
-        }
-        return fails;
-    }
-
-    /** Sets the listener for the starts and migrations that the patch makes fail, replacing the previous one. */
-    public void onFailure(Consumer<NodeId> listener) {
-        onFailure = listener;
+    /** Returns what the patch of one of those {@link #hosts} breaks, now or after its next boot. */
+    public Effect installedOn(NodeId host) {
+        return Objects.requireNonNull(installed.get(host));
     }
 
     /** Withdraws the patch, and removes it from all hosts. */

@@ -271,7 +271,7 @@ public final class SimHypervisor {
             // A real agent learns this by a look at the share, which a VM without disks does not name.
             return failure(Kind.STORAGE_AWAY, "the storage of VM '" + vm.id() + "' is away");
         }
-        if ((now == null || !now.hasMemory()) && world.patches().fails(self, BadPatches.Effect.NO_START)) {
+        if ((now == null || !now.hasMemory()) && world.patches().has(self, BadPatches.Effect.NO_START)) {
             return failure(Kind.FAILED, "the worker process of VM '" + vm.id() + "' does not start");
         }
         if (!world.replication().letsRun(vm.id(), self)) {

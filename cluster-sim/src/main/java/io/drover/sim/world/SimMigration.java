@@ -70,7 +70,7 @@ final class SimMigration {
             return;
         }
         isFailing = source.world.faults().isDue(guest.spec.id(), GuestFaults.Act.MIGRATE, source.machine.id())
-                || source.world.patches().fails(target.id(), BadPatches.Effect.NO_MIGRATION);
+                || source.world.patches().has(target.id(), BadPatches.Effect.NO_MIGRATION);
         shared = source.world
                 .links()
                 .begin(

@@ -401,7 +401,7 @@ public final class WindowsRoles {
         boolean arrives = takes(target, role)
                 && quorum.areLinked(source, target)
                 && !(isLive && role.migrations != Outcome.WORKS)
-                && !(isLive && world.patches().fails(target, BadPatches.Effect.NO_MIGRATION))
+                && !(isLive && world.patches().has(target, BadPatches.Effect.NO_MIGRATION))
                 && !(isLive && world.faults().isDue(role.vm, GuestFaults.Act.MIGRATE, source));
         if (arrives) {
             role.tried.clear();

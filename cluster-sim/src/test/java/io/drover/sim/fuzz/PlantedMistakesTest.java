@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlantedMistakesTest {
     private static final String HOLDER = "engine.lease.LeaseHolder";
     private static final String RULE = "engine.coordinator.failover.FencingRule";
+    private static final String REPORTS = "engine.coordinator.requests.TurnReports";
+    private static final String TRIALS = "engine.coordinator.scheduling.automatic.HostTrials";
     private static final String AFTER_UPDATE = "engine.coordinator.status.HostAfterUpdate";
     private static final String OLD_COPIES = "engine.coordinator.view.OldCopies";
     private static final String COUNT = "ends[known - needed]";
@@ -95,20 +97,36 @@ class PlantedMistakesTest {
                         "Optional.<String>empty().map(",
                         Profile.WINDOWS,
                         100),
-                mistake(
-                        "no VM needs to migrate back to an updated host",
-                        AFTER_UPDATE,
-                        "ofFailback(), ",
-                        "",
-                        Profile.UPDATES,
-                        200),
-                mistake(
-                        "no role needs to migrate back to an updated host",
-                        AFTER_UPDATE,
-                        "&& !roles.isEmpty()",
-                        "&& false",
-                        Profile.WINDOWS,
-                        300),
+                lapse(
+                        "a resume proves a host",
+                        REPORTS,
+                        "isProvenLate(turn.get(), report, guests)",
+                        "report.endedAt().isPresent() && !turn.get().host().record().isPausedByUpdate()",
+                        "resume-proves-nothing"),
+                lapse(
+                        "a cancelled turn needs no trials",
+                        REPORTS,
+                        "&& observed.hasPassed()",
+                        "&& observed.isApplied() || new RollingUpdateState(turn.view()).run().wasCancelledAt(observed.node())",
+                        "cancellation-proves-nothing"),
+                lapse(
+                        "a host without a test VM needs no start",
+                        TRIALS,
+                        "report.hasStartedAVm() || report.after()",
+                        "!report.hasStartedBefore() || report.after()",
+                        "no-test-vm-proves-nothing"),
+                lapse(
+                        "a start that fails after the update passes",
+                        REPORTS,
+                        "report.withAfter(test)",
+                        "report.withAfter(Optional.of(TestStart.STARTED))",
+                        "resume-proves-nothing"),
+                lapse(
+                        "a host to which no VM returns needs no migration",
+                        TRIALS,
+                        "hasStarted && report.isStartEnough()",
+                        "hasStarted && !isMoving() && turn.host().record().mode() == NodeMode.ACTIVE",
+                        "another-vm-makes-the-trial"),
                 mistake(
                         "an updated host need not rejoin its Windows cluster",
                         AFTER_UPDATE,
@@ -632,6 +650,11 @@ class PlantedMistakesTest {
     private static Arguments mistake(
             String what, String type, String text, String replacement, Profile profile, int seeds) {
         return Arguments.of(new PlantedMistake(what, type, text, replacement), profile + " " + seeds);
+    }
+
+    /** A way in which a bad patch passes its first host, and the scenario that shows it. */
+    private static Arguments lapse(String what, String type, String text, String replacement, String scenario) {
+        return Arguments.of(new PlantedMistake(what, type, text, replacement), "bad-patches/" + scenario + ".yaml");
     }
 
     /** Takes a profile and a number of seeds, or a scenario's file, and returns the first failure. */

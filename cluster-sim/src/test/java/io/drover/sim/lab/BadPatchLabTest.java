@@ -65,7 +65,7 @@ class BadPatchLabTest {
 
         String message = update(Misbehaviour.INCOMING_MIGRATION_FAILS, LIMIT);
 
-        assertThat(message).contains("none of its roles has migrated back");
+        assertThat(message).contains("no VM could migrate back");
         assertThatTheRolesRanOnWith("node HV1 UP");
     }
 

@@ -107,7 +107,7 @@ class RollingUpdateLabTest {
         lab.succeeds("maintenance", "cancel");
         lab.succeeds("node", "resume", "node3");
         lab.succeeds("node", "resume", "node2", "--failback", "immediate", "--wait");
-        lab.succeeds("maintenance", "dismiss");
+        lab.succeeds("rolling-update", "dismiss", "node1,node2,node3");
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.drover.model.problem.WindowsFaults;
 import io.drover.model.text.Printable;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.TurnReport;
-import io.drover.model.update.UpdateQuestion;
 import io.drover.platform.json.ProtoJson;
 import io.drover.platform.messages.RollingUpdateCodec;
 import io.drover.platform.messages.Times;
@@ -19,6 +18,7 @@ import io.drover.proto.v1.MaintenanceRecord;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,7 +67,13 @@ public record RollingUpdateView(GetConfigResponse config, Instant now, ZoneId zo
             lines.add("");
             lines.addAll(lastUpdates().lines(colours));
         }
-        List<String> reports = turns().filter(turn -> turn.endedAt().isPresent())
+        List<String> reports = Stream.concat(
+                        turns(),
+                        config.getHostUpdatesList().stream()
+                                .flatMap(host -> host.getEarlierTurnsList().stream())
+                                .map(TurnReportCodec::fromProto))
+                .filter(turn -> turn.endedAt().isPresent())
+                .sorted(Comparator.comparing(TurnReport::begunAt))
                 .map(turn ->
                         Quantities.date(Times.toProto(turn.endedAt().get()), zone) + "  " + Printable.line(turn.text()))
                 .toList();
@@ -90,10 +96,19 @@ public record RollingUpdateView(GetConfigResponse config, Instant now, ZoneId zo
             table.row(
                     host.getNode(),
                     host.hasUpdatedAt() ? Quantities.date(host.getUpdatedAt(), zone) : "not recorded",
-                    (host.getMissed().getDismissed() ? "dismissed: " : "")
-                            + host.getMissed().getWhy());
+                    missed(host));
         }
         return table;
+    }
+
+    private static String missed(HostUpdateRecord host) {
+        String why = host.getMissed().getWhy();
+        if (host.getUnproven() && host.getTurn().hasEndedAt()) {
+            String cause =
+                    host.getTurn().getFailure().isEmpty() ? why : host.getTurn().getFailure();
+            return cause.isEmpty() ? "unproven" : "unproven: " + cause;
+        }
+        return (host.getMissed().getDismissed() ? "dismissed: " : "") + why;
     }
 
     private String progress(MaintenanceRecord run) {
@@ -115,10 +130,9 @@ public record RollingUpdateView(GetConfigResponse config, Instant now, ZoneId zo
             }
         }
         parts.add(run.getPaused() ? "paused" : "");
-        parts.add(turns().flatMap(turn -> turn.question().stream())
-                .map(question -> question.kind() == UpdateQuestion.Kind.PENDING_UPDATES
-                        ? "checking for updates"
-                        : "starting a test VM")
+        parts.add(turns().filter(turn -> turn.endedAt().isEmpty())
+                .flatMap(turn -> turn.question().stream())
+                .map(question -> question.kind().isCheck() ? "checking for updates" : "starting a test VM")
                 .findFirst()
                 .orElse(lead.getNote()));
         return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));

@@ -105,7 +105,8 @@ public final class RollingUpdateCommand {
                 names = "--nodes",
                 split = ",",
                 paramLabel = "NODE",
-                description = "The hosts to update, in this order. Default: all hosts that are up, empty ones last.")
+                description =
+                        "The hosts to update, in this order. Default: all hosts that are up, unproven ones first and empty ones last.")
         private List<String> nodes = List.of();
 
         @Override
@@ -123,6 +124,7 @@ public final class RollingUpdateCommand {
             List<String> hosts = hosts(client.status());
             RollingUpdate first = RollingUpdateCodec.fromProto(last)
                     .followedBy(hosts.stream().map(NodeId::new).toList())
+                    .withMaxUnproven(run.maxFailures())
                     .ledBy(run.name());
             List<String> obstacles = isDryRun() ? run.obstacles(first.pending()) : List.of();
             obstacles.forEach(program()::note);
@@ -195,7 +197,9 @@ public final class RollingUpdateCommand {
                         "if that process has ended, add --force");
             }
             RollingUpdateRunner run = new RollingUpdateRunner(this, client, work);
-            RollingUpdate rest = RollingUpdateCodec.fromProto(last).ledBy(run.name());
+            RollingUpdate rest = RollingUpdateCodec.fromProto(last)
+                    .withMaxUnproven(run.maxFailures())
+                    .ledBy(run.name());
             return store(
                             client,
                             "resume the rolling update of " + String.join(", ", last.getPendingList()),

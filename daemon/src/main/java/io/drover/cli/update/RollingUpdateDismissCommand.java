@@ -12,9 +12,15 @@ import picocli.CommandLine.Parameters;
 /** {@code drover rolling-update dismiss}. */
 @Command(
         name = "dismiss",
-        description = "Stops reporting missed updates as problems, for example after you have updated a host yourself.")
+        description =
+                "Accepts hosts as they are, for example after you have updated or repaired one yourself."
+                        + " Their missed updates are no longer problems. A host that you name is no longer unproven, so its patch may reach the next host.")
 final class RollingUpdateDismissCommand extends WriteCommand {
-    @Parameters(paramLabel = "NODE", arity = "0..*", split = ",", description = "The hosts. Default: all.")
+    @Parameters(
+            paramLabel = "NODE",
+            arity = "0..*",
+            split = ",",
+            description = "The hosts. Default: all that are not unproven.")
     private List<String> nodes = List.of();
 
     @Override

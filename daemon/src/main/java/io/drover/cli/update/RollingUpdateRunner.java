@@ -159,6 +159,10 @@ final class RollingUpdateRunner {
         return failure.getMessage() + (failure.why().isEmpty() ? "" : ": " + failure.why());
     }
 
+    int maxFailures() {
+        return terms.maxFailures();
+    }
+
     private ExitCode report(RollingUpdateStep.End end, RollingUpdate record) {
         switch (end.ending()) {
             case CALL_FAILED ->
@@ -173,7 +177,7 @@ final class RollingUpdateRunner {
                         "this process has stopped orchestrating the rolling update",
                         "the rolling update was cancelled, or another process now orchestrates it",
                         "drover rolling-update status");
-            case HOST_IS_NEEDED, SUSPECT_HOST ->
+            case HOST_IS_NEEDED, GATE_CLOSED ->
                 throw CommandException.of(
                         ExitCode.REFUSED,
                         "the rolling update stopped before updating " + record.current(),

@@ -34,7 +34,7 @@ public sealed interface ClusterSnapshot {
             List<Node> nodes,
             List<Vm> vms,
             Set<NodeId> withoutStorage,
-            PatchGuard patchGuard,
+            UpdateGate gate,
             TurnAnswers answers)
             implements ClusterSnapshot {
         public Seen {
@@ -51,8 +51,9 @@ public sealed interface ClusterSnapshot {
                     .toList();
             Set<NodeId> withVms =
                     vms.stream().flatMap(vm -> vm.movesLiveFrom().stream()).collect(Collectors.toSet());
-            return PatchGuard.inOrder(
+            return gate.inOrder(
                     hosts,
+                    _ -> false,
                     host -> withVms.contains(host)
                             || !node(host).windows().roles().isEmpty());
         }

@@ -11,6 +11,8 @@ public record Holdup(Kind kind, String why) {
         COORDINATOR,
         /** The cluster is disarmed or stopped. */
         ADMINISTRATOR,
+        /** The {@link UpdateGate} is closed. */
+        GATE,
         /** VMs need the host. */
         CAPACITY,
         /** The voters or the Windows cluster need the host. */

@@ -55,6 +55,9 @@ public final class NextStep {
     /** A wait for a reading is part of every turn, and is told only after this time. */
     private static final Duration READING_USUALLY = Duration.ofMinutes(1);
 
+    /** How long the next host waits for the trials of one whose turn has ended. */
+    private static final Duration TRIALS_MAX = Duration.ofMinutes(10);
+
     private final RollingUpdateFacts facts;
     private final RollingUpdateTerms terms;
     private final List<String> notes = new ArrayList<>();
@@ -173,15 +176,22 @@ public final class NextStep {
         } else if (host().pause().isPresent() && !ownsPause()) {
             return leaveAlone(host().pause().get());
         }
-        return cluster()
-                .patchGuard()
-                .ofTurn(run.record())
-                .<RollingUpdateStep>map(suspect -> new End(Ending.SUSPECT_HOST, suspect.why()))
+        return awaitProof()
                 .or(this::followCheck)
                 .or(() -> checks().holdup().map(this::await))
                 .or(this::awaitFailback)
                 .or(this::tryDrain)
                 .orElseGet(() -> store(run.record().withStage(Stage.DRAINING).withIncarnation(0)));
+    }
+
+    /** Returns empty unless too many other hosts are unproven. Trials that may be under way get a few minutes. */
+    private Optional<RollingUpdateStep> awaitProof() {
+        return cluster().gate().barring(run.record()).stream().findFirst().map(unproven -> {
+            Holdup holdup = new Holdup(Kind.GATE, UpdateGate.why(unproven));
+            boolean mayPass =
+                    unproven.backAt().isPresent() && unproven.failure().isEmpty();
+            return mayPass && waited(holdup).compareTo(TRIALS_MAX) < 0 ? await(holdup) : giveUp(holdup);
+        });
     }
 
     /** Ends the turn of a host that needs no update, or that its update command would refuse, before any VM moves. */
@@ -432,6 +442,7 @@ public final class NextStep {
         return switch (holdup.kind()) {
             case COORDINATOR -> new End(Ending.CALL_FAILED, holdup.why());
             case ADMINISTRATOR, CAPACITY, QUORUM, READING -> new End(Ending.HOST_IS_NEEDED, holdup.why());
+            case GATE -> new End(Ending.GATE_CLOSED, holdup.why());
             case REPAIR -> new End(Ending.REPAIR_UNFINISHED, node() + " is updated, but " + holdup.why());
             case HOST -> notDrained(holdup.why());
             case AGENT -> fail("the command has no result, because " + holdup.why() + "; it stays drained");

@@ -33,7 +33,11 @@ record RollingUpdateChecks(Seen cluster, NodeId node) {
         } else if (isAway()) {
             return Optional.of(new Holdup(Kind.HOST, condition()));
         }
-        return lackOfRoom(vm -> vm.cause() == Cause.NO_CAPACITY)
+        return cluster.gate()
+                .awaitedUpgrade()
+                .filter(_ -> cluster.run().isBeforeCommand())
+                .map(why -> new Holdup(Kind.GATE, why))
+                .or(() -> lackOfRoom(vm -> vm.cause() == Cause.NO_CAPACITY))
                 .or(this::lackOfQuorum)
                 .or(() -> host().windows().holdup().filter(holdup -> holdup.kind() != Kind.READING))
                 .or(this::lackOfHosts)

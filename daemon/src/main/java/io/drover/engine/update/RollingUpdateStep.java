@@ -53,8 +53,8 @@ public sealed interface RollingUpdateStep {
         FINISHED,
         PAUSED,
         TOO_MANY_FAILURES,
-        /** The {@link PatchGuard} lets no further host begin. */
-        SUSPECT_HOST,
+        /** The {@link UpdateGate} lets no further host begin. */
+        GATE_CLOSED,
         /** The cluster could not spare the current host within the limit. */
         HOST_IS_NEEDED,
         /** The last host works, but the storage was not whole again within the limit. */

@@ -6,8 +6,9 @@
  *
  * <ul>
  *   <li>What is the next step of a rolling update? {@link NextStep}.
- *   <li>May a further host get a patch after one has failed? {@link PatchGuard}, and for requests {@code
- *       engine.coordinator.requests.FailedHosts}.
+ *   <li>May a further host get a patch while one is unproven? {@link UpdateGate}, and for requests {@code
+ *       engine.coordinator.requests.GateRefusals}.
+ *   <li>What proves a host? {@code engine.coordinator.scheduling.automatic.HostTrials}.
  *   <li>Is a host skipped, and does its test VM count against it? {@code engine.coordinator.view.TurnQuestions} and {@code
  *       model.update.TurnReport}.
  *   <li>Does the cluster begin one, and may a host reboot? {@code engine.coordinator.requests.RollingUpdateOrders} and

@@ -12,6 +12,7 @@ import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.model.vm.VmSpec;
 import java.util.List;
+import java.util.Optional;
 
 /** Defines a small VM of generation 2 with one disk and no network. Blocks. */
 final class ScratchBuilder {
@@ -34,15 +35,20 @@ final class ScratchBuilder {
 
     /** Returns the folder in which Hyper-V stores new VMs, without a final backslash. */
     String defaultFolder() {
+        return localDefaultFolder()
+                .orElseThrow(
+                        () -> TestFailoverFailure.hindered("Hyper-V's default folder for VMs is not on a local drive;"
+                                + " choose one with Set-VMHost -VirtualMachinePath"));
+    }
+
+    /** Returns the same; empty if that folder is not on a local drive. */
+    Optional<String> localDefaultFolder() {
         CimQuery settings = CimQuery.all(HostCalls.type("Msvm_VirtualSystemManagementServiceSettingData"));
         return calls.list("Hyper-V's settings", settings).stream()
                 .flatMap(found -> found.text("DefaultExternalDataRoot").stream())
                 .filter(folder -> folder.matches("[A-Za-z]:\\\\.*"))
                 .findFirst()
-                .orElseThrow(
-                        () -> TestFailoverFailure.hindered("Hyper-V's default folder for VMs is not on a local drive;"
-                                + " choose one with Set-VMHost -VirtualMachinePath"))
-                .replaceFirst("\\\\+$", "");
+                .map(folder -> folder.replaceFirst("\\\\+$", ""));
     }
 
     /** Defines a VM without a disk. The host may give it another GUID than the one that is asked for. */

@@ -30,6 +30,9 @@ public final class TestVm implements AutoCloseable {
     /** For so long, Hyper-V may still define a VM whose call has timed out, or was made by an agent that has crashed. */
     private static final Duration LINGERING = Duration.ofMinutes(5);
 
+    /** Hyper-V's own default folder for VMs. It serves if an administrator has put the default on a share. */
+    private static final String ORIGINAL_FOLDER = "C:\\ProgramData\\Microsoft\\Windows\\Hyper-V";
+
     private final InstantSource clock;
     private final HostCalls calls;
     private final ScratchNote note;
@@ -57,15 +60,11 @@ public final class TestVm implements AutoCloseable {
             clear(false);
             begunAt = clock.instant();
             String tag = Trials.newTag();
-            note.beginLocally(tag, new ScratchBuilder(calls).defaultFolder());
+            note.beginLocally(
+                    tag, new ScratchBuilder(calls).localDefaultFolder().orElse(ORIGINAL_FOLDER));
             createAndStart(tag);
             return TestStart.STARTED;
-        } catch (HypervisorException e) {
-            // A full host proves nothing about its patches.
-            boolean isFull = e.kind() == HypervisorException.Kind.OUT_OF_MEMORY
-                    || e.kind() == HypervisorException.Kind.STORAGE_FULL;
-            return isFull ? TestStart.notChecked(cause(e)) : TestStart.failed(cause(e));
-        } catch (CimException | TestFailoverFailure e) {
+        } catch (HypervisorException | CimException | TestFailoverFailure e) {
             return TestStart.failed(cause(e));
         } finally {
             tend();

@@ -467,13 +467,6 @@ public final class FaultCatalog {
                 FaultKind.ALERTS_UNDELIVERED, target, sender + " cannot deliver alerts to " + target + ": " + why);
     }
 
-    public static Fault updateMissed(NodeId node, UpdateHistory.Miss miss) {
-        return miss.isInstalled()
-                ? Fault.of(FaultKind.UPDATE_MISSED, node, node + " does not work after its update: " + miss.why())
-                        .because(Cause.UPDATE_FAILED)
-                : Fault.of(FaultKind.UPDATE_MISSED, node, node + " was not updated: " + miss.why());
-    }
-
     /** The time is the subject, so that each run is told once. */
     public static Fault rollingUpdateEnded(
             RollingUpdate run, UpdateHistory history, List<String> withoutAgent, Instant at) {
@@ -481,7 +474,7 @@ public final class FaultCatalog {
         boolean isComplete = run.failed().isEmpty() && run.pending().isEmpty();
         List<TurnReport> turns = history.turnsOf(run);
         long skipped = turns.stream()
-                .filter(turn -> turn.isDone() && turn.isUpToDate())
+                .filter(turn -> run.done().contains(turn.node()) && turn.hadNothingToInstall())
                 .count();
         String text = "the rolling update has " + (run.pending().isEmpty() ? "ended" : "stopped") + " at " + second
                 + " with " + Summaries.count(run.done().size() - (int) skipped, "host") + " updated"

@@ -11,6 +11,7 @@ import java.util.Optional;
  * What an agent knows about its host's updates.
  *
  * @param hasCheck whether it has a command that lists pending updates
+ * @param lacksTestVm whether its hypervisor starts no test VM, as with QEMU
  * @param pending the latest check, unless the update command has begun since
  * @param installed what the latest update command has reported, also before a reboot
  * @param applied the latest update command, if it has succeeded
@@ -18,6 +19,7 @@ import java.util.Optional;
  */
 public record UpdateFacts(
         boolean hasCheck,
+        boolean lacksTestVm,
         Optional<PendingUpdates> pending,
         Optional<Installation> installed,
         Optional<AppliedUpdate> applied,

@@ -16,19 +16,12 @@ import java.util.Optional;
  * @param vms those that worked on the host before its drains, and that Drover starts and moves; sorted. Empty if a
  *     release up to 0.6.0 began the turn
  * @param roles the same for its Windows cluster's roles, by the names of their groups
- * @param otherBootIds those of the other nodes of Windows clusters when the turn began
  */
 public record HostTurn(
-        NodeId node,
-        OperationId drain,
-        Optional<OrderedReboot> reboot,
-        List<VmId> vms,
-        List<String> roles,
-        List<String> otherBootIds) {
+        NodeId node, OperationId drain, Optional<OrderedReboot> reboot, List<VmId> vms, List<String> roles) {
     public HostTurn {
         vms = List.copyOf(vms);
         roles = List.copyOf(roles);
-        otherBootIds = List.copyOf(otherBootIds);
     }
 
     /**
@@ -39,6 +32,6 @@ public record HostTurn(
     public record OrderedReboot(Instant at, String bootId) {}
 
     public HostTurn withReboot(Optional<OrderedReboot> next) {
-        return new HostTurn(node, drain, next, vms, roles, otherBootIds);
+        return new HostTurn(node, drain, next, vms, roles);
     }
 }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  *     0.4.0 set it throughout {@link Stage#WORKING}
  * @param failed why each failed node failed
  * @param isPaused whether the runner is to stop before the next node
+ * @param maxUnproven how many other hosts may be unproven when a host's update command is permitted
  * @param changedAt when the coordinator stored it; empty in a request, or if an earlier version did
  */
 @RecordBuilder
@@ -32,6 +33,7 @@ public record RollingUpdate(
         List<NodeId> done,
         Map<NodeId, Setback> failed,
         boolean isPaused,
+        int maxUnproven,
         Optional<Instant> changedAt)
         implements RollingUpdateBuilder.With {
 
@@ -40,7 +42,7 @@ public record RollingUpdate(
 
     /** Stands for the last run of a cluster that has had none. */
     public static final RollingUpdate NONE =
-            new RollingUpdate(0, "", List.of(), Stage.WAITING, 0, List.of(), Map.of(), false, Optional.empty());
+            new RollingUpdate(0, "", List.of(), Stage.WAITING, 0, List.of(), Map.of(), false, 0, Optional.empty());
 
     /**
      * Why a node's turn has ended without success.
@@ -109,6 +111,11 @@ public record RollingUpdate(
     /** Returns whether the current node's turn is still before its first command. */
     public boolean isBeforeCommand() {
         return stage == Stage.WAITING || stage == Stage.DRAINING;
+    }
+
+    /** Returns whether this revision lets the current node's update command begin, and an earlier one did not. */
+    public boolean permitsCommandSince(RollingUpdate before) {
+        return !pending.isEmpty() && !isBeforeCommand() && (before.isBeforeCommand() || !before.isAt(current()));
     }
 
     /** Returns the run at the beginning of the current node's turn. */

@@ -12,7 +12,7 @@ public record TestStart(Outcome outcome, String why) {
 
     private static final int WHY_MAX = 180;
 
-    /** Only a failure says something against the host. */
+    /** Only a start says something for the host. */
     public enum Outcome {
         NOT_CHECKED,
         STARTED,

@@ -3,11 +3,14 @@ package io.drover.model.update;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.text.DurationText;
+import io.drover.model.text.Summaries;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What has been found and done in one host's turn of a rolling update. Immutable.
@@ -21,10 +24,18 @@ import java.util.Optional;
  * @param before the test VM's start before the update command
  * @param after its start after the commands
  * @param testedAs the host's incarnation at that second start
- * @param hasTakenAMigration whether a VM or a role has migrated live to the host since
- * @param isDone whether the turn has succeeded, or a person has dismissed its failure
+ * @param hasTakenAMigration whether a live migration that Drover asked for has arrived since {@code backAt}
+ * @param isDone whether the turn has succeeded, the host was proven later, or a person has dismissed it
  * @param isApplied whether the update command has succeeded, also if that was after the turn had ended
- * @param rebootPendingIn while the update needs a reboot, the host's boot id at its installation
+ * @param rebootPendingIn while the update needs a reboot, or may need one, the host's boot id during the command
+ * @param backAt when the host was first seen back from its commands and their reboot
+ * @param backIn tells that boot from later ones
+ * @param checkAfter what was pending after the update; empty if the host was not asked
+ * @param hasStartedAVm whether the test VM or another VM has started since {@code backAt}
+ * @param isStartEnough whether no VM could migrate live to or from the host before its update
+ * @param hasPassed whether the host has passed the trials that it needs
+ * @param failure what has shown that the host does not work. Only another update command withdraws it
+ * @param stops the guests that the turn has stopped
  */
 @RecordBuilder
 public record TurnReport(
@@ -42,38 +53,87 @@ public record TurnReport(
         boolean hasTakenAMigration,
         boolean isDone,
         boolean isApplied,
-        Optional<String> rebootPendingIn)
+        Optional<String> rebootPendingIn,
+        Optional<Instant> backAt,
+        String backIn,
+        Optional<PendingUpdates> checkAfter,
+        boolean hasStartedAVm,
+        boolean isStartEnough,
+        boolean hasPassed,
+        Optional<String> failure,
+        List<GuestStop> stops)
         implements TurnReportBuilder.With {
+    /** In characters. */
+    private static final int FAILURE_MAX = 190;
 
-    public static TurnReport begun(NodeId node, long run, Instant at) {
-        return new TurnReport(
-                node,
-                run,
-                at,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                0,
-                false,
-                false,
-                false,
-                Optional.empty());
+    public TurnReport {
+        failure = failure.map(why -> Summaries.cut(why, FAILURE_MAX));
+        stops = List.copyOf(stops);
     }
 
+    public static TurnReport begun(NodeId node, long run, Instant at) {
+        return TurnReportBuilder.builder()
+                .node(node)
+                .run(run)
+                .begunAt(at)
+                .backIn("")
+                .stops(List.of())
+                .build();
+    }
+
+    /** Whether the host may have a patch that Drover has not seen work. */
+    public boolean isUnproven() {
+        return isTouched && !isDone;
+    }
+
+    /** Returns the report of a host whose update command is permitted. Nothing that was seen before counts for it. */
+    TurnReport permitted() {
+        return withoutTrials()
+                .with()
+                .isTouched(true)
+                .isApplied(false)
+                .rebootPendingIn(Optional.of(""))
+                .failure(Optional.empty())
+                .build();
+    }
+
+    /** Forgets what the host has shown since its update. */
+    public TurnReport withoutTrials() {
+        return with().backAt(Optional.empty())
+                .backIn("")
+                .after(Optional.empty())
+                .testedAs(0)
+                .checkAfter(Optional.empty())
+                .hasStartedAVm(false)
+                .hasTakenAMigration(false)
+                .hasPassed(false)
+                .question(Optional.empty())
+                .build();
+    }
+
+    /** Keeps the first failure. */
+    public TurnReport failed(Optional<String> why) {
+        return withFailure(failure.or(() -> why));
+    }
+
+    /** A turn that a leader ends as a success proves its host only if the trials have passed. */
     TurnReport ended(Instant at, boolean hasSucceeded) {
         return with().endedAt(Optional.of(at))
                 .question(Optional.empty())
-                .isDone(hasSucceeded)
+                .isDone(hasSucceeded && (!isTouched || (hasPassed && failure.isEmpty())))
                 .build();
     }
 
     /** Whether the host needs no turn. One that has been touched must still show that it works. */
     public boolean isUpToDate() {
         return !isTouched && found(PendingUpdates.Need.NONE).isPresent();
+    }
+
+    /** Whether the check or the update command has found nothing to install. */
+    public boolean hadNothingToInstall() {
+        return isUpToDate()
+                || (isApplied
+                        && installed.filter(updates -> updates.count() == 0).isPresent());
     }
 
     /** Returns why the update command would refuse the host. */
@@ -102,6 +162,24 @@ public record TurnReport(
         return installed.map(updates -> updates.text(updates.count())).orElse("not reported by the update command");
     }
 
+    private String checkText() {
+        return checkAfter
+                .map(found -> switch (found.need()) {
+                    case NONE -> ", still pending: none";
+                    case SOME ->
+                        ", still pending: "
+                                + (found.updates().count() == 0
+                                        ? "a reboot"
+                                        : found.updates().text(0));
+                    case NOT_CHECKED, REFUSED -> ", still pending: not checked, because " + found.why();
+                })
+                .orElse("");
+    }
+
+    private String migrationText() {
+        return hasTakenAMigration ? "worked" : isStartEnough ? "not checked: no VM can migrate live" : "not checked";
+    }
+
     private String testText() {
         if (after.equals(Optional.of(TestStart.STARTED))) {
             return "started";
@@ -127,8 +205,11 @@ public record TurnReport(
             return node + " had no pending updates, and was not drained";
         }
         return node + " took " + DurationText.format(took().orElse(Duration.ZERO)) + ", installed: " + installedText()
-                + (rebootPendingIn.isPresent() && !isDone ? ", reboot pending" : "")
+                + (isApplied && rebootPendingIn.isPresent() && !isDone ? ", reboot pending" : "") + checkText()
                 + (isTouched ? ", test VM: " + testText() : "")
-                + (isTouched ? ", migration back: " + (hasTakenAMigration ? "worked" : "not checked") : "");
+                + (isTouched ? ", migration back: " + migrationText() : "")
+                + (stops.isEmpty()
+                        ? ""
+                        : stops.stream().map(GuestStop::text).collect(Collectors.joining(", ", ", stopped: ", "")));
     }
 }

@@ -24,9 +24,45 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
     /** In characters. The history is part of the settings, which every agent reads. */
     private static final int REASON_MAX = 200;
 
-    /** One host's last successful update, the latest that it has missed since, and its current or last turn. */
-    public record Entry(Optional<Instant> updatedAt, Optional<Miss> missed, Optional<TurnReport> turn) {
-        private static final Entry UNKNOWN = new Entry(Optional.empty(), Optional.empty(), Optional.empty());
+    /** The earlier turns of all hosts together. */
+    private static final int EARLIER_TURNS = 48;
+
+    private static final int EARLIER_TITLES = 10;
+
+    /**
+     * One host's last successful update, the latest that it has missed since, and its current or last turn.
+     *
+     * @param earlierTurns those that have run the update command, the latest first
+     */
+    public record Entry(
+            Optional<Instant> updatedAt,
+            Optional<Miss> missed,
+            Optional<TurnReport> turn,
+            List<TurnReport> earlierTurns) {
+        private static final Entry UNKNOWN = new Entry(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+
+        public Entry {
+            earlierTurns = List.copyOf(earlierTurns);
+        }
+
+        /** Returns the host's turn while the host may have a patch that Drover has not seen work. */
+        public Optional<TurnReport> unproven() {
+            return turn.filter(TurnReport::isUnproven);
+        }
+
+        private Entry with(Optional<Miss> miss) {
+            return new Entry(updatedAt, miss, turn, earlierTurns);
+        }
+
+        private Entry with(TurnReport report) {
+            return new Entry(updatedAt, missed, Optional.of(report), earlierTurns);
+        }
+
+        /** A host that had nothing to install keeps the time of its last update. */
+        private Entry succeeded(Instant at) {
+            boolean isUnchanged = turn.filter(TurnReport::hadNothingToInstall).isPresent();
+            return new Entry(isUnchanged ? updatedAt : Optional.of(at), Optional.empty(), turn, earlierTurns);
+        }
 
         /** Returns the missed update, unless an operator has dismissed it. */
         public Optional<Miss> unresolved() {
@@ -35,32 +71,25 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
 
         /** Whether the host has an update that only its reboot will complete. */
         public boolean needsReboot() {
-            return turn.filter(last -> !last.isDone())
+            return turn.filter(last -> !last.isDone() && last.isApplied())
                     .flatMap(TurnReport::rebootPendingIn)
-                    .isPresent();
-        }
-
-        /** Whether the update command has succeeded in the turn that ended with this miss. */
-        public boolean wasAppliedIn(Miss miss) {
-            return turn.filter(last -> last.isApplied() && last.endedAt().equals(Optional.of(miss.at())))
                     .isPresent();
         }
 
         /** Whether an update succeeded or was missed at this time or later. */
         public boolean hasResultSince(Instant time) {
             return missed.map(Miss::at)
+                    .or(() -> turn.filter(TurnReport::isDone)
+                            .flatMap(TurnReport::endedAt)
+                            .filter(at -> !at.isBefore(time)))
                     .or(() -> updatedAt)
                     .filter(at -> !at.isBefore(time))
                     .isPresent();
         }
     }
 
-    /**
-     * An update that failed, was skipped, or did not happen in its window.
-     *
-     * @param isInstalled whether the host has the update and is in service, although it did not work again
-     */
-    public record Miss(Instant at, String why, boolean isDismissed, boolean isInstalled) {}
+    /** An update that failed, was skipped, or did not happen in its window. */
+    public record Miss(Instant at, String why, boolean isDismissed) {}
 
     public UpdateHistory {
         hosts = Collections.unmodifiableSortedMap(new TreeMap<>(hosts));
@@ -70,24 +99,37 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
         return hosts.getOrDefault(host, Entry.UNKNOWN);
     }
 
-    /** Adds the results of the hosts that a run has finished between two of its revisions. */
+    /**
+     * Adds what has happened between two revisions of a run: the results of the hosts that it has finished, and that a
+     * host whose update command it permits is unproven.
+     */
     public UpdateHistory withResults(RollingUpdate before, RollingUpdate after, Instant now) {
         UpdateHistory next = this;
         for (NodeId host : before.pending()) {
             RollingUpdate.Setback setback = after.failed().get(host);
             if (setback != null) {
-                next = next.withMiss(host, now, setback.why()).withTurnEnded(host, now, false);
+                next = next.withSetback(host, setback, now).withTurnEnded(host, now, false);
             } else if (after.done().contains(host)) {
-                next = next.with(host, new Entry(Optional.of(now), Optional.empty(), of(host).turn()))
-                        .withTurnEnded(host, now, true);
+                next = next.with(host, of(host).succeeded(now)).withTurnEnded(host, now, true);
             }
         }
-        return after.pending().isEmpty() || after.isBeforeCommand()
-                ? next
-                : next.turnOf(after.current())
-                        .map(turn -> turn.withIsTouched(true))
-                        .map(next::withTurn)
-                        .orElse(next);
+        if (!after.permitsCommandSince(before)) {
+            return next;
+        }
+        NodeId host = after.current();
+        return next.withTurn(
+                next.turnOf(host).orElseGet(() -> nextTurn(host, 0, now)).permitted());
+    }
+
+    /** A host that fails although its trials have passed has failed by its VMs, so those trials must not prove it later. */
+    private UpdateHistory withSetback(NodeId host, RollingUpdate.Setback setback, Instant now) {
+        Entry entry = of(host).with(Optional.of(new Miss(now, Summaries.cut(setback.why(), REASON_MAX), false)));
+        return with(
+                host,
+                turnOf(host)
+                        .filter(turn -> turn.hasPassed() && setback.kind() == RollingUpdate.Setback.Kind.FAILED)
+                        .map(turn -> entry.with(turn.failed(Optional.of(setback.why()))))
+                        .orElse(entry));
     }
 
     /** Returns the host's turn, if it lasts. */
@@ -95,17 +137,19 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
         return of(host).turn().filter(turn -> turn.endedAt().isEmpty());
     }
 
-    /**
-     * Returns the report with which a host's next turn begins. A patch from an unsuccessful turn is still to be judged
-     * against the start before it, until a person dismisses that turn.
-     */
+    /** Returns the report with which a host's next turn begins. An unproven host stays so. */
     public TurnReport nextTurn(NodeId host, long run, Instant now) {
-        TurnReport fresh = TurnReport.begun(host, run, now).withIsTouched(isSuspect(host));
-        return of(host).turn()
-                .filter(last -> last.isTouched() && !last.isDone())
-                .map(last -> fresh.withIsTouched(true)
-                        .withInstalled(last.installed())
-                        .withBefore(last.before().filter(start -> last.hasStartedBefore())))
+        TurnReport fresh = TurnReport.begun(host, run, now);
+        return of(host).unproven()
+                .map(last -> fresh.with()
+                        .isTouched(true)
+                        .installed(last.installed())
+                        .before(last.before().filter(_ -> last.hasStartedBefore()))
+                        .isApplied(last.isApplied())
+                        .rebootPendingIn(last.rebootPendingIn())
+                        .isStartEnough(last.isStartEnough())
+                        .failure(last.failure())
+                        .build())
                 .orElse(fresh);
     }
 
@@ -116,10 +160,18 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
                 .toList();
     }
 
-    /** Stores the turn that lasts. */
+    /** Stores a host's current or last turn. The one that a new turn replaces is kept if it has run the update command. */
     public UpdateHistory withTurn(TurnReport turn) {
         Entry entry = of(turn.node());
-        return with(turn.node(), new Entry(entry.updatedAt(), entry.missed(), Optional.of(turn)));
+        Stream<TurnReport> replaced = entry.turn().stream()
+                .filter(last -> last.isTouched()
+                        && last.endedAt().isPresent()
+                        && turn.endedAt().isEmpty())
+                .map(last -> last.withInstalled(last.installed().map(updates -> updates.cut(EARLIER_TITLES))));
+        List<TurnReport> earlier = Stream.concat(replaced, entry.earlierTurns().stream())
+                .limit(Math.max(1, EARLIER_TURNS / Math.max(2, hosts.size())))
+                .toList();
+        return with(turn.node(), new Entry(entry.updatedAt(), entry.missed(), Optional.of(turn), earlier));
     }
 
     /** Ends each turn that still lasts, except this host's. */
@@ -135,60 +187,47 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
         return turnOf(host).map(turn -> withTurn(turn.ended(now, hasSucceeded))).orElse(this);
     }
 
-    /** A missed window does not replace the evidence of a bad patch. */
+    /** Notes a missed update. It does not replace the reason why an unproven host's turn has ended. */
     public UpdateHistory withMiss(NodeId host, Instant at, String why) {
-        return isSuspect(host) ? this : with(host, new Miss(at, Summaries.cut(why, REASON_MAX), false, false));
-    }
-
-    /** Notes an update that has succeeded after its turn. Nobody has checked the host since, so a suspect stays one. */
-    public UpdateHistory withLateSuccess(NodeId host, Instant at) {
         Entry entry = of(host);
-        return with(host, new Entry(Optional.of(at), entry.missed().filter(miss -> isSuspect(host)), entry.turn()));
+        return entry.unproven().isPresent() && entry.missed().isPresent()
+                ? this
+                : with(host, entry.with(Optional.of(new Miss(at, Summaries.cut(why, REASON_MAX), false))));
     }
 
-    /** Notes that the host has the update that it has just failed in. */
-    public UpdateHistory withInstalled(NodeId host) {
-        return of(host).missed()
-                .map(miss -> with(host, new Miss(miss.at(), miss.why(), false, true)))
-                .orElse(this);
+    /** Notes that a host has been proven after its turn. It counts as updated if its update command has succeeded. */
+    public UpdateHistory withLateProof(TurnReport turn, Instant at) {
+        Entry entry = of(turn.node()).with(turn.withIsDone(true));
+        return with(turn.node(), turn.isApplied() ? entry.succeeded(at) : entry);
     }
 
-    /** Returns the hosts that may have a bad patch, and that nobody has dealt with. */
-    public List<NodeId> suspectHosts() {
-        return hosts.keySet().stream().filter(this::isSuspect).toList();
+    /** Returns the hosts that may have a patch that Drover has not seen work. */
+    public List<NodeId> unprovenHosts() {
+        return hosts.keySet().stream()
+                .filter(host -> of(host).unproven().isPresent())
+                .toList();
     }
 
-    private boolean isSuspect(NodeId host) {
-        return of(host).unresolved().filter(Miss::isInstalled).isPresent();
-    }
-
-    /** Dismisses the host's missed update, if it has one. */
+    /** Accepts the host as it is: its missed update is no problem, and after its turn it is no longer unproven. */
     public UpdateHistory withDismissed(NodeId host) {
-        Entry entry = of(host);
-        return entry.missed()
-                .map(miss -> with(
-                        host,
-                        new Entry(
-                                entry.updatedAt(),
-                                Optional.of(new Miss(miss.at(), miss.why(), true, miss.isInstalled())),
-                                entry.turn()
-                                        .map(turn ->
-                                                turn.withIsDone(turn.endedAt().isPresent())))))
-                .orElse(this);
+        Entry entry = of(host).with(of(host).missed().map(miss -> new Miss(miss.at(), miss.why(), true)));
+        Entry next = entry.unproven()
+                .filter(turn -> turn.endedAt().isPresent())
+                .map(turn -> entry.with(turn.withIsDone(true).withQuestion(Optional.empty())))
+                .orElse(entry);
+        return next.equals(of(host)) ? this : with(host, next);
     }
 
     public UpdateHistory withWindowsCheckedAt(Optional<Instant> at) {
         return new UpdateHistory(hosts, at);
     }
 
-    /** Forgets the hosts that match. */
+    /** Forgets the hosts that match, unless they are unproven. */
     public UpdateHistory without(Predicate<NodeId> isGone) {
         Map<NodeId, Entry> kept = new TreeMap<>(hosts);
-        return kept.keySet().removeIf(isGone) ? new UpdateHistory(kept, windowsCheckedAt) : this;
-    }
-
-    private UpdateHistory with(NodeId host, Miss miss) {
-        return with(host, new Entry(of(host).updatedAt(), Optional.of(miss), of(host).turn()));
+        return kept.keySet().removeIf(isGone.and(host -> of(host).unproven().isEmpty()))
+                ? new UpdateHistory(kept, windowsCheckedAt)
+                : this;
     }
 
     private UpdateHistory with(NodeId host, Entry entry) {

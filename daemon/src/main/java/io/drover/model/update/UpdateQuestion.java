@@ -12,6 +12,12 @@ public record UpdateQuestion(Kind kind, Instant askedAt) {
     public enum Kind {
         PENDING_UPDATES,
         TEST_BEFORE,
-        TEST_AFTER
+        TEST_AFTER,
+        PENDING_AFTER;
+
+        /** Whether the check command answers it. A test VM answers the others. */
+        public boolean isCheck() {
+            return this == PENDING_UPDATES || this == PENDING_AFTER;
+        }
     }
 }

@@ -13,6 +13,7 @@ import io.drover.model.update.UpdateQuestion;
 import io.drover.node.port.Loop;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -49,13 +50,13 @@ public final class HostAnswers {
      * What the host is asked by. The stages complete on any thread, and do not fail.
      *
      * @param check runs the check command, if there is one
-     * @param testVm starts a small VM, and removes it
+     * @param testVm starts a small VM and removes it, if the hypervisor can
      * @param installed does not block
      * @param applied does not block
      */
     public record Ports(
             Optional<Supplier<CompletionStage<PendingUpdates>>> check,
-            Supplier<CompletionStage<TestStart>> testVm,
+            Optional<Supplier<CompletionStage<TestStart>>> testVm,
             Supplier<Optional<Installation>> installed,
             Supplier<Optional<AppliedUpdate>> applied) {}
 
@@ -68,6 +69,7 @@ public final class HostAnswers {
     public UpdateFacts facts() {
         return new UpdateFacts(
                 ports.check().isPresent(),
+                ports.testVm().isEmpty(),
                 pending,
                 ports.installed().get(),
                 ports.applied().get(),
@@ -77,22 +79,22 @@ public final class HostAnswers {
 
     public void settingsAre(ClusterSettings settings) {
         RollingUpdate run = settings.rollingUpdateRun().orElse(RollingUpdate.NONE);
-        isUpdating = run.isAt(self) && !run.isBeforeCommand();
+        Optional<TurnReport> turn = settings.updateHistory().of(self).turn();
+        isUpdating = run.isAt(self)
+                && !run.isBeforeCommand()
+                && turn.flatMap(TurnReport::after).isEmpty();
         if (isUpdating) {
             pending = Optional.empty();
             era++;
         }
-        asked = settings.updateHistory()
-                .turnOf(self)
-                .filter(turn -> run.isAt(self))
-                .flatMap(TurnReport::question);
+        asked = turn.flatMap(TurnReport::question);
         proceed();
     }
 
     private void proceed() {
         Optional<UpdateQuestion> open = asked.filter(question -> !asked.equals(answered));
         Optional<UpdateQuestion> forCheck =
-                open.filter(question -> question.kind() == UpdateQuestion.Kind.PENDING_UPDATES);
+                open.filter(question -> question.kind().isCheck());
         if (forCheck.isPresent() || pending.isEmpty()) {
             check(forCheck);
         }
@@ -125,7 +127,11 @@ public final class HostAnswers {
     }
 
     private void startTestVm(UpdateQuestion question, int attempt) {
-        loop.when(ports.testVm().get(), (result, never) -> {
+        CompletionStage<TestStart> start = ports.testVm()
+                .map(Supplier::get)
+                .orElseGet(
+                        () -> CompletableFuture.completedStage(TestStart.notChecked("only Hyper-V hosts start one")));
+        loop.when(start, (result, never) -> {
             boolean isWanted = asked.equals(Optional.of(question));
             if (isWanted && result.outcome() == TestStart.Outcome.FAILED && attempt < TRIES) {
                 loop.after(BETWEEN_TRIES, () -> startTestVm(question, attempt + 1));

@@ -116,7 +116,7 @@ final class OrchestratedRun {
             case CALL_FAILED, TAKEN_AWAY -> note("trying again, because " + end.why(), stopped);
             case FINISHED, PAUSED -> release.run();
             case TOO_LATE -> note("the end time has passed" + (end.why().isEmpty() ? "" : "; " + end.why()), release);
-            case SUSPECT_HOST, REPAIR_UNFINISHED -> note(end.why(), release);
+            case GATE_CLOSED, REPAIR_UNFINISHED -> note(end.why(), release);
             case TOO_MANY_FAILURES -> note("too many hosts have failed", release);
             case HOST_IS_NEEDED -> note("the cluster cannot do without this host: " + end.why(), release);
         }

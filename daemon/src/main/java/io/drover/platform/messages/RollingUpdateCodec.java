@@ -33,7 +33,8 @@ public final class RollingUpdateCodec {
                 .setRunner(run.runner())
                 .setStage(STAGES.toProto(run.stage()))
                 .setIncarnation(run.incarnation())
-                .setPaused(run.isPaused());
+                .setPaused(run.isPaused())
+                .setMaxUnproven(run.maxUnproven());
         run.pending().forEach(node -> message.addPending(node.value()));
         run.done().forEach(node -> message.addDone(node.value()));
         run.changedAt().map(Times::toProto).ifPresent(message::setChangedAt);
@@ -58,6 +59,7 @@ public final class RollingUpdateCodec {
                 message.getDoneList().stream().map(NodeId::new).toList(),
                 failed,
                 message.getPaused(),
+                message.getMaxUnproven(),
                 message.hasChangedAt() ? Optional.of(Times.fromProto(message.getChangedAt())) : Optional.empty());
     }
 
@@ -69,8 +71,7 @@ public final class RollingUpdateCodec {
                     .setNode(turn.node().value())
                     .setDrain(turn.drain().value())
                     .addAllVms(turn.vms().stream().map(VmId::value).toList())
-                    .addAllRoles(turn.roles())
-                    .addAllOtherBootIds(turn.otherBootIds());
+                    .addAllRoles(turn.roles());
             turn.reboot()
                     .ifPresent(reboot -> stored.setRebootOrderedAt(Times.toProto(reboot.at()))
                             .setBootId(reboot.bootId()));
@@ -107,8 +108,7 @@ public final class RollingUpdateCodec {
                                 Times.fromProto(message.getRebootOrderedAt()), message.getBootId()))
                         : Optional.empty(),
                 message.getVmsList().stream().map(VmId::new).toList(),
-                message.getRolesList(),
-                message.getOtherBootIdsList());
+                message.getRolesList());
     }
 
     private static RollingUpdateOrder fromProto(io.drover.proto.v1.MaintenanceOrder message) {

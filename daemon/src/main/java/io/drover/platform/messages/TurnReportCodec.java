@@ -1,14 +1,17 @@
 package io.drover.platform.messages;
 
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.report.UpdateFacts;
 import io.drover.model.update.AppliedUpdate;
+import io.drover.model.update.GuestStop;
 import io.drover.model.update.Installation;
 import io.drover.model.update.PendingUpdates;
 import io.drover.model.update.TestStart;
 import io.drover.model.update.TurnReport;
 import io.drover.model.update.UpdateList;
 import io.drover.model.update.UpdateQuestion;
+import io.drover.proto.v1.GuestStopRecord;
 import io.drover.proto.v1.PendingUpdatesRecord;
 import io.drover.proto.v1.TestStartOutcome;
 import io.drover.proto.v1.TestStartRecord;
@@ -40,7 +43,15 @@ public final class TurnReportCodec {
                 .setTestedAs(report.testedAs())
                 .setMigratedBack(report.hasTakenAMigration())
                 .setDone(report.isDone())
-                .setApplied(report.isApplied());
+                .setApplied(report.isApplied())
+                .setBackIn(report.backIn())
+                .setStarted(report.hasStartedAVm())
+                .setStartIsEnough(report.isStartEnough())
+                .setPassed(report.hasPassed())
+                .setFailure(report.failure().orElse(""));
+        report.backAt().map(Times::toProto).ifPresent(message::setBackAt);
+        report.checkAfter().map(TurnReportCodec::toProto).ifPresent(message::setCheckAfter);
+        report.stops().forEach(stop -> message.addStops(toProto(stop)));
         report.rebootPendingIn().ifPresent(message::setRebootPendingIn);
         report.endedAt().map(Times::toProto).ifPresent(message::setEndedAt);
         report.question().map(TurnReportCodec::toProto).ifPresent(message::setQuestion);
@@ -72,11 +83,34 @@ public final class TurnReportCodec {
                 message.getMigratedBack(),
                 message.getDone(),
                 message.getApplied(),
-                given(message.hasRebootPendingIn(), message.getRebootPendingIn()));
+                given(message.hasRebootPendingIn(), message.getRebootPendingIn()),
+                given(message.hasBackAt(), message.getBackAt()).map(Times::fromProto),
+                message.getBackIn(),
+                given(message.hasCheckAfter(), message.getCheckAfter()).map(TurnReportCodec::fromProto),
+                message.getStarted(),
+                message.getStartIsEnough(),
+                message.getPassed(),
+                given(!message.getFailure().isEmpty(), message.getFailure()),
+                message.getStopsList().stream().map(TurnReportCodec::fromProto).toList());
+    }
+
+    private static GuestStopRecord toProto(GuestStop stop) {
+        GuestStopRecord.Builder message =
+                GuestStopRecord.newBuilder().setVm(stop.vm().value()).setLength(Times.toProto(stop.length()));
+        stop.since().map(Times::toProto).ifPresent(message::setSince);
+        return message.build();
+    }
+
+    private static GuestStop fromProto(GuestStopRecord message) {
+        return new GuestStop(
+                new VmId(message.getVm()),
+                Times.fromProto(message.getLength()),
+                given(message.hasSince(), message.getSince()).map(Times::fromProto));
     }
 
     public static UpdateFactsReport toProto(UpdateFacts facts) {
-        UpdateFactsReport.Builder message = UpdateFactsReport.newBuilder().setChecks(facts.hasCheck());
+        UpdateFactsReport.Builder message =
+                UpdateFactsReport.newBuilder().setChecks(facts.hasCheck()).setLacksTestVm(facts.lacksTestVm());
         facts.pending().map(TurnReportCodec::toProto).ifPresent(message::setPending);
         facts.installed()
                 .ifPresent(installed ->
@@ -91,6 +125,7 @@ public final class TurnReportCodec {
     public static UpdateFacts fromProto(UpdateFactsReport message) {
         return new UpdateFacts(
                 message.getChecks(),
+                message.getLacksTestVm(),
                 given(message.hasPending(), message.getPending()).map(TurnReportCodec::fromProto),
                 given(message.hasInstalled(), message.getInstalled())
                         .map(updates -> new Installation(message.getInstalledRun(), fromProto(updates))),

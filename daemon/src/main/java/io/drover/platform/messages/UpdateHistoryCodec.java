@@ -1,10 +1,12 @@
 package io.drover.platform.messages;
 
 import io.drover.model.NodeId;
+import io.drover.model.update.TurnReport;
 import io.drover.model.update.UpdateHistory;
 import io.drover.proto.v1.HostUpdateRecord;
 import io.drover.proto.v1.MissedUpdate;
 import io.drover.proto.v1.UpdateHistoryRecord;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,15 +23,18 @@ public final class UpdateHistoryCodec {
     }
 
     public static HostUpdateRecord toProto(NodeId host, UpdateHistory.Entry entry) {
-        HostUpdateRecord.Builder message = HostUpdateRecord.newBuilder().setNode(host.value());
+        HostUpdateRecord.Builder message = HostUpdateRecord.newBuilder()
+                .setNode(host.value())
+                .setUnproven(entry.unproven().isPresent());
         entry.updatedAt().map(Times::toProto).ifPresent(message::setUpdatedAt);
         entry.missed()
                 .ifPresent(miss -> message.getMissedBuilder()
                         .setAt(Times.toProto(miss.at()))
                         .setWhy(miss.why())
                         .setDismissed(miss.isDismissed())
-                        .setInstalled(miss.isInstalled()));
+                        .setInstalled(entry.turn().flatMap(TurnReport::failure).isPresent()));
         entry.turn().map(TurnReportCodec::toProto).ifPresent(message::setTurn);
+        entry.earlierTurns().forEach(turn -> message.addEarlierTurns(TurnReportCodec.toProto(turn)));
         return message.build();
     }
 
@@ -52,11 +57,28 @@ public final class UpdateHistoryCodec {
         return new UpdateHistory.Entry(
                 message.hasUpdatedAt() ? Optional.of(Times.fromProto(message.getUpdatedAt())) : Optional.empty(),
                 message.hasMissed() ? Optional.of(fromProto(message.getMissed())) : Optional.empty(),
-                message.hasTurn() ? Optional.of(TurnReportCodec.fromProto(message.getTurn())) : Optional.empty());
+                turn(message),
+                message.getEarlierTurnsList().stream()
+                        .map(TurnReportCodec::fromProto)
+                        .toList());
+    }
+
+    /** Releases up to 0.8 have stored a host's failure only with its missed update, and those up to 0.7 no turn. */
+    private static Optional<TurnReport> turn(HostUpdateRecord message) {
+        Optional<TurnReport> turn =
+                message.hasTurn() ? Optional.of(TurnReportCodec.fromProto(message.getTurn())) : Optional.empty();
+        MissedUpdate miss = message.getMissed();
+        if (!miss.getInstalled() || miss.getDismissed()) {
+            return turn;
+        }
+        Instant at = Times.fromProto(miss.getAt());
+        return Optional.of(turn.orElseGet(() ->
+                        TurnReport.begun(new NodeId(message.getNode()), 0, at).withEndedAt(Optional.of(at)))
+                .withIsTouched(true)
+                .failed(Optional.of(miss.getWhy())));
     }
 
     private static UpdateHistory.Miss fromProto(MissedUpdate message) {
-        return new UpdateHistory.Miss(
-                Times.fromProto(message.getAt()), message.getWhy(), message.getDismissed(), message.getInstalled());
+        return new UpdateHistory.Miss(Times.fromProto(message.getAt()), message.getWhy(), message.getDismissed());
     }
 }

@@ -2,8 +2,8 @@ package io.drover.platform.update;
 
 import io.drover.engine.update.ClusterSnapshot;
 import io.drover.engine.update.Holdup;
-import io.drover.engine.update.PatchGuard;
 import io.drover.engine.update.TurnAnswers;
+import io.drover.engine.update.UpdateGate;
 import io.drover.model.Labelled;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -71,8 +71,12 @@ public final class ClusterSnapshots {
                         .filter(problem -> problem.kind() == FaultKind.STORAGE_LOST)
                         .flatMap(problem -> problem.nodes().stream())
                         .collect(Collectors.toSet()),
-                new PatchGuard(UpdateHistoryCodec.fromProto(status.getSettings().getUpdateHistory())
-                        .suspectHosts()),
+                new UpdateGate(
+                        UpdateHistoryCodec.fromProto(status.getSettings().getUpdateHistory()),
+                        status.getNodesList().stream()
+                                .filter(node -> UpdateGate.isFormer(node.getVersion()))
+                                .map(node -> new NodeId(node.getName()))
+                                .toList()),
                 answers(status));
     }
 

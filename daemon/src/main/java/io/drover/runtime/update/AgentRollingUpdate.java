@@ -51,7 +51,7 @@ public final class AgentRollingUpdate extends ChoreServiceGrpc.ChoreServiceImplB
             Node node,
             Loop loop,
             ClusterAccess cluster,
-            Supplier<CompletionStage<TestStart>> testVm,
+            Optional<Supplier<CompletionStage<TestStart>>> testVm,
             Log log) {
         Path folder = config.dataDirectory().resolve("maintenance");
         Optional<TaskCommands> commands = config.maintenance().map(own -> new TaskCommands(own, folder, node.bootId()));

@@ -24,6 +24,9 @@ const noteOn = (node, lead) => plain(lead?.note.replace(node + ": ", ""));
 /** @param {api.TurnReportRecord | undefined} turn */
 const isSkipped = (turn) => turn?.check?.need === "None" && !turn.touched;
 
+/** @param {api.TurnReportRecord | undefined} turn */
+const hadNothingToInstall = (turn) => isSkipped(turn) || (turn?.applied && turn.installed?.count === 0);
+
 /**
  * Says how the run stands, worded to follow "The rolling update"; nothing if it has been over for a day.
  * @param {api.GetStatusResponse} status
@@ -33,7 +36,7 @@ export function progress({ at, settings: { maintenance: run, maintenanceLead: le
   const { pending, done, failed, runner, paused, stage, changedAt } = run;
   if (pending.length === 0) {
     const isNews = done.length + failed.length > 0 && Date.parse(at) - Date.parse(changedAt) < DAY_MILLIS;
-    const skipped = (updateHistory?.hosts ?? []).filter(({ node, turn }) => done.includes(node) && isSkipped(turn)).length;
+    const skipped = (updateHistory?.hosts ?? []).filter(({ node, turn }) => done.includes(node) && hadNothingToInstall(turn)).length;
     return (
       isNews &&
       html`ended on ${time(changedAt)}: ${counted(done.length - skipped, "host")} updated${skipped ? `, ${skipped} already up to date` : ""}${failed.length ? `, ${failed.length} not updated` : ""}.`
@@ -49,7 +52,7 @@ export function progress({ at, settings: { maintenance: run, maintenanceLead: le
 }
 
 /** @type {Record<string, string>} */
-const QUESTIONS = { PendingUpdates: "checking for updates", TestBefore: "starting a test VM", TestAfter: "starting a test VM" };
+const QUESTIONS = { PendingUpdates: "checking for updates", TestBefore: "starting a test VM", TestAfter: "starting a test VM", PendingAfter: "checking for updates" };
 
 /** @type {(run: api.MaintenanceRecord, lead: api.MaintenanceLead | undefined, updates: api.HostUpdateRecord[]) => unknown} */
 const hosts = ({ done, failed, pending, stage }, lead, updates) =>
@@ -100,13 +103,19 @@ function migrationOf({ touched, migratedBack }) {
   return migratedBack ? badge("Worked", "good") : badge("NotChecked", "idle");
 }
 
+/** @param {api.TurnReportRecord} turn */
+const stopsOf = ({ stops }) =>
+  stops.map(({ vm, length, since }) => `${vm} ${since ? "until after the turn" : `for ${duration(length)}`}`).join(", ");
+
 /** @param {api.HostUpdateRecord[]} updates */
 function lastTurns(updates) {
-  const turns = updates.flatMap(({ turn }) => (turn?.endedAt ? [{ ...turn, endedAt: turn.endedAt }] : []));
+  const turns = updates
+    .flatMap(({ turn, earlierTurns }) => [turn, ...earlierTurns])
+    .flatMap((turn) => (turn?.endedAt ? [{ ...turn, endedAt: turn.endedAt }] : []));
   if (turns.length === 0) return nothing;
   return table(
     "Report of each host's last turn",
-    ["Host", "Ended", "Took", "Installed", "Test VM", "Migration back"],
+    ["Host", "Ended", "Took", "Installed", "Test VM", "Migration back", "Stopped guests"],
     turns.map((turn) => [
       hostLink(turn.node),
       dateAndTime(turn.endedAt),
@@ -114,6 +123,7 @@ function lastTurns(updates) {
       installedIn(turn),
       testVmOf(turn),
       migrationOf(turn),
+      stopsOf(turn),
     ]),
   );
 }
@@ -123,12 +133,14 @@ const lastUpdates = (updates) =>
   table(
     "Last update of each host",
     ["Host", "Last updated", "Missed update"],
-    updates.map(({ node, updatedAt, missed }) => [
+    updates.map(({ node, updatedAt, missed, unproven, turn }) => [
       hostLink(node),
       updatedAt ? dateAndTime(updatedAt) : "no update recorded",
-      missed
-        ? html`<span>${missed.dismissed ? badge("Dismissed", "idle") : badge(missed.installed ? "Failed" : "Missed")} ${plain(missed.why)}</span>`
-        : "",
+      unproven && turn?.endedAt
+        ? html`<span>${badge(turn.failure ? "Failed" : "Unproven", turn.failure ? undefined : "warn")} ${plain(turn.failure || missed?.why)}</span>`
+        : missed
+          ? html`<span>${missed.dismissed ? badge("Dismissed", "idle") : badge("Missed")} ${plain(missed.why)}</span>`
+          : "",
     ]),
   );
 

@@ -14,6 +14,7 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.LegacyMessages;
+import io.drover.model.problem.UpdateFaults;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.UpdateHistory;
 import io.drover.model.vm.VmState;
@@ -356,7 +357,7 @@ class NotifierTest {
         RollingUpdate run = RollingUpdate.NONE
                 .followedBy(List.of(host, new NodeId("hv1")))
                 .after(new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, why));
-        Fault failed = FaultCatalog.updateMissed(host, new UpdateHistory.Miss(Instant.EPOCH, why, false, true));
+        Fault failed = UpdateFaults.failed(host, why);
         Fault down = FaultCatalog.ofVm(FaultKind.VM_DOWN, new VmId("db"), VmState.FAILED, "")
                 .affecting(List.of(host), List.of());
         last(3, List.of(failed, down));

@@ -24,8 +24,11 @@ import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.RollingUpdate.Setback;
 import io.drover.model.update.RollingUpdate.Stage;
 import io.drover.model.update.Shortfall;
+import io.drover.model.update.TurnReport;
+import io.drover.model.update.UpdateHistory;
 import io.drover.platform.messages.RollingUpdateCodec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +69,7 @@ class NextStepTest {
     private boolean isSeen = true;
     private boolean isEnabled = true;
     private boolean isLate;
-    private List<NodeId> suspects = List.of();
+    private UpdateHistory history = UpdateHistory.NONE;
     private long now;
     private RollingUpdateRun run;
 
@@ -116,12 +119,13 @@ class NextStepTest {
                         nodes,
                         vms,
                         withoutStorage,
-                        new PatchGuard(suspects),
+                        new UpdateGate(history, formerAgents),
                         answers)
                 : new ClusterSnapshot.Unseen("silence");
     }
 
     private TurnAnswers answers = TurnAnswers.NONE;
+    private List<NodeId> formerAgents = List.of();
 
     private RollingUpdateStep takeUp(Stage stage, Reboots reboots) {
         stored = stored.withStage(stage);
@@ -202,11 +206,21 @@ class NextStepTest {
 
     @Test
     void noTurnBeginsWhileAnotherHostMayHaveABadPatch() {
-        suspects = List.of(HV3);
+        history = UpdateHistory.NONE.withTurn(
+                TurnReport.begun(HV3, 0, Instant.EPOCH).withIsTouched(true));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER))
                 .isInstanceOfSatisfying(
-                        End.class, end -> assertThat(end.ending()).isEqualTo(Ending.SUSPECT_HOST));
-        suspects = List.of(HV1, HV3);
+                        End.class, end -> assertThat(end.ending()).isEqualTo(Ending.GATE_CLOSED));
+        history = UpdateHistory.NONE.withTurn(
+                TurnReport.begun(HV1, 0, Instant.EPOCH).withIsTouched(true));
+        assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
+    }
+
+    @Test
+    void noTurnBeginsWhileAnAgentOfTheFormerReleaseIsInTheCluster() {
+        formerAgents = List.of(HV3);
+        assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(Wait.class);
+        formerAgents = List.of();
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
     }
 

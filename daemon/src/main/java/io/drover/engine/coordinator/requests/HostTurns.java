@@ -122,12 +122,7 @@ public final class HostTurns {
                 drain.id(),
                 Optional.empty(),
                 merged(before.map(HostTurn::vms), vms),
-                merged(before.map(HostTurn::roles), roles),
-                before.map(HostTurn::otherBootIds)
-                        .orElseGet(() -> windows.others()
-                                .flatMap(other -> other.live().stream())
-                                .map(LiveNode::bootId)
-                                .toList()));
+                merged(before.map(HostTurn::roles), roles));
     }
 
     private static <T extends Comparable<T>> List<T> merged(Optional<List<T>> earlier, Stream<T> now) {
@@ -165,18 +160,6 @@ public final class HostTurns {
                 .filter(turn -> next.stage() != RollingUpdate.Stage.WAITING)
                 .map(turn -> turn.withReboot(next.incarnation() == 0 ? Optional.empty() : order.or(turn::reboot)))
                 .filter(turn -> next.isAt(turn.node()) || turn.reboot().isPresent());
-    }
-
-    /** Returns the host that a change of the run fails after its commands and its resume. */
-    static Optional<NodeId> failedInService(ClusterView view, RollingUpdate next) {
-        RollingUpdate before = new RollingUpdateState(view).run();
-        return before.pending().stream()
-                .findFirst()
-                .filter(node -> before.stage() == RollingUpdate.Stage.RETURNING
-                        && next.failed().containsKey(node))
-                .filter(node -> view.node(node)
-                        .filter(host -> host.record().mode() != NodeMode.PAUSED)
-                        .isPresent());
     }
 
     private static Optional<UpdatedHost> hostToReboot(ClusterView view, RollingUpdate next) {

@@ -8,6 +8,8 @@ import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.text.Summaries;
 import io.drover.model.update.MaintenanceWindow;
@@ -117,10 +119,19 @@ public final class MissedUpdates {
         Round round = new Round(view);
         UpdateHistory history = view.settings().updateHistory();
         for (NodeId host : request.nodes().isEmpty() ? hosts(view) : References.owners(view, request.nodes())) {
-            if (view.node(host).isEmpty()) {
+            boolean isUnproven = history.of(host).unproven().isPresent();
+            if (view.node(host).isEmpty() && !isUnproven) {
                 return Verdicts.unknownNode(view, host);
             }
-            if (history.of(host).unresolved().isPresent()) {
+            boolean isChanged = !history.withDismissed(host).equals(history);
+            if (isUnproven && !isChanged && !request.nodes().isEmpty()) {
+                return Verdicts.refused(
+                        "nothing is dismissed",
+                        "the turn of " + host + " has not ended",
+                        Remedy.of(ActionKind.SHOW_UPDATE),
+                        Remedy.of("to end it", ActionKind.CANCEL_UPDATE));
+            }
+            if (isChanged && !(isUnproven && request.nodes().isEmpty())) {
                 history = history.withDismissed(host);
                 round.put(
                         view.settings().withUpdateHistory(history),
@@ -128,7 +139,12 @@ public final class MissedUpdates {
                                         Severity.INFO,
                                         EventKind.MAINTENANCE,
                                         host,
-                                        "is no longer reported for its missed update"
+                                        (isUnproven
+                                                                && history.of(host)
+                                                                        .unproven()
+                                                                        .isEmpty()
+                                                        ? "is accepted without proof"
+                                                        : "is no longer reported for its missed update")
                                                 + Verdicts.because(request.context()))
                                 .by(request.context().actor()));
             }

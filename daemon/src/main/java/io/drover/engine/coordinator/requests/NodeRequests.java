@@ -12,6 +12,7 @@ import io.drover.engine.coordinator.scheduling.targets.RoleStops;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
@@ -36,6 +37,7 @@ import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Summaries;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
@@ -192,6 +194,7 @@ final class NodeRequests {
         NodeRecord node = found.get().record();
         Round round = new Round(view);
         boolean isInService = node.mode() == NodeMode.ACTIVE;
+        RollingUpdate run = new RollingUpdateState(view).run();
         if (!isInService) {
             drainOf(view, node.id()).ifPresent(drain -> round.put(drain.cancelling()));
             round.put(node.withMode(
@@ -205,6 +208,10 @@ final class NodeRequests {
         List<RoleStep> roles = RolePlans.returning(round, node.id(), request.failback());
         List<String> notes = staying(round, node.id(), request.failback(), steps);
         RolePlans.notReturning(view, found.get(), request.failback()).ifPresent(notes::add);
+        if (node.isPausedByUpdate() && run.isAt(node.id()) && run.stage() == RollingUpdate.Stage.WORKING) {
+            notes.add(
+                    "its update command may be running; the rolling update then fails this host, and does not reboot it");
+        }
         int count = steps.size() + roles.size();
         if (isInService && (request.failback() != FailbackMode.IMMEDIATE || count == 0 || isBusy(round, node.id()))) {
             return Verdicts.refused(

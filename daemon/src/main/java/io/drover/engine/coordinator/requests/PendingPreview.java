@@ -35,7 +35,7 @@ final class PendingPreview {
                 .nextTurn(host, 0, view.now())
                 .withCheck(pending)
                 .isUpToDate();
-        return (isSkipped ? "would be skipped; " : "would be updated; ") + "pending: "
+        return (isSkipped ? "would be skipped, unless a new check finds updates; " : "would be updated; ") + "pending: "
                 + pending.map(found -> found.text(view.now(), TITLES_SHOWN)).orElse("not checked, because " + unknown);
     }
 

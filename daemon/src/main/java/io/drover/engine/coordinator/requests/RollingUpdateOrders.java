@@ -6,7 +6,6 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.RollingUpdateState;
-import io.drover.engine.update.PatchGuard;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
@@ -64,9 +63,9 @@ public final class RollingUpdateOrders {
 
     /** Returns why a run of all hosts would be refused now. */
     static Optional<String> refusal(ClusterView view) {
-        List<NodeId> hosts = inService(view);
+        List<NodeId> hosts = inTurn(new RollingUpdateState(view));
         return unlessFree(new RollingUpdateState(view))
-                .or(() -> FailedHosts.unlessDealtWith(view, NOT_BEGUN, hosts))
+                .or(() -> GateRefusals.unlessLedOn(view, NOT_BEGUN, RollingUpdate.NONE.followedBy(hosts)))
                 .or(() -> unlessInService(view, hosts))
                 .or(() -> unlessAble(view, NOT_BEGUN, hosts))
                 .map(verdict -> ((Verdict.Refused) verdict).problem().why());
@@ -80,8 +79,9 @@ public final class RollingUpdateOrders {
             return unchanged(view);
         }
         List<NodeId> hosts = request.nodes().isEmpty() ? inTurn(last) : request.nodes();
+        RollingUpdate run = last.run().followedBy(hosts).withMaxUnproven(order.maxFailures());
         return unlessFree(last)
-                .or(() -> FailedHosts.unlessDealtWith(view, NOT_BEGUN, hosts))
+                .or(() -> GateRefusals.unlessLedOn(view, NOT_BEGUN, run))
                 .or(() -> unlessFuture(view, request))
                 .or(() -> unlessTimely(order))
                 .or(() -> unlessInService(view, hosts))
@@ -89,7 +89,7 @@ public final class RollingUpdateOrders {
                 .orElseGet(() -> taken(
                         MissedUpdates.withOthersSkipped(view, request, hosts),
                         request.context(),
-                        last.run().followedBy(hosts),
+                        run,
                         order,
                         "updates " + Summaries.all(hosts) + (hosts.size() > 1 ? ", one after the other" : "")
                                 + (request.at().isPresent() && !order.at().isAfter(view.now())
@@ -112,13 +112,18 @@ public final class RollingUpdateOrders {
                 request.limit().orElse(usual.limit()));
     }
 
-    /** The hosts that the last run did not get to come first. */
+    /** The hosts that the last run did not get to come before the others, in the order that they had. */
     private static List<NodeId> inTurn(RollingUpdateState last) {
         ClusterView view = last.view();
-        List<NodeId> up = PatchGuard.inOrder(inService(view), host -> hasVmThatReturns(view, host));
-        return Stream.concat(last.run().pending().stream().filter(up::contains), up.stream())
-                .distinct()
-                .toList();
+        List<NodeId> left = last.run().pending();
+        List<NodeId> up = inService(view);
+        return GateRefusals.gate(view)
+                .inOrder(
+                        Stream.concat(left.stream().filter(up::contains), up.stream())
+                                .distinct()
+                                .toList(),
+                        left::contains,
+                        host -> left.contains(host) || hasVmThatReturns(view, host));
     }
 
     private static boolean hasVmThatReturns(ClusterView view, NodeId host) {
@@ -235,7 +240,7 @@ public final class RollingUpdateOrders {
                         (int) run.failures(),
                         former.map(RollingUpdateOrder::maxFailures).orElse(0)),
                 former.map(RollingUpdateOrder::limit).orElse(usual.limit()));
-        return FailedHosts.unlessResumable(view, what, run)
+        return GateRefusals.unlessLedOn(view, what, run)
                 .or(() -> unlessAble(view, what, run.pending()))
                 .orElseGet(() ->
                         taken(view, request.context(), run, order, "continues with " + Summaries.all(run.pending())));

@@ -53,7 +53,7 @@ final class RollingUpdateRequests {
                     "the cluster may still be running the update command on its current host",
                     Remedy.of("stop it after that host, and then resume it", ActionKind.PAUSE_UPDATE));
         }
-        Optional<Verdict> failedHost = FailedHosts.unlessStorable(view, what, next);
+        Optional<Verdict> failedHost = GateRefusals.unlessStorable(view, what, next);
         if (failedHost.isPresent()) {
             return failedHost.get();
         }
@@ -67,15 +67,12 @@ final class RollingUpdateRequests {
                 // After a cancellation, the record no longer names the host.
                 HostTurns.resumeUntouched(round);
             }
-            ClusterSettings settings = view.settings()
+            ClusterSettings settings = TurnReports.withTurnBegun(view, next)
                     .withRollingUpdate(
                             next.withChangedAt(Optional.of(view.now())),
                             leadAfter(view.settings(), next).withTurn(HostTurns.after(view, next)));
             round.put(
-                    HostTurns.failedInService(view, next)
-                            .map(settings.updateHistory()::withInstalled)
-                            .map(settings::withUpdateHistory)
-                            .orElse(settings),
+                    settings,
                     Reason.of(
                                     Severity.INFO,
                                     EventKind.MAINTENANCE,

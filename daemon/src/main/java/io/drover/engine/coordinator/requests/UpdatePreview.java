@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.automatic.HostTrials;
 import io.drover.engine.coordinator.scheduling.targets.LeavingSteps;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -43,7 +44,17 @@ final class UpdatePreview {
         List<Reason> effects = new ArrayList<>(PendingPreview.of(view, hosts).toList());
         List<String> obstacles = new ArrayList<>();
         List<Obstacle> forSettings = new ArrayList<>();
+        GateRefusals.gate(view)
+                .awaitedUpgrade()
+                .ifPresent(why -> obstacles.add("the update would wait, because " + why));
         for (NodeId host : hosts) {
+            view.node(host)
+                    .flatMap(node -> HostTrials.whyUnprovable(view, node, policy))
+                    .ifPresent(why -> effects.add(Reason.of(
+                            Severity.WARNING,
+                            EventKind.MAINTENANCE,
+                            host,
+                            "would stay unproven, which stops the update, because " + why)));
             view.node(host)
                     .flatMap(node -> new WindowsHost(view, windows, node).updateHoldup())
                     .ifPresent(why -> obstacles.add(host + ": its update would wait, because " + why));

@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.view.OwnQuorum;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.Suspicion;
+import io.drover.engine.coordinator.view.TurnQuestions;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.NodeState;
@@ -118,12 +119,15 @@ final class ClusterProblems {
         } else if (state.isGivenUp() && failed.isEmpty()) {
             problems.add(FaultCatalog.rollingUpdateStopped(run, state.lead().note()));
         }
-        view.settings()
-                .updateHistory()
-                .hosts()
-                .forEach((host, entry) -> entry.unresolved()
-                        .filter(miss -> !failed.contains(host))
-                        .ifPresent(miss -> problems.add(UpdateFaults.missed(host, miss, entry))));
+        view.settings().updateHistory().hosts().forEach((host, entry) -> {
+            if (!failed.contains(host)) {
+                UpdateFaults.of(
+                                host,
+                                entry,
+                                () -> TurnQuestions.ofAnyTurn(view, host).flatMap(HostAfterUpdate::shortfall))
+                        .ifPresent(problems::add);
+            }
+        });
         return problems;
     }
 

@@ -83,12 +83,8 @@ public record RollingUpdateState(ClusterView view) {
 
     /** Returns the hosts that have failed in a run of the cluster's own, and have been out of service since. */
     public List<NodeId> leftDrained() {
-        return lead().order().isPresent() ? failedAndDrained() : List.of();
-    }
-
-    /** Returns the same for the last run, whoever has led it. */
-    public List<NodeId> failedAndDrained() {
         return run().failed().entrySet().stream()
+                .filter(_ -> lead().order().isPresent())
                 .filter(failed -> failed.getValue().kind() != RollingUpdate.Setback.Kind.LEFT_ALONE)
                 .map(Map.Entry::getKey)
                 .filter(this::isStillDrained)

@@ -4,12 +4,8 @@ import io.drover.model.report.NodeReport;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
-import io.drover.model.windows.WindowsNotes;
-import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -62,46 +58,12 @@ public record WindowsHost(ClusterView view, WindowsClusters windows, NodeView ho
         return new WindowsTurn(this).holdup();
     }
 
-    /**
-     * Returns the groups of the roles that have gone down with another node since a time.
-     */
-    public Set<String> rolesLostSince(Instant time) {
-        Set<String> groups = new HashSet<>();
-        for (NodeView other : others().toList()) {
-            lossSince(time, other).stream()
-                    .flatMap(WindowsNotes.RoleLoss::all)
-                    .forEach(role -> groups.add(role.group()));
-            // The loss is stored a moment after Windows reports it.
-            if (windows.stateOf(other).filter(WindowsNodeState::isOut).isPresent()) {
-                other.record().windows().roles().forEach(role -> groups.add(role.group()));
-            }
-        }
-        return groups;
-    }
-
     /** Returns the other hosts of its Windows cluster. */
     public Stream<NodeView> others() {
         return windows.of(host).stream()
                 .flatMap(cluster -> cluster.nodes().stream())
                 .flatMap(node -> windows.host(node.name()).stream())
                 .filter(other -> !other.id().equals(host.id()));
-    }
-
-    /**
-     * Returns whether another host has booted without a coordinator seeing it fail, as when one of two hosts loses its
-     * power. Any role may then have failed over.
-     *
-     * @param bootIds those that the others had at that time; empty if they are unknown
-     */
-    public boolean hasUnseenRebootSince(Instant time, List<String> bootIds) {
-        return !bootIds.isEmpty()
-                && others().filter(other -> lossSince(time, other).isEmpty())
-                        .flatMap(other -> other.live().stream())
-                        .anyMatch(live -> !bootIds.contains(live.bootId()));
-    }
-
-    private static Optional<WindowsNotes.RoleLoss> lossSince(Instant time, NodeView node) {
-        return node.record().windows().loss().filter(loss -> loss.at().isAfter(time));
     }
 
     /** Returns all known roles of the host's Windows cluster. */

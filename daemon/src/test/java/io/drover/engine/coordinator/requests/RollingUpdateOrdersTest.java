@@ -96,47 +96,52 @@ class RollingUpdateOrdersTest {
     }
 
     @Test
-    void aHostThatHasFailedIsAProblemAndBarsFurtherRunsUntilItIsResumed() {
+    void aHostWhoseCommandHasFailedBarsTheOthersAlsoAfterItsResume() {
         cluster.ask(start(Requests.ADMIN));
         cluster.end(cluster.begin(Requests.drain("hv1")));
+        store(run().withStage(RollingUpdate.Stage.WORKING));
         store(run().after(new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, "exited with 1"))
                 .withRunner(""));
+        Request resume = new Request.ResumeRollingUpdate(Requests.ADMIN, false);
 
         assertThat(problems()).containsExactly("maintenance_failed/hv1");
-        assertThat(cluster.refused(start(Requests.ADMIN)).why()).contains("hv1 failed");
-        assertThat(cluster.refused(new Request.ResumeRollingUpdate(Requests.ADMIN, true))
-                        .why())
-                .contains("hv1 failed");
+        assertThat(cluster.refused(start(Requests.ADMIN)).why()).startsWith("hv1 is unproven");
 
         cluster.ask(new Request.Resume(Requests.ADMIN, HV1, FailbackMode.NONE));
-        cluster.ticks(2).ask(new Request.ResumeRollingUpdate(Requests.ADMIN, false));
+        cluster.ticks(2).ask(new Request.DismissMissedUpdates(Requests.ADMIN, List.of()));
 
-        assertThat(problems()).containsExactly("update_missed/hv1");
+        assertThat(problems()).containsExactly("maintenance_stopped/", "update_missed/hv1");
+        assertThat(cluster.refused(resume).why()).startsWith("hv1 is unproven");
+
+        cluster.ask(new Request.DismissMissedUpdates(Requests.ADMIN, List.of(HV1)));
+        cluster.ask(resume);
+
         assertThat(cluster.settings().openOrder().orElseThrow().maxFailures()).isOne();
+        assertThat(run().maxUnproven()).isZero();
     }
 
-    private void failHv1InService() {
+    private void failHv1InService(int maxUnproven) {
         cluster.ask(start(Requests.ADMIN));
-        store(run().withStage(RollingUpdate.Stage.RETURNING));
+        store(run().withMaxUnproven(maxUnproven).withStage(RollingUpdate.Stage.RETURNING));
         store(run().after(new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, "no VM starts")));
     }
 
     @Test
-    void noRequestTakesARunUpUntilASuspectIsDismissed() {
-        failHv1InService();
+    void onlyARunThatBeginsWithTheUnprovenHostIsTakenUpUntilThatIsDismissed() {
+        failHv1InService(0);
         store(run().withRunner(""));
         Request resume = new Request.ResumeRollingUpdate(Requests.ADMIN, true);
         RollingUpdate fresh = run().followedBy(run().pending());
 
         assertThat(List.of(
-                        start(Requests.ADMIN),
                         resume,
                         new Request.SetRollingUpdate(
                                 Requests.ADMIN, run().ledBy("a terminal").revised()),
                         new Request.SetRollingUpdate(
                                 Requests.DRY_RUN, fresh.ledBy("a terminal").revised())))
                 .allSatisfy(
-                        request -> assertThat(cluster.refused(request).why()).startsWith("hv1 did not work"));
+                        request -> assertThat(cluster.refused(request).why()).startsWith("hv1 is unproven"));
+        assertThat(cluster.ask(start(Requests.DRY_RUN))).isNotInstanceOf(Verdict.Refused.class);
 
         cluster.ask(new Request.DismissMissedUpdates(Requests.ADMIN, List.of(HV1)));
         assertThat(cluster.ask(resume)).isInstanceOf(Verdict.Accepted.class);
@@ -144,7 +149,7 @@ class RollingUpdateOrdersTest {
 
     @Test
     void aRunThatMayHaveFailuresGoesOnAndItsLastTurnCanBeFinished() {
-        failHv1InService();
+        failHv1InService(1);
         store(run().withStage(RollingUpdate.Stage.DRAINING));
         store(run().withStage(RollingUpdate.Stage.WORKING).withRunner(""));
 
@@ -154,14 +159,14 @@ class RollingUpdateOrdersTest {
     }
 
     @Test
-    void theCoordinatorStoresNoTurnThatWouldSpreadAnEarlierPatch() {
-        failHv1InService();
+    void theCoordinatorPermitsNoCommandThatWouldSpreadAnEarlierPatch() {
+        failHv1InService(0);
         store(run().followedBy(run().pending()).ledBy(RollingUpdate.CLUSTER));
-        RollingUpdate begun = run().withStage(RollingUpdate.Stage.DRAINING).revised();
+        RollingUpdate begun = run().withStage(RollingUpdate.Stage.WORKING).revised();
 
         assertThat(cluster.refused(new Request.SetRollingUpdate(Requests.ADMIN, begun))
                         .why())
-                .startsWith("hv1 did not work");
+                .startsWith("hv1 is unproven");
     }
 
     @Test

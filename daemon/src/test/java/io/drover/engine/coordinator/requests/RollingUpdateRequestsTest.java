@@ -26,6 +26,7 @@ class RollingUpdateRequestsTest {
                         List.of(),
                         Map.of(),
                         false,
+                        0,
                         Optional.empty()));
     }
 

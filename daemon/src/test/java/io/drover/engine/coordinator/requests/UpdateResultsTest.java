@@ -19,8 +19,12 @@ import io.drover.model.report.NodeReportBuilder;
 import io.drover.model.report.UpdateFacts;
 import io.drover.model.update.AppliedUpdate;
 import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.TestStart;
+import io.drover.model.update.TurnReport;
 import io.drover.platform.messages.RollingUpdateCodec;
+import io.drover.platform.messages.UpdateHistoryCodec;
 import io.drover.platform.update.Interruption;
+import io.drover.proto.v1.UpdateHistoryRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,6 +37,7 @@ class UpdateResultsTest {
 
     private final ClusterModel cluster = ClusterModel.of(3);
     private long order;
+    private boolean lacksTestVm;
 
     @BeforeEach
     void theCommandRunsOnTheFirstHost() {
@@ -66,12 +71,25 @@ class UpdateResultsTest {
                 Interruption.cancel(RollingUpdateCodec.toProto(run())).next()));
     }
 
+    /** Plays enough rounds for the host to be asked for its test VM, and to answer. */
     private void hostReports(String bootId, Optional<AppliedUpdate> applied) {
+        for (int round = 0; round < 4; round++) {
+            playRound(bootId, applied);
+        }
+    }
+
+    private void playRound(String bootId, Optional<AppliedUpdate> applied) {
         ClusterView view = cluster.view();
         NodeView host = view.node(HV1).orElseThrow();
         NodeReport report = NodeReportBuilder.builder(host.report().orElseThrow())
                 .updates(new UpdateFacts(
-                        false, Optional.empty(), Optional.empty(), applied, Optional.empty(), Optional.empty()))
+                        false,
+                        lacksTestVm,
+                        Optional.empty(),
+                        Optional.empty(),
+                        applied,
+                        view.settings().updateHistory().of(HV1).turn().flatMap(TurnReport::question),
+                        Optional.of(lacksTestVm ? TestStart.notChecked("none") : TestStart.STARTED)))
                 .build();
         TreeMap<NodeId, NodeView> nodes = new TreeMap<>(view.nodes());
         nodes.put(
@@ -81,7 +99,7 @@ class UpdateResultsTest {
                         Optional.of(new LiveNode(HV1, host.record().incarnation(), "", "", "", "", bootId)),
                         Optional.of(new NodeView.Heard(report, view.now()))));
         Round round = new Round(view.with().nodes(nodes).build());
-        UpdateResults.advance(round);
+        TurnReports.advance(round, _ -> Optional.empty());
         round.proposals()
                 .forEach(proposal -> cluster.settings(proposal.appliedTo(view).settings()));
     }
@@ -127,13 +145,42 @@ class UpdateResultsTest {
     }
 
     @Test
-    void aTurnThatHasFailedStaysAProblemButItsHostHasTheUpdate() {
+    void aHostThatCanBeGivenNeitherTrialStaysUnproven() {
+        lacksTestVm = true;
         store(run().after(new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, "its agent does not answer")));
+
         hostReports("first", Optional.of(new AppliedUpdate(order, false)));
 
         assertThat(run().done()).isEmpty();
         assertThat(diagnosis().problems())
                 .map(Fault::text)
-                .containsExactly("hv1 has its update, but its turn ended early: its agent does not answer");
+                .singleElement()
+                .asString()
+                .startsWith("hv1 has its update, but it is unproven");
+    }
+
+    @Test
+    void aLeaderThatCallsAHostDoneDoesNotProveIt() {
+        store(run().afterSuccess());
+
+        assertThat(cluster.settings().updateHistory().unprovenHosts()).containsExactly(HV1);
+    }
+
+    @Test
+    void aFailureThatAnEarlierReleaseHasStoredIsNotUndoneByTrials() {
+        cancel();
+        UpdateHistoryRecord.Builder stored = UpdateHistoryRecord.newBuilder();
+        stored.addHostsBuilder()
+                .setNode("hv1")
+                .getMissedBuilder()
+                .setWhy("no VM starts")
+                .setInstalled(true);
+        cluster.settings(cluster.settings().withUpdateHistory(UpdateHistoryCodec.fromProto(stored.build())));
+
+        hostReports("first", Optional.empty());
+
+        assertThat(diagnosis().problems())
+                .map(Fault::text)
+                .containsExactly("hv1 does not work after its update: no VM starts");
     }
 }

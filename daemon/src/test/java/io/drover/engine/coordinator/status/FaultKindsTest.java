@@ -130,6 +130,7 @@ class FaultKindsTest extends AffinityRulesFixture {
                 List.of(new NodeId("hv1")),
                 Map.of(),
                 false,
+                0,
                 Optional.empty());
         cluster.ask(new Request.SetRollingUpdate(Requests.ADMIN, ended));
 

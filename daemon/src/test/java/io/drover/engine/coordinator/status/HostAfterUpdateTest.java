@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.RollingUpdateState;
+import io.drover.engine.coordinator.view.TurnQuestions;
 import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -21,6 +22,9 @@ import io.drover.model.settings.FailbackMode;
 import io.drover.model.update.Immovable;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.Shortfall;
+import io.drover.model.update.TestStart;
+import io.drover.model.update.TurnReport;
+import io.drover.model.update.UpdateHistory;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsNodeState;
@@ -53,6 +57,9 @@ class HostAfterUpdateTest {
         windows.node("HV1", WindowsNodeState.DRAINED);
         assertThat(cluster.end(drain).state()).isEqualTo(OperationState.COMPLETED);
         store(run -> run.withStage(RollingUpdate.Stage.RETURNING));
+        UpdateHistory history = cluster.ticks(2).settings().updateHistory();
+        TurnReport tested = history.turnOf(HV1).orElseThrow().withAfter(Optional.of(TestStart.STARTED));
+        cluster.settings(cluster.settings().withUpdateHistory(history.withTurn(tested)));
     }
 
     private void resume() {
@@ -79,7 +86,7 @@ class HostAfterUpdateTest {
     }
 
     @Test
-    void aHostWorksOnceItHasRejoinedAndItsVmsAndRolesAreBack() {
+    void aHostWorksOnceItHasRejoinedAndAVmHasMigratedBack() {
         drainAndUpdate(Immovable.FAIL);
         windows.node("HV1", WindowsNodeState.DOWN);
         assertThat(shortfallAfter(2)).contains(Shortfall.notYet("it is down in its Windows cluster"));
@@ -87,21 +94,18 @@ class HostAfterUpdateTest {
         assertThat(shortfallAfter(2)).isEmpty();
 
         resume();
-        assertThat(shortfallAfter(30)).contains(Shortfall.notYet("none of its roles has migrated back to it"));
-        windows.role("r1", "HV1", RoleState.ONLINE);
-
-        assertThat(shortfallAfter(2)).isEmpty();
+        assertThat(shortfallAfter(30)).isEmpty();
     }
 
     @Test
-    void aRoleThatFailsOnTheHostFailsItAtOnceAndOneThatWasStoppedDoesNotCount() {
+    void aRoleThatWasStoppedDoesNotCountAndOneThatFailsOnTheHostFailsItAtOnce() {
         drainAndUpdate(Immovable.FAIL);
         resume();
 
-        windows.role("r1", "HV1", RoleState.FAILED);
-        assertThat(shortfallAfter(30)).contains(Shortfall.failure("the role r1 has failed on it"));
         windows.role("r1", "HV2", RoleState.OFFLINE);
-        assertThat(shortfallAfter(2)).isEmpty();
+        assertThat(shortfallAfter(30)).isEmpty();
+        windows.role("r1", "HV1", RoleState.FAILED);
+        assertThat(shortfallAfter(3)).contains(Shortfall.failure("the role r1 has failed on it"));
     }
 
     @Test
@@ -114,7 +118,9 @@ class HostAfterUpdateTest {
 
         assertThat(shortfallAfter(60)).contains(Shortfall.notYet("VM web has not run for 5m yet"));
         cluster.begin(Requests.stop("web"));
-        assertThat(shortfallAfter(2)).isEmpty();
+        assertThat(HostAfterUpdate.ofGuests(
+                        TurnQuestions.of(cluster.ticks(2).view()).orElseThrow()))
+                .isEmpty();
     }
 
     @Test
@@ -149,10 +155,11 @@ class HostAfterUpdateTest {
         store(run -> run.after(new RollingUpdate.Setback(RollingUpdate.Setback.Kind.FAILED, why))
                 .withRunner(""));
 
-        assertThat(cluster.refused(start(List.of())).why()).startsWith("hv1 did not work after its last update");
+        assertThat(cluster.refused(start(List.of(new NodeId("hv2")))).why())
+                .startsWith("hv1 did not work after its last update");
         assertThat(cluster.ask(start(List.of(HV1)))).isNotInstanceOf(Verdict.Refused.class);
         cluster.ask(new Request.DismissMissedUpdates(Requests.ADMIN, List.of(HV1)));
-        assertThat(cluster.ask(start(List.of()))).isNotInstanceOf(Verdict.Refused.class);
+        assertThat(cluster.ask(start(List.of(new NodeId("hv2"))))).isNotInstanceOf(Verdict.Refused.class);
     }
 
     private static Request start(List<NodeId> hosts) {

@@ -292,12 +292,20 @@ class WindowsHealthTest {
     void theHostOfARollingUpdateIsExpectedToBeOutAfterItsReboot() {
         NodeId host = new NodeId("hv2");
         RollingUpdate run = new RollingUpdate(
-                1, "me", List.of(host), RollingUpdate.Stage.WORKING, 1, List.of(), Map.of(), false, Optional.empty());
+                1,
+                "me",
+                List.of(host),
+                RollingUpdate.Stage.WORKING,
+                1,
+                List.of(),
+                Map.of(),
+                false,
+                0,
+                Optional.empty());
         RollingUpdateLead lead = RollingUpdateLead.NONE.withTurn(Optional.of(new HostTurn(
                 host,
                 new OperationId("op1"),
                 Optional.of(new HostTurn.OrderedReboot(cluster.now(), "")),
-                List.of(),
                 List.of(),
                 List.of())));
         windows.role("r2", "HV1", RoleState.ONLINE);

@@ -9,6 +9,7 @@ import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.RoleStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
@@ -102,7 +103,9 @@ final class RoleProgress {
                 .isPresent()) {
             return step;
         } else if (operation.emptiesNode() || host.equals(wanted)) {
-            return step.ended(StepState.DONE, now, host, "", Remedy.NONE);
+            // An attempt that had ended has not brought the role.
+            RoleStep arrived = step.isAsked() ? step : step.map(OperationStep::withFreshAttempts);
+            return arrived.ended(StepState.DONE, now, host, "", Remedy.NONE);
         } else if (operation.kind() == OperationKind.RESUME && host.isPresent()) {
             return step.foundOn(host.get());
         }

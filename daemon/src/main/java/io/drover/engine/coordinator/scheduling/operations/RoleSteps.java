@@ -232,10 +232,12 @@ final class RoleSteps {
         if (operation.kind() != OperationKind.RESUME) {
             return false;
         }
-        mapWaiting(step -> step.step().notBefore().isPresent() || step.step().attempts() > 0
-                ? step
-                : step.map(last -> last.from(now.plus(FAILBACK_BEGINS))
-                        .waitingFor("waiting for its Windows cluster", Remedy.NONE)));
+        boolean isAsked = WindowsDrains.asksForEachRole(view, operation);
+        mapWaiting(step ->
+                isAsked || step.step().notBefore().isPresent() || step.step().attempts() > 0
+                        ? step
+                        : step.map(last -> last.from(now.plus(FAILBACK_BEGINS))
+                                .waitingFor("waiting for its Windows cluster", Remedy.NONE)));
         // Drover's own VMs would find the host's migration slots taken.
         return operation.steps().stream().anyMatch(step -> step.state() == StepState.RUNNING);
     }

@@ -138,7 +138,8 @@ public final class WindowsDrains {
         }
         // A refused resume is repeated after its operation has ended, with the same failback.
         Optional<Operation> resume = pause.flatMap(id -> Resumes.after(view, node.id(), id));
-        FailbackMode failback = resume.map(Operation::failback).orElse(FailbackMode.POLICY);
+        FailbackMode failback = resume.map(known -> asksForEachRole(view, known) ? FailbackMode.NONE : known.failback())
+                .orElse(FailbackMode.POLICY);
         return pause.filter(_ -> isInService(node, view)
                         && resume.filter(WindowsDrains::isMoving).isEmpty())
                 .map(id -> new WindowsOrder(id, Optional.of(failback)));
@@ -161,6 +162,24 @@ public final class WindowsDrains {
                         && !isInService(node, view))
                 .map(pause ->
                         lifts ? new WindowsOrder(pause, Optional.of(FailbackMode.NONE)) : WindowsOrder.drain(pause));
+    }
+
+    /**
+     * Returns whether Drover itself asks for the roles that a resume brings back. Windows does not say how it has moved a role,
+     * so only such a live migration proves an updated host. Roles on a node without an agent cannot be asked for.
+     */
+    static boolean asksForEachRole(ClusterView view, Operation resume) {
+        NodeId id = resume.node().orElseThrow();
+        if (resume.roles().isEmpty()
+                || view.settings().updateHistory().of(id).unproven().isEmpty()) {
+            return false;
+        }
+        WindowsClusters windows = new WindowsClusters(view);
+        return view.node(id)
+                .flatMap(windows::of)
+                .filter(cluster -> cluster.nodes().stream()
+                        .allMatch(node -> windows.host(node.name()).isPresent()))
+                .isPresent();
     }
 
     private static boolean isEvacuated(ClusterView view, NodeView node) {

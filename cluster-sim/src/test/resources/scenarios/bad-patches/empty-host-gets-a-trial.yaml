@@ -1,5 +1,4 @@
-# node1 has no VM that could show that migrations work.
-name: the report of an empty host says that migrations are not checked
+name: an empty host is proven by the migration of a VM of another host
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
@@ -8,4 +7,4 @@ timeline:
   - {at: 20s, startMaintenance: {limit: 3m}}
 until: 8m
 expect:
-  update: {done: [node1, node2, node3], failed: [], migratedBack: [node2, node3]}
+  update: {done: [node1, node2, node3], failed: [], migratedBack: [node1, node2, node3]}

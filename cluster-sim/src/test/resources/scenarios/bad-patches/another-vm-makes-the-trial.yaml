@@ -1,0 +1,16 @@
+name: a VM of another host tries a host whose own VM was stopped
+registrations: true
+atomicSwitchOver: true
+nodes: {count: 3}
+vms:
+  - {name: a, owner: node1, share: vms}
+  - {name: b, owner: node2, share: vms, memory: 2GiB}
+  - {name: c, owner: node3, share: vms, memory: 1GiB}
+timeline:
+  - {at: 1s, updateTimes: {update: 10s, reboot: 1m}}
+  - {at: 5s, badPatch: {effect: no-migration}}
+  - {at: 10s, startMaintenance: {}}
+  - {at: 50s, stop: {vm: a}}
+until: 5m
+expect:
+  update: {patched: [node1], failed: [node1]}
