@@ -8,6 +8,7 @@ import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.management.ClusterSignals;
 import io.drover.hyperv.management.FailoverCluster;
 import io.drover.hyperv.setup.Scrubber;
+import io.drover.hyperv.wsman.ReadOnlySession;
 import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.model.settings.Signal;
 import io.drover.model.windows.DrainMove;
@@ -365,6 +366,24 @@ class ClusterSignalsTest extends ControlFixture {
             return reading.isDone();
         });
         assertThat(reading.join().parts()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "5, true"})
+    void aLongerLimitOfInspectReachesASlowProvider(int minutes, boolean isRead) throws Exception {
+        post("class?fault=slow&name=MSCluster_ResourceGroup&seconds=30");
+        HostCalls calls = new HostCalls(new ReadOnlySession(session, Duration.ofMinutes(minutes)));
+
+        CompletableFuture<SignalReading> reading = CompletableFuture.supplyAsync(
+                () -> new ClusterSignals(calls, List::of).read(Signal.GROUPS), task -> new Thread(task).start());
+        await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> {
+                    advance(5);
+                    return reading.isDone();
+                });
+
+        assertThat(reading.join().isComplete()).as(reading.join().trouble()).isEqualTo(isRead);
     }
 
     @Test

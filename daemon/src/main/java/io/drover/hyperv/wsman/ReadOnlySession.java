@@ -22,10 +22,14 @@ public final class ReadOnlySession implements CimSession {
     private final CimSession session;
     private final Deadline end;
 
+    /** A third of the limit. A provider that hangs then leaves the time to read the VMs without it. */
+    private final Duration forCluster;
+
     /** Takes over a session, whose calls all end within the limit. */
     public ReadOnlySession(CimSession session, Duration limit) {
         this.session = session;
         this.end = Deadline.in(limit);
+        this.forCluster = limit.dividedBy(3);
     }
 
     @Override
@@ -35,9 +39,16 @@ public final class ReadOnlySession implements CimSession {
 
     @Override
     public void enumerate(CimQuery query, Duration within, Consumer<? super CimInstance> each) {
-        // The person who has set the limit has chosen how long to wait for storage.
-        Duration patience = query.namespace().isSlow() ? ChronoUnit.FOREVER.getDuration() : within;
-        inTime(patience, left -> session.enumerate(query, left)).forEach(each);
+        inTime(patience(query.namespace(), within), left -> session.enumerate(query, left))
+                .forEach(each);
+    }
+
+    /** The person who has set the limit has chosen how long to wait for storage, and for a cluster with many roles. */
+    private Duration patience(CimNamespace namespace, Duration within) {
+        if (namespace.isSlow()) {
+            return ChronoUnit.FOREVER.getDuration();
+        }
+        return namespace.equals(CimNamespace.CLUSTER) && forCluster.compareTo(within) > 0 ? forCluster : within;
     }
 
     @Override
