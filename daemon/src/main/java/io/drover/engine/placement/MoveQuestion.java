@@ -33,7 +33,9 @@ public record MoveQuestion(VmSpec vm, MoveKind kind, Mover mover, Optional<Sourc
         /** Drover looks at the shares of its VMs, and ejects an image that keeps one from starting. */
         DROVER,
         /** A person, with Hyper-V's own tools, and without the VM's files. */
-        PERSON
+        PERSON,
+        /** The same between two nodes of one Windows cluster, which alone share its Cluster Shared Volumes. */
+        PERSON_BETWEEN_NODES
     }
 
     /**

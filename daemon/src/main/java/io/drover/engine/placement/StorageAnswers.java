@@ -63,7 +63,11 @@ final class StorageAnswers {
 
     /** Finds a path that is neither on a share nor on a disk of the role's own group. */
     private static MoveAnswer leftBehind(MoveQuestion move, List<String> paths, Function<String, Obstacle> obstacle) {
-        for (String path : paths.stream().filter(path -> !Shares.isShared(path)).toList()) {
+        boolean sharesVolumes = move.mover() != MoveQuestion.Standalone.PERSON;
+        List<String> local = paths.stream()
+                .filter(path -> !Shares.isShared(path) || !(sharesVolumes || path.startsWith("\\\\")))
+                .toList();
+        for (String path : local) {
             if (!(move.mover() instanceof MoveQuestion.Cluster role)) {
                 return MoveAnswer.no(obstacle.apply(path));
             } else if (role.disks().isEmpty()) {

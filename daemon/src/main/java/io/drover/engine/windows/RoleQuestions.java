@@ -126,7 +126,8 @@ public final class RoleQuestions {
         String identifier = own.guest().get().identifier();
         return picture.members().stream()
                 .map(member -> member.host().abilities())
-                .filter(former -> !former.unread().contains(identifier))
+                .filter(former -> !former.unread().contains(identifier)
+                        && !former.copies().contains(role.vm()))
                 .flatMap(former -> Stream.ofNullable(former.moveFacts().vms().get(identifier)))
                 .findFirst()
                 .map(facts -> new MoveQuestion.Source(own.id(), own.abilities(), own.guest(), Optional.of(facts)))

@@ -39,8 +39,7 @@ public final class WsmanSession implements CimSession {
         this(settings, prover, new HostLogins(new HttpExchanges(settings, prover), local, askEvery), listener);
     }
 
-    private WsmanSession(
-            WsmanSettings settings, Prover prover, Answers answers, Consumer<? super WsmanExchange> listener) {
+    WsmanSession(WsmanSettings settings, Prover prover, Answers answers, Consumer<? super WsmanExchange> listener) {
         this.listener = listener;
         this.settings = settings;
         this.prover = prover;

@@ -85,6 +85,7 @@ final class EmulatedRoleMoves {
         Vm vm = role.vm().orElseThrow();
         return host == role.owner
                 || (!host.has(Misbehaviour.STORAGE_GONE)
+                        && host.vm(vm.id()).isEmpty()
                         && host.file(vm.configuration()).equals(role.owner.file(vm.configuration()))
                         && host.site()
                                 .cluster()

@@ -3,6 +3,7 @@ package io.drover.sim.hyperv.host;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.Methods;
+import io.drover.sim.hyperv.repository.ProviderFault;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -85,6 +86,19 @@ public final class OtherHands {
                     problems.isEmpty(),
                     "cannot move: " + problems.stream().map(MsvmError::message).toList());
             var _ = Migration.begin(host, request);
+        }
+    }
+
+    /** Begins a live migration of the VM's role, as Move-ClusterVirtualMachineRole does. */
+    public void moveRoleTo(EmulatedHost target) {
+        synchronized (host.site().lock()) {
+            Optional<ClusterRole> role = host.site().cluster().role(host, vm);
+            require(role.isPresent(), "is no role");
+            try {
+                new RoleMigrationMethods(host).queue(role.get(), target.hostName());
+            } catch (ProviderFault refusal) {
+                throw new IllegalArgumentException(vm.name() + " cannot move: " + refusal.getMessage(), refusal);
+            }
         }
     }
 

@@ -53,7 +53,7 @@ record RoleMigrationMethods(EmulatedHost host) {
         return ClusterFault.accepted(host, Misbehaviour.CLUSTER_MOVE_FAILS_FALSELY);
     }
 
-    private void queue(ClusterRole role, String node) {
+    void queue(ClusterRole role, String node) {
         EmulatedCluster cluster = host.site().cluster();
         EmulatedHost target =
                 host.site().find(node).filter(cluster::has).orElseThrow(ClusterFault.NODE_NOT_FOUND::fault);

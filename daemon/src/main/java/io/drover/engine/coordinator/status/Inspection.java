@@ -164,13 +164,14 @@ public final class Inspection {
                 .toList();
     }
 
-    /** Returns whether a VM could migrate live from its host to another. The hosts must have been read. */
+    /** Returns whether a VM could migrate live from its host to another. */
     public Answer liveMove(String host, String vm, String target) {
-        MoveVerdict verdict = new LiveMoves(view, windows)
-                .live(
-                        view.node(NodeId.ofComputer(host)).orElseThrow(),
-                        VmId.of(vm),
-                        view.node(NodeId.ofComputer(target)).orElseThrow());
+        Optional<NodeView> from = view.node(NodeId.ofComputer(host));
+        Optional<NodeView> to = view.node(NodeId.ofComputer(target));
+        if (from.isEmpty() || to.isEmpty()) {
+            return Answer.unless(false, (from.isEmpty() ? host : target) + " was not read");
+        }
+        MoveVerdict verdict = new LiveMoves(view, windows).live(from.get(), VmId.of(vm), to.get());
         return new Answer(
                 verdict.grade(),
                 verdict.causes().values().stream().map(MoveAnswer::why).toList(),

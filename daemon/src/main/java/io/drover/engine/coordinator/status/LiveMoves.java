@@ -47,9 +47,17 @@ final class LiveMoves {
                 vm,
                 guest.map(GuestReport::memory).orElse(0L),
                 MoveKind.LIVE,
-                MoveQuestion.Standalone.PERSON,
+                areInOneCluster(source, target)
+                        ? MoveQuestion.Standalone.PERSON_BETWEEN_NODES
+                        : MoveQuestion.Standalone.PERSON,
                 MoveQuestion.Source.of(source.id(), source.abilities(), guest));
         return MoveRule.judge(move, Host.of(target.report().orElseThrow()));
+    }
+
+    private boolean areInOneCluster(NodeView one, NodeView other) {
+        return WindowsClusters.isMember(one)
+                && WindowsClusters.isMember(other)
+                && windows.of(one).equals(windows.of(other));
     }
 
     /** Says of some VMs that are no roles which host could take each, or why the best cannot; empty without other hosts. */

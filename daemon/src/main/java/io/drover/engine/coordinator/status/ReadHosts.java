@@ -23,8 +23,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Hosts that were read from outside, as a coordinator would see them if each had just reported through a new agent. */
 final class ReadHosts {
@@ -44,7 +46,7 @@ final class ReadHosts {
                 String name = namesakes > 1 ? host.name() : computer;
                 NodeId id = NodeId.ofComputer(name);
                 readings.put(id, host);
-                nodes.put(id, node(id, host, memoryReserve));
+                nodes.put(id, node(id, host, copies(host, all), memoryReserve));
             }
         }
     }
@@ -59,7 +61,20 @@ final class ReadHosts {
                 1, now, now, ClusterSettings.DEFAULTS, nodes, vms, new TreeMap<>(), VoterSet.NONE, new TreeMap<>());
     }
 
-    private NodeView node(NodeId id, HostReading host, long memoryReserve) {
+    /** Returns the VMs that run on other hosts, and of which this host has a replica or a restored backup. */
+    private static Set<VmId> copies(HostReading host, List<HostReading> all) {
+        Set<String> atRest = host.guests().stream()
+                .filter(guest -> !guest.isInMemory() && !guest.identifier().isEmpty())
+                .map(GuestReport::identifier)
+                .collect(Collectors.toSet());
+        return all.stream()
+                .flatMap(other -> other.guests().stream())
+                .filter(guest -> guest.isInMemory() && atRest.contains(guest.identifier()))
+                .map(GuestReport::vm)
+                .collect(Collectors.toSet());
+    }
+
+    private NodeView node(NodeId id, HostReading host, Set<VmId> copies, long memoryReserve) {
         NodeRecord record = NodeRecord.unseen(id, false).joined();
         // Unknown memory must not pass for a lack of it. Without a total, no move there is checked.
         boolean hasResources = host.has(HostReading.Part.MEMORY) && host.has(HostReading.Part.SWITCHES);
@@ -78,7 +93,7 @@ final class ReadHosts {
                 new LeaseReport(
                         LeaseState.HELD, Optional.empty(), VoterSet.NONE, 0, List.of(), 0, List.of(), 0, false, 0),
                 new HealthReport(List.of(), List.of(), false, Duration.ZERO, Map.of(), Map.of(), PollReport.CURRENT),
-                new AbilityReport(host.abilities(), 0, false, "", false, true, false),
+                new AbilityReport(host.abilities().withCopies(copies), 0, false, "", false, true, false),
                 "",
                 "",
                 "",
