@@ -241,6 +241,8 @@ class InspectTest {
         post(
                 "class?name=Msvm_NumaNode&host=hv2&fault=denied",
                 "class?name=Win32_OperatingSystem&host=hv2&fault=denied",
+                "class?name=Msvm_NumaNode&host=hv3&fault=denied",
+                "class?name=Win32_OperatingSystem&host=hv3&fault=denied",
                 "class?name=MSCluster_Network&fault=denied");
 
         Ended ended = inspect(at("hv1"), "-o=json");
@@ -249,7 +251,7 @@ class InspectTest {
         assertThat(ended.json().get("verdict").asText()).isEqualTo("Incomplete");
         assertThat(ended.all("notChecked", "kind")).contains("memory", "signal", "hardware");
         assertThat(ended.all("notChecked", "text")).allMatch(text -> text.contains("Access denied"));
-        assertThat(ended.all("hosts", "drain/answer")).containsExactly("not checked", "yes", "not checked");
+        assertThat(ended.all("hosts", "drain/answer")).containsExactly("not checked", "yes", "yes");
     }
 
     @Test
