@@ -46,7 +46,10 @@ final class EvictionPlans {
             member.flatMap(name -> view.node(new NodeId(name)))
                     .filter(host -> host.record().windowsPause().isPresent())
                     .ifPresent(host -> plan.addNotes(WindowsFaults.staysPaused(WindowsClusters.nameOf(host))));
-            plan.addAllNotes(
+            member.flatMap(name -> view.node(new NodeId(name))).stream()
+.flatMap(host -> host.record().owedRoles().stream())
+.forEach(role -> plan.addNotes(role + " was stopped for a drain, and stays off until you start it in Failover Cluster Manager"));
+plan.addAllNotes(
                     ledger.isPresent()
                             ? notesOnSecrets(node, certified.contains(node))
                             : List.of("this cluster is unauthenticated, so " + node

@@ -1,5 +1,8 @@
 package io.drover.engine.coordinator.requests;
 
+import java.util.List;
+import io.drover.model.text.Summaries;
+import io.drover.model.VmId;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
@@ -36,7 +39,13 @@ public record Eviction(Remedy steps, Optional<RequestError> refusal) {
         if (node == null) {
             return refused(view, Verdicts.unknownNode(view, id));
         }
-        NodeState state = NodeStates.of(node, view);
+        List<VmId> owed = node.record().owedRoles();
+if (host == Host.LEAVING && !owed.isEmpty()) {
+return refused(view, Verdicts.refused("node " + id + " cannot be evicted",
+"Drover has stopped " + Summaries.names(owed) + " there, and nobody would start it again",
+Remedy.of("first return the node to service", ActionKind.RESUME_NODE, id)));
+}
+NodeState state = NodeStates.of(node, view);
         boolean isSilent = host == Host.POWERED_OFF && state == NodeState.ISOLATED;
         Action removal = Action.of(ActionKind.REMOVE_NODE, id).with(ActionOption.FORCE);
         Remedy steps = Remedy.NONE;
