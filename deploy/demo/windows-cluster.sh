@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # deploy/quickstart sets the variables
-# What deploy/quickstart --windows-cluster shows: an evacuation and a rolling update of two emulated nodes of a Windows
+# What deploy/quickstart --windows-cluster shows: an evacuation and two rolling updates of two emulated nodes of a Windows
 # failover cluster with Storage Spaces Direct. Each claim is checked against what the hosts and the guests say.
 
 windows_says() { ask_hosts GET cluster/state | grep -qx "$1"; }    # LINE
@@ -116,6 +116,40 @@ expect_good_update() {
     [[ $(new_mail | grep -vic witness) -eq 1 ]] || fail "the update did not send exactly one message"
 }
 
+# Previews an update of node1, and succeeds if the output has this pattern.
+preview_says() { # PATTERN OPTION...
+    "$drover" rolling-update start --nodes node1 --dry-run "${@:2}" >"$work/preview" 2>&1
+    grep -qE "$1" "$work/preview"
+}
+permits_stop() { "$drover" vm set gpu stopForMaintenance=true --yes >/dev/null 2>&1; }
+has_pinned_update_ended() { update_status; grep -qE '^node1 +(Failed|Skipped|Done)' "$work/update"; }
+
+show_pinned_role() {
+    say "node1 gets a role with a GPU of its own (DDA), which cannot leave: an update would fail"
+    tell_hosts 'vm/create?vm=gpu&host=hv1&with=dda&folder=C:%5CClusterStorage%5CVolume1%5Cgpu'
+    tell_hosts 'cluster/role?vm=gpu'
+    hyperv_vms=$((hyperv_vms + 1))
+    await preview_says 'drover vm set gpu stopForMaintenance=true' --immovable shut-down ||
+        die "the preview does not say how to permit the stop of gpu: $(cat "$work/preview")"
+    cat "$work/preview"
+
+    say "somebody permits Drover to stop it: node1 is patched, and the role runs there again"
+    await permits_stop || die "gpu does not take the setting"
+    await preview_says 'gpu is shut down if node1 reboots' --immovable shut-down ||
+        die "the preview does not list gpu: $(cat "$work/preview")"
+    cat "$work/preview"
+    "$drover" rolling-update start --nodes node1 --immovable shut-down --yes --reason quickstart ||
+        die "the rolling update did not start"
+    await has_pinned_update_ended || die "the rolling update did not end: $(cat "$work/update")"
+    cat "$work/update"
+    grep -qE '^node1 +Done' "$work/update" || die "node1 was not updated: $("$drover" events 2>&1)"
+    has_booted node1 3 || fail "node1 did not reboot exactly once more"
+    windows_says 'role gpu HV1 ONLINE' || fail "the update ended before gpu was online on node1"
+    expect_back_in_service node1 "gpu $first"
+    expect_all_to_run 1
+    expect_health
+}
+
 show_windows_cluster() {
     local first second evacuation mail_read
     nodes=(node1 node2) hyperv_vms=4
@@ -135,10 +169,12 @@ show_windows_cluster() {
     show_waiting_update
     expect_good_update
     run "$drover" integration remove email quickstart --yes
+    show_pinned_role
 
     [[ -z $failed ]] || return 0
     say "results, verified against the guests' disks"
     echo "hardware fault  $(wc -w <<<"$first") roles live migrated in $evacuation s without a pause, and back afterwards"
     echo "rolling update  2 hosts updated and rebooted, after waiting for the witness and for each repair; 1 message"
-    echo "roles           none restarted, no lost writes"
+    echo "pinned role     shut down for the reboot of its host, and online there again"
+    echo "other roles     none restarted, no lost writes"
 }
