@@ -47,9 +47,12 @@ final class EvictionPlans {
                     .filter(host -> host.record().windowsPause().isPresent())
                     .ifPresent(host -> plan.addNotes(WindowsFaults.staysPaused(WindowsClusters.nameOf(host))));
             member.flatMap(name -> view.node(new NodeId(name))).stream()
-.flatMap(host -> host.record().owedRoles().stream())
-.forEach(role -> plan.addNotes(role + " was stopped for a drain, and stays off until you start it in Failover Cluster Manager"));
-plan.addAllNotes(
+                    .flatMap(host -> host.record().owedRoles().stream())
+                    .forEach(
+                            role -> plan.addNotes(
+                                    role
+                                            + " was stopped for a drain, and stays off until you start it in Failover Cluster Manager"));
+            plan.addAllNotes(
                     ledger.isPresent()
                             ? notesOnSecrets(node, certified.contains(node))
                             : List.of("this cluster is unauthenticated, so " + node

@@ -1,8 +1,8 @@
 package io.drover.model.node;
 
-import io.drover.model.VmId;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.VmId;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.Purpose;
 import io.drover.model.settings.Integration;
@@ -246,12 +246,15 @@ public record NodeRecord(
     }
 
     /** Returns the roles that are off because Drover has stopped them here. */
-public List<VmId> owedRoles() {
-return stoppedRoles.stream().filter(stopped -> stopped.stage() == StoppedRole.Stage.OFF || stopped.stage() == StoppedRole.Stage.STARTING)
-.map(stopped -> stopped.role().vm()).toList();
-}
+    public List<VmId> owedRoles() {
+        return stoppedRoles.stream()
+                .filter(stopped ->
+                        stopped.stage() == StoppedRole.Stage.OFF || stopped.stage() == StoppedRole.Stage.STARTING)
+                .map(stopped -> stopped.role().vm())
+                .toList();
+    }
 
-/** Returns whether Drover may have lifted its pause in Windows, to start a role that it has stopped. */
+    /** Returns whether Drover may have lifted its pause in Windows, to start a role that it has stopped. */
     public boolean hasReturningRoles() {
         return stoppedRoles.stream().anyMatch(StoppedRole::isReturning);
     }

@@ -161,7 +161,8 @@ public final class WindowsModel {
                         List.of(new WindowsCluster.Volume("csv1", volume)))
                 .toReport(nodes.keySet().stream()
                         .filter(node -> !cluster.hosts().containsKey(new NodeId(node.toLowerCase(Locale.ROOT))))
-                        .toList());
+                        .toList())
+                .withKeepsOnlyRoles(nodes.get(self) == WindowsNodeState.DRAIN_FAILED);
     }
 
     private void report() {

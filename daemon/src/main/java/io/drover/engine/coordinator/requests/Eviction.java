@@ -1,12 +1,10 @@
 package io.drover.engine.coordinator.requests;
 
-import java.util.List;
-import io.drover.model.text.Summaries;
-import io.drover.model.VmId;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.node.NodeState;
 import io.drover.model.problem.FaultRemedies;
 import io.drover.model.problem.RefusalCode;
@@ -15,6 +13,8 @@ import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.ActionOption;
 import io.drover.model.remedy.Remedy;
+import io.drover.model.text.Summaries;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -40,12 +40,15 @@ public record Eviction(Remedy steps, Optional<RequestError> refusal) {
             return refused(view, Verdicts.unknownNode(view, id));
         }
         List<VmId> owed = node.record().owedRoles();
-if (host == Host.LEAVING && !owed.isEmpty()) {
-return refused(view, Verdicts.refused("node " + id + " cannot be evicted",
-"Drover has stopped " + Summaries.names(owed) + " there, and nobody would start it again",
-Remedy.of("first return the node to service", ActionKind.RESUME_NODE, id)));
-}
-NodeState state = NodeStates.of(node, view);
+        if (host == Host.LEAVING && !owed.isEmpty()) {
+            return refused(
+                    view,
+                    Verdicts.refused(
+                            "node " + id + " cannot be evicted",
+                            "Drover has stopped " + Summaries.names(owed) + " there, and nobody would start it again",
+                            Remedy.of("first return the node to service", ActionKind.RESUME_NODE, id)));
+        }
+        NodeState state = NodeStates.of(node, view);
         boolean isSilent = host == Host.POWERED_OFF && state == NodeState.ISOLATED;
         Action removal = Action.of(ActionKind.REMOVE_NODE, id).with(ActionOption.FORCE);
         Remedy steps = Remedy.NONE;

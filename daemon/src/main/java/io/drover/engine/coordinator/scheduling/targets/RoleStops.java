@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.engine.update.UpdateGate;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.operation.Operation;
@@ -83,7 +84,7 @@ public final class RoleStops {
     private static Optional<NodeId> oldAgent(ClusterView view, NodeId host) {
         return view.nodes().values().stream()
                 .filter(node -> node.live()
-                                .filter(live -> live.version().startsWith("0.8."))
+                                .filter(live -> UpdateGate.isFormer(live.version()))
                                 .isPresent()
                         || (node.id().equals(host)
                                 && node.report()
