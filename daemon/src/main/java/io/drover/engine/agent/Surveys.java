@@ -107,7 +107,7 @@ final class Surveys {
                         vm.guest() == null ? null : byIdentifier.get(vm.guest().hypervisorId());
                 core.changed(vm);
             }
-            if (!found.isCounting() && isIdle()) {
+            if (!found.wantsAnother() && isIdle()) {
                 dueAt = core.in(abilities.replications().isEmpty() ? WHILE_IDLE : WHILE_REPLICATING);
             }
         });

@@ -31,7 +31,7 @@ final class HardwareAnswers {
                 : answer;
     }
 
-    /** A guest has no feature that its own host lacks, so its vectors matter only where the hosts differ. */
+    /** A guest keeps the features with which it has started, so that two hosts are alike today proves nothing. */
     static MoveAnswer processorFeatures(MoveQuestion move, Host host) {
         if (!move.isOnHyperv() || processorMaker(move, host).grade() == Grade.NO) {
             return MoveAnswer.YES;
@@ -39,14 +39,12 @@ final class HardwareAnswers {
         List<ProcessorVector> offered = host.abilities().moveFacts().processor();
         List<ProcessorVector> ofGuest =
                 move.facts().map(MoveFacts.Vm::processor).orElse(List.of());
-        List<ProcessorVector> atMost = ofGuest.isEmpty() ? move.factsOfSource().processor() : ofGuest;
         if (offered.isEmpty()) {
             return MoveAnswer.unread(host, "the processor's features");
-        } else if (!atMost.isEmpty() && ProcessorVector.misfit(atMost, offered).isEmpty()) {
-            return MoveAnswer.YES;
-        }
-        if (ofGuest.isEmpty()) {
+        } else if (ofGuest.isEmpty()) {
             return move.unread("its processor's features");
+        } else if (ProcessorVector.misfit(ofGuest, offered).isEmpty()) {
+            return MoveAnswer.YES;
         }
         // Vectors that do not even fit the host on which the guest runs may be misread, and must not bar every move.
         boolean isPlausible = ProcessorVector.misfit(

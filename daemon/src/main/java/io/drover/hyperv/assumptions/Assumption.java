@@ -298,7 +298,7 @@ public enum Assumption {
             "A drain fails although its preview said yes."),
     PROCESSOR_VECTORS(
             Coverage.CLUSTER,
-            "A running VM can migrate to a host that satisfies its compatibility vectors, or those of its own host.",
+            "A running VM can migrate to a host that satisfies its compatibility vectors.",
             "A VM is said to be able to move when it is not, or Drover refuses a move that would work."),
     WINDOWS_VOLUME_ACCESS(
             Coverage.WINDOWS_CLUSTER,

@@ -113,10 +113,11 @@ public final class HypervManagement implements HostManagement {
                 .collect(Collectors.toMap(HostedVm::hypervisorId, HostedVm::definition, (one, other) -> one)));
         switches = Optional.of(List.copyOf(connections.names()));
         surveyed = survey.vms();
+        boolean isCounting = countRequests(survey.vms());
         return new Survey(
                 survey.vms(),
                 survey.abilities().withLostConfigurations(failovers.lost().vms()),
-                countRequests(survey.vms()),
+                isCounting || survey.wantsAnother(),
                 survey.automatic());
     }
 

@@ -76,6 +76,10 @@ final class Lookups<V> {
         }
     }
 
+    boolean isBehind() {
+        return !missing.isEmpty();
+    }
+
     /** Asks for some of what is missing. After a failure, the last answer stays. */
     void catchUp() {
         catchUp(key -> false);

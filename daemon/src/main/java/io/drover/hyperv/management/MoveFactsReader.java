@@ -82,6 +82,11 @@ final class MoveFactsReader {
         processors.catchUp();
     }
 
+    /** Returns whether guests are left for the next survey. */
+    boolean isBehind() {
+        return processors.isBehind();
+    }
+
     /**
      * Returns the facts of one VM whose configuration has been read.
      *

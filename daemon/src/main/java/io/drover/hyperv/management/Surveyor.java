@@ -144,7 +144,7 @@ public final class Surveyor {
                         .withMoveFacts(factsOfHost.withVms(facts))
                         .withUnread(unread)
                         .withReplications(replication.read(systems, settings, switches, roles.keySet())),
-                false,
+                moveFacts.isBehind(),
                 settings.automatic());
     }
 

@@ -110,11 +110,10 @@ class MoveRuleTest {
     }
 
     @Test
-    void aGuestsOwnFeaturesAreNeededOnlyWhereTheHostsDiffer() {
+    void hostsThatAreAlikeEarnNoYesWithoutTheGuestsOwnFeatures() {
         ofGuest = List.of();
 
-        assertThat(judge(MoveKind.LIVE, SOUND).grade()).isEqualTo(Grade.YES);
-        assertThat(judge(MoveKind.LIVE, SOUND.withProcessor(OLD)).grade()).isEqualTo(Grade.NOT_CHECKED);
+        assertThat(judge(MoveKind.LIVE, SOUND).grade()).isEqualTo(Grade.NOT_CHECKED);
     }
 
     @Test

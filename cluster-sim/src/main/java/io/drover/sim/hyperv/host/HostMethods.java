@@ -9,6 +9,7 @@ import io.drover.sim.hyperv.schema.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ final class HostMethods {
     interface Handler {
         Map<String, Object> invoke(CimObject target, Map<String, Object> inputs);
     }
+
+    /** These read no file. Looking at the files of all VMs before each would make a large host quadratically slow. */
+    private static final Set<String> ASKED_FOR_EACH_VM = Set.of("GetPossibleOwners", "GetSystemCompatibilityVectors");
 
     private final EmulatedHost host;
     private final Map<String, Handler> handlers = new TreeMap<>();
@@ -75,7 +79,9 @@ final class HostMethods {
         if (hasEntity && !host.misbehaviours().has(Misbehaviour.AMPERSAND_ENTITY_ACCEPTED)) {
             return MethodResult.of(ReturnCode.FAILED);
         }
-        host.follow();
+        if (!ASKED_FOR_EACH_VM.contains(method.name())) {
+            host.follow();
+        }
         try {
             return handler.invoke(target, inputs);
         } catch (IllegalArgumentException e) {
