@@ -20,6 +20,9 @@ function Suspend-DroverNode {
     .PARAMETER ForceDrain
     Shuts down VMs that cannot be live migrated, and starts them on another host.
 
+    .PARAMETER PreferPlannedFailover
+    Applies -Immovable only to the VMs that cannot leave by a planned failover.
+
     .PARAMETER LeaveOthers
     Treats the host as drained even if monitor-only or unclustered VMs are still running on it.
 
@@ -49,6 +52,7 @@ function Suspend-DroverNode {
         [string] $Reason,
         [switch] $Wait,
         [switch] $LeaveOthers,
+        [switch] $PreferPlannedFailover,
         [ValidateSet('Fail', 'Run', 'Save', 'ShutDown')] [string] $Immovable = 'Fail',
         [ValidateNotNullOrEmpty()] [object] $Deadline
     )
@@ -63,6 +67,7 @@ function Suspend-DroverNode {
         foreach ($each in $Name) {
             $request = @{ node = $each; target = $TargetNode; force = $ForceDrain.IsPresent }
             if ($LeaveOthers) { $request.leaveOthers = $LeaveOthers.IsPresent }
+            if ($PreferPlannedFailover) { $request.preferPlannedFailover = $true }
             if ($Immovable -ne 'Fail') { $request.immovable = $Immovable }
             if ($PSBoundParameters.ContainsKey('Deadline')) { $request.deadline = Resolve-Duration -Caller $PSCmdlet -Value $Deadline }
             Invoke-Change -Caller $PSCmdlet -Target $each -Action 'drain' -Method 'DrainNode' -Request $request -Reason $Reason -Wait $Wait

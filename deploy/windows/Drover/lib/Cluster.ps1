@@ -289,6 +289,9 @@ function Start-DroverMaintenance {
     Does not start updating another host after this time: a time such as 06:00, or a duration such as 4h, counted from
     the start.
 
+    .PARAMETER PreferPlannedFailover
+    Applies -Immovable only to the VMs that cannot leave by a planned failover.
+
     .PARAMETER LeaveOthers
     Updates and reboots a host even if monitor-only or unclustered VMs are still running on it.
 
@@ -314,6 +317,7 @@ function Start-DroverMaintenance {
         [ValidateNotNullOrEmpty()] [object] $At,
         [ValidateNotNullOrEmpty()] [object] $Until,
         [switch] $LeaveOthers,
+        [switch] $PreferPlannedFailover,
         [ValidateSet('Fail', 'Run', 'Save', 'ShutDown')] [string] $Immovable,
         [ValidateRange(0, 1000)] [int] $MaxFailures = 0,
         [ValidateNotNullOrEmpty()] [object] $Limit,
@@ -324,6 +328,7 @@ function Start-DroverMaintenance {
     if ($null -ne $At) { $request.at = Resolve-Time -Caller $PSCmdlet -Value $At -Kind 'Future' }
     if ($null -ne $Until) { $request.until = Resolve-Time -Caller $PSCmdlet -Value $Until -Kind 'Future' -After $request.at }
     if ($LeaveOthers) { $request.leaveOthers = $true }
+    if ($PreferPlannedFailover) { $request.preferPlannedFailover = $true }
     if ($Immovable) { $request.immovable = $Immovable }
     if ($PSBoundParameters.ContainsKey('Limit')) { $request.limit = Resolve-Duration -Caller $PSCmdlet -Value $Limit }
     Invoke-Change -Caller $PSCmdlet -Target 'a rolling update' -Action 'start' -Method 'StartMaintenance' -Request $request -Reason $Reason

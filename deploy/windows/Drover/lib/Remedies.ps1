@@ -49,17 +49,18 @@ $script:ActionCmdlets = @{
 
 # The parameter for each option. A switch has no value.
 $script:OptionParameters = @{
-    to            = '-Node {0}'
-    on            = '-Node {0}'
-    node          = '-Node {0}'
-    hypervisor_id = '-HypervisorId {0}'
-    type          = '-MigrationType {0}'
-    failback      = '-Failback {0}'
-    immovable     = '-Immovable {0}'
-    protection    = '-Care {0}'
-    leave_others  = '-LeaveOthers'
-    off           = '-TurnOff'
-    adopt         = '-TakeOver'
+    to                      = '-Node {0}'
+    on                      = '-Node {0}'
+    node                    = '-Node {0}'
+    hypervisor_id           = '-HypervisorId {0}'
+    type                    = '-MigrationType {0}'
+    failback                = '-Failback {0}'
+    immovable               = '-Immovable {0}'
+    protection              = '-Care {0}'
+    leave_others            = '-LeaveOthers'
+    off                     = '-TurnOff'
+    adopt                   = '-TakeOver'
+    prefer_planned_failover = '-PreferPlannedFailover'
 }
 $script:OptionValues = @{ 'shut-down' = 'ShutDown'; 'monitor-only' = 'Watched'; 'migration-only' = 'Moved' }
 

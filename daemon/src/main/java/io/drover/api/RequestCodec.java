@@ -421,7 +421,8 @@ public final class RequestCodec {
                         : Optional.of(DrainPolicyCodec.IMMOVABLE.fromProto(message.getImmovable())),
                 message.hasLeaveOthers() ? Optional.of(message.getLeaveOthers()) : Optional.empty(),
                 (int) Math.min(Integer.toUnsignedLong(message.getMaxFailures()), Limits.NODES),
-                message.hasLimit() ? deadline("maintenance", message.getLimit()) : Optional.empty());
+                message.hasLimit() ? deadline("maintenance", message.getLimit()) : Optional.empty(),
+message.hasPreferPlannedFailover() ? Optional.of(message.getPreferPlannedFailover()) : Optional.empty());
     }
 
     static Instant moment(String what, Timestamp time) {

@@ -423,7 +423,7 @@ final class Samples {
                                         "r1",
                                         AT,
                                         Optional.of(AT.plusSeconds(60)),
-                                        new DrainPolicy(false, true, Immovable.SAVE),
+                                        new DrainPolicy(false, true, Immovable.SAVE).preferringPlannedFailovers(true),
                                         1,
                                         Duration.ofHours(2))),
                                 Optional.of(AT),
@@ -504,7 +504,7 @@ final class Samples {
                 "1 VM is left",
                 "request-1",
                 2,
-                new DrainPolicy(true, true, Immovable.SAVE, true, true),
+                new DrainPolicy(true, true, Immovable.SAVE, true, true, true),
                 List.of(new RoleStep("SCVMM sql1 Resources", step())));
     }
 

@@ -387,8 +387,13 @@ public sealed interface Act {
     sealed interface Command extends Act {}
 
     /** Pause a node and empty it. */
-    record Drain(NodeId node, Optional<NodeId> to, Optional<Duration> deadline, boolean force, Immovable immovable)
-            implements Command {}
+    record Drain(NodeId node, Optional<NodeId> to, Optional<Duration> deadline, boolean force, Immovable immovable, boolean preferPlannedFailover)
+            implements Command {
+        /** Creates a drain in which {@code immovable} goes before planned failovers. */
+        public Drain(NodeId node, Optional<NodeId> to, Optional<Duration> deadline, boolean force, Immovable immovable) {
+            this(node, to, deadline, force, immovable, false);
+        }
+    }
 
     /** Return a node to service. */
     record Resume(NodeId node, FailbackMode failback) implements Command {}

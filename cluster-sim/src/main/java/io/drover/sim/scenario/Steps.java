@@ -205,7 +205,8 @@ final class Steps {
                 Field.optional("to", cluster.node),
                 Field.optional("deadline", ScenarioValues.MOMENT),
                 FORCE,
-                IMMOVABLE);
+                IMMOVABLE,
+                Field.flag("preferPlannedFailover"));
         add(
                 "maintenance",
                 Act.RollingUpdate.class,

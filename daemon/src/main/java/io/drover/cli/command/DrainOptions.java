@@ -13,6 +13,11 @@ public final class DrainOptions {
     private boolean leaveOthers;
 
     @Option(
+            names = "--prefer-planned-failover",
+            description = "Apply --immovable only to the VMs that cannot leave by a planned failover.")
+    private boolean prefersPlannedFailover;
+
+    @Option(
             names = "--immovable",
             paramLabel = "CHOICE",
             converter = Choices.IfImmovable.class,
@@ -23,6 +28,6 @@ public final class DrainOptions {
     private Immovable immovable = Immovable.FAIL;
 
     public DrainPolicy policy() {
-        return new DrainPolicy(false, leaveOthers, immovable);
+        return new DrainPolicy(false, leaveOthers, immovable).preferringPlannedFailovers(prefersPlannedFailover);
     }
 }

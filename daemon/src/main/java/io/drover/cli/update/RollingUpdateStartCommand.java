@@ -64,6 +64,11 @@ final class RollingUpdateStartCommand extends WriteCommand {
     private boolean leaveOthers;
 
     @Option(
+            names = "--prefer-planned-failover",
+            description = "Apply --immovable only to the VMs that cannot leave by a planned failover.")
+    private boolean prefersPlannedFailover;
+
+    @Option(
             names = "--immovable",
             paramLabel = "CHOICE",
             converter = Choices.IfImmovable.class,
@@ -119,6 +124,9 @@ final class RollingUpdateStartCommand extends WriteCommand {
         if (!nodes.isEmpty()) {
             GetStatusResponse status = client.status();
             nodes.forEach(node -> request.addNodes(Lookup.node(status, node).getName()));
+        }
+        if (prefersPlannedFailover) {
+            request.setPreferPlannedFailover(true);
         }
         if (leaveOthers) {
             request.setLeaveOthers(true);

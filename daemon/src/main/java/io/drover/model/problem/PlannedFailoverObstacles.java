@@ -28,6 +28,14 @@ public final class PlannedFailoverObstacles {
                 .holding(vm);
     }
 
+    /** Adds the way by which a VM that has to stay does not keep its host's other VMs from their planned failovers. */
+    public static Obstacle besideOthers(Obstacle staying) {
+        return staying.withRemedy(staying.remedy()
+                .or(Remedy.of(
+                        "to save it while the others fail over to their replicas, drain with",
+                        Action.repeat(ActionOption.IMMOVABLE, "save").with(ActionOption.PREFER_PLANNED_FAILOVER))));
+    }
+
     public static Obstacle notTested(NodeId source, NodeId target) {
         return of(
                 "not_rehearsed",

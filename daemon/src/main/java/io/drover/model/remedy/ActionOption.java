@@ -34,6 +34,9 @@ public enum ActionOption implements Labelled {
     /** VMs that are only monitored, or not in the cluster, may stay. */
     LEAVE_OTHERS,
 
+    /** The choice for VMs that cannot move applies only to those that no planned failover moves. */
+    PREFER_PLANNED_FAILOVER,
+
     /** Go on despite the objection. */
     FORCE,
 

@@ -26,6 +26,12 @@ public record RollingUpdatePolicy(
         boolean leaveOthers,
 
         @Setting(
+                label = "Prefer planned failovers",
+                byDefault = "false",
+                help = "whether maintenance.immovable applies only to the VMs that cannot leave by a planned failover")
+        boolean preferPlannedFailover,
+
+        @Setting(
                 label = "Time limit",
                 byDefault = "3h",
                 least = "1s",
@@ -38,6 +44,6 @@ public record RollingUpdatePolicy(
     public static final RollingUpdatePolicy DEFAULTS = SETTINGS.defaults();
 
     public DrainPolicy drainPolicy() {
-        return new DrainPolicy(false, leaveOthers, immovable);
+        return new DrainPolicy(false, leaveOthers, immovable).preferringPlannedFailovers(preferPlannedFailover);
     }
 }

@@ -8,26 +8,36 @@ package io.drover.model.update;
  * @param immovable what a drain does with the VMs that cannot leave at all
  * @param defersPlannedFailovers whether VMs that would move by a planned failover keep running, until a later drain
  * @param leavesRoles whether the node stays in service in its Windows cluster, because its host only leaves Drover
+ * @param prefersPlannedFailovers whether {@code immovable} applies only to the VMs that no planned failover moves
  */
 public record DrainPolicy(
-        boolean force, boolean leavesOthers, Immovable immovable, boolean defersPlannedFailovers, boolean leavesRoles) {
+        boolean force, boolean leavesOthers, Immovable immovable, boolean defersPlannedFailovers, boolean leavesRoles, boolean prefersPlannedFailovers) {
     /** Interrupts no VM, and fails if one is left. Operations that empty no node have it too. */
     public static final DrainPolicy DEFAULT = new DrainPolicy(false, false, Immovable.FAIL);
 
     /** Creates a policy that defers nothing. */
     public DrainPolicy(boolean force, boolean leavesOthers, Immovable immovable) {
-        this(force, leavesOthers, immovable, false, false);
+        this(force, leavesOthers, immovable, false, false, false);
     }
 
     public DrainPolicy deferringPlannedFailovers() {
-        return new DrainPolicy(force, leavesOthers, immovable, true, leavesRoles);
+        return new DrainPolicy(force, leavesOthers, immovable, true, leavesRoles, prefersPlannedFailovers);
     }
 
     public DrainPolicy withForce(boolean force) {
-        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles);
+        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles, prefersPlannedFailovers);
     }
 
     public DrainPolicy withImmovable(Immovable immovable) {
-        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles);
+        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles, prefersPlannedFailovers);
+    }
+
+    public DrainPolicy preferringPlannedFailovers(boolean prefers) {
+        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles, prefers);
+    }
+
+    /** Returns whether a VM that is set to move by a planned failover does so. */
+    public boolean allowsPlannedFailovers() {
+        return immovable == Immovable.FAIL || prefersPlannedFailovers;
     }
 }

@@ -21,6 +21,7 @@ public final class DrainPolicyCodec {
                 .setForce(policy.force())
                 .setLeaveOthers(policy.leavesOthers())
                 .setLeaveRoles(policy.leavesRoles())
+                .setPreferPlannedFailover(policy.prefersPlannedFailovers())
                 .setDeferPlannedFailovers(policy.defersPlannedFailovers());
         return policy.immovable() == Immovable.FAIL
                 ? request
@@ -34,7 +35,7 @@ public final class DrainPolicyCodec {
                 request.getLeaveOthers(),
                 request.getImmovableValue() == 0 ? Immovable.FAIL : IMMOVABLE.fromProto(request.getImmovable()),
                 request.getDeferPlannedFailovers(),
-                request.getLeaveRoles());
+                request.getLeaveRoles(), request.getPreferPlannedFailover());
     }
 
     /** Begins a record with the policy. */
@@ -45,6 +46,9 @@ public final class DrainPolicyCodec {
         }
         if (policy.defersPlannedFailovers()) {
             record.setDefersPlannedFailovers(true);
+        }
+        if (policy.prefersPlannedFailovers()) {
+            record.setPrefersPlannedFailovers(true);
         }
         if (policy.leavesOthers()) {
             record.setLeavesOthers(true);
@@ -61,6 +65,6 @@ public final class DrainPolicyCodec {
                 record.getLeavesOthers(),
                 IMMOVABLE.find(record.getImmovable()).orElse(Immovable.FAIL),
                 record.getDefersPlannedFailovers(),
-                record.getLeavesRoles());
+                record.getLeavesRoles(), record.getPrefersPlannedFailovers());
     }
 }

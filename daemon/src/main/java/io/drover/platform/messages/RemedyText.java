@@ -139,7 +139,7 @@ public final class RemedyText {
             case TYPE, FAILBACK, IMMOVABLE, STATE, PROTECTION -> " CHOICE";
             case CONFIRMED_OFF -> " --reason TEXT";
             case WITH_STORAGE -> " PATH";
-            case LEAVE_OTHERS, FORCE, OFF, ADOPT -> "";
+            case LEAVE_OTHERS, PREFER_PLANNED_FAILOVER, FORCE, OFF, ADOPT -> "";
         };
     }
 }

@@ -84,6 +84,7 @@ public final class RollingUpdateCodec {
                     .setImmovable(
                             DrainPolicyCodec.IMMOVABLE.toProto(order.policy().immovable()))
                     .setLeaveOthers(order.policy().leavesOthers())
+                    .setPreferPlannedFailover(order.policy().prefersPlannedFailovers())
                     .setMaxFailures(order.maxFailures())
                     .setLimit(Times.toProto(order.limit()));
             order.until().map(Times::toProto).ifPresent(message.getOrderBuilder()::setUntil);
@@ -119,7 +120,7 @@ public final class RollingUpdateCodec {
                 message.getRequestId(),
                 Times.fromProto(message.getAt()),
                 message.hasUntil() ? Optional.of(Times.fromProto(message.getUntil())) : Optional.empty(),
-                new DrainPolicy(false, message.getLeaveOthers(), immovable),
+                new DrainPolicy(false, message.getLeaveOthers(), immovable).preferringPlannedFailovers(message.getPreferPlannedFailover()),
                 message.getMaxFailures(),
                 Times.fromProto(message.getLimit()));
     }

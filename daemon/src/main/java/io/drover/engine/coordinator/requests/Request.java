@@ -218,8 +218,15 @@ public sealed interface Request {
             Optional<Immovable> immovable,
             Optional<Boolean> leaveOthers,
             int maxFailures,
-            Optional<Duration> limit)
-            implements Request {}
+            Optional<Duration> limit,
+            Optional<Boolean> preferPlannedFailover)
+            implements Request {
+        /** Creates a request that leaves the precedence of planned failovers to the settings. */
+        public StartRollingUpdate(Context context, List<NodeId> nodes, Optional<Instant> at, Optional<Instant> until,
+                Optional<Immovable> immovable, Optional<Boolean> leaveOthers, int maxFailures, Optional<Duration> limit) {
+            this(context, nodes, at, until, immovable, leaveOthers, maxFailures, limit, Optional.empty());
+        }
+    }
 
     /** Have the cluster go on with a rolling update; with {@code force}, also if a process may still lead it. */
     record ResumeRollingUpdate(Context context, boolean force) implements Request {}

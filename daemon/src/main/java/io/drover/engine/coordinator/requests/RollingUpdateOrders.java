@@ -107,7 +107,7 @@ public final class RollingUpdateOrders {
                 new DrainPolicy(
                         false,
                         request.leaveOthers().orElse(usual.leaveOthers()),
-                        request.immovable().orElse(usual.immovable())),
+                        request.immovable().orElse(usual.immovable())).preferringPlannedFailovers(request.preferPlannedFailover().orElse(usual.preferPlannedFailover())),
                 request.maxFailures(),
                 request.limit().orElse(usual.limit()));
     }

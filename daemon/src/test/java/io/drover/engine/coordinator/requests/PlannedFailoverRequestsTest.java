@@ -2,6 +2,9 @@ package io.drover.engine.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.Immovable;
+import java.util.Optional;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.ReplicaPairModel;
 import io.drover.engine.coordinator.Requests;
@@ -64,6 +67,30 @@ class PlannedFailoverRequestsTest {
         assertThat(drainPreview().moves())
                 .hasSize(2)
                 .allMatch(move -> move.why().equals("restarts on hv2 from its replica; no data is lost"));
+    }
+
+    private Request.Drain savingDrain(Request.Context context, boolean prefersPlannedFailovers) {
+        return new Request.Drain(
+                context,
+                cluster.host("hv1").id(),
+                Optional.empty(),
+                Optional.empty(),
+                DrainPolicy.DEFAULT.withImmovable(Immovable.SAVE).preferringPlannedFailovers(prefersPlannedFailovers));
+    }
+
+    @Test
+    void aVmThatHasToStayKeepsTheOthersFromTheirPlannedFailoversOnlyByDefault() {
+        cluster.ask(Requests.set("db", "plannedFailover", "true"));
+        pair.rehearse();
+        assertThat(drainPreview().blocked())
+                .anySatisfy(app -> assertThat(RemedyText.of(app.remedy()))
+                        .contains("to save it, drain with --immovable save", "--immovable save --prefer-planned-failover"));
+
+        assertThat(((Verdict.Planned) cluster.ask(savingDrain(Requests.DRY_RUN, false))).plan().moves())
+                .isEmpty();
+        assertThat(((Verdict.Planned) cluster.ask(savingDrain(Requests.DRY_RUN, true))).plan().moves())
+                .singleElement()
+                .matches(move -> move.vm().value().equals("db"));
     }
 
     @Test

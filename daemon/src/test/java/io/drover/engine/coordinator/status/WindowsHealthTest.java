@@ -101,7 +101,7 @@ class WindowsHealthTest {
     void aHostThatLeavesDroverKeepsItsRolesAndIsNotPausedInWindows() {
         windows.monitorAll();
         NodeId leaving = new NodeId("hv3");
-        DrainPolicy policy = new DrainPolicy(false, false, Immovable.FAIL, false, true);
+        DrainPolicy policy = new DrainPolicy(false, false, Immovable.FAIL, false, true, false);
 
         OperationId drain =
                 cluster.begin(new Request.Drain(Requests.ADMIN, leaving, Optional.empty(), Optional.empty(), policy));

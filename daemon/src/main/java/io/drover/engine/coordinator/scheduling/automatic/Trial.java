@@ -99,7 +99,7 @@ public final class Trial {
                         true,
                         policy.immovable(),
                         policy.defersPlannedFailovers(),
-                        policy.leavesRoles()))
+                        policy.leavesRoles(), policy.prefersPlannedFailovers()))
                 .build()
                 .mapSteps(step -> step.state() == StepState.FAILED
                         ? leave(

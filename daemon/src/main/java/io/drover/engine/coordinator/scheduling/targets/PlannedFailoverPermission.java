@@ -28,7 +28,7 @@ public final class PlannedFailoverPermission {
 
     /**
      * Returns whether an operation that empties a host may use a planned failover for a VM that does not migrate. It may
-     * not if it was told what else to do with such VMs.
+     * not if it was told what else to do with such VMs, unless it prefers planned failovers.
      */
     public static boolean isPermitted(ClusterView view, Operation operation, VmRecord vm) {
         // A host that shuts down has no time for it, and a failing one waits for health.restartAfter.
@@ -37,7 +37,7 @@ public final class PlannedFailoverPermission {
                         && operation.policy().force());
         return operation.emptiesNode()
                 && mayRestart
-                && operation.policy().immovable() == Immovable.FAIL
+                && operation.policy().allowsPlannedFailovers()
                 && permittedTarget(view, vm)
                         .filter(host -> operation.target().map(host::equals).orElse(true))
                         .isPresent();
@@ -46,9 +46,15 @@ public final class PlannedFailoverPermission {
     /** Returns why a VM that is not to move by a planned failover cannot leave its host either. */
     public static Obstacle notLive(ClusterView view, VmRecord vm) {
         boolean isLocal = vm.spec().traits().pin().equals(Optional.of(MobilityLimit.LOCAL_FILES));
-        return Replicas.hostOf(view, vm)
+        Obstacle obstacle = Replicas.hostOf(view, vm)
                 .filter(host -> isLocal && !vm.spec().isWatched() && !vm.spec().plannedFailover())
                 .map(host -> PlannedFailoverObstacles.notPermitted(vm.id(), host))
                 .orElseGet(() -> Obstacles.notLive(vm.spec()));
+        boolean othersFailOver = !vm.spec().isWatched()
+                && !vm.spec().plannedFailover()
+                && vm.phase().node().stream()
+                        .flatMap(host -> view.vms().placedOn(host).stream())
+                        .anyMatch(other -> permittedTarget(view, other).isPresent());
+        return othersFailOver ? PlannedFailoverObstacles.besideOthers(obstacle) : obstacle;
     }
 }
