@@ -326,7 +326,7 @@ public final class MoveSteps {
         }
         if (!(decision instanceof MovePlanner.Target chosen)) {
             MovePlanner.Blocked blocked = (MovePlanner.Blocked) decision;
-            return ShutdownSteps.hasWaitedEnough(round, operation, blocked)
+            return RestartSteps.hasWaitedEnough(round, operation, blocked)
                     ? ShutdownSteps.start(round, operation, step, vm, placed)
                     : round.holdUp(operation, step, blocked.obstacle());
         }

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
+import io.drover.model.problem.ObstacleKind;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ReturningSteps;
@@ -127,7 +128,7 @@ public final class RestartSteps {
             VmRecord vm,
             NodeId owner,
             MovePlanner.Blocked blocked) {
-        if (ShutdownSteps.hasWaitedEnough(round, operation, blocked)) {
+        if (hasWaitedEnough(round, operation, blocked)) {
             return shutDown(
                     round,
                     operation,
@@ -138,6 +139,32 @@ public final class RestartSteps {
                     "no other node can run it: " + blocked.obstacle().why());
         }
         return round.holdUp(operation, step, blocked.obstacle());
+    }
+
+    /** Returns whether a VM that no host takes must stop now. Other VMs may have made room before. */
+    static boolean hasWaitedEnough(Round round, Operation operation, MovePlanner.Blocked blocked) {
+        Duration waited = Duration.between(operation.createdAt(), round.view().now());
+        boolean hasNoHost =
+                blocked.obstacle().kind() == ObstacleKind.NO_HOST && waited.compareTo(Operation.IDLE_LIMIT) >= 0;
+        return (hasNoHost && operation.isForShutdown()) || ShutdownRules.isOutOfTime(round, operation, false);
+    }
+
+    /** Saves the VM with its host, because no other host takes it. */
+    static OperationStep saveInPlace(
+            Round round, Operation drain, OperationStep step, VmRecord vm, NodeId owner, String obstacle) {
+        String why = "no other node can run it: " + obstacle;
+        round.put(
+                vm.withSavedState(vm.savedState().unkept())
+                        .withStopRequest(new StopRequest(drain.id(), StopRequest.Way.SAVE))
+                        .withDrainedFrom(Optional.of(owner)),
+                Reason.of(Severity.WARNING, EventKind.VM, vm.id(), "is saved with its host " + owner + ": " + why)
+                        .in(drain.id()));
+        return step.begun(owner, round.view().now()).saying("it is saved: " + why, Remedy.NONE);
+    }
+
+    /** Has a guest shut down that could not be saved. The host leaves no time for a second save. */
+    static OperationStep afterFailedSave(Round round, OperationStep step, VmRecord vm) {
+        return Retries.byRestart(round, step, "it was not saved", Remedy.of(ActionKind.SHOW_VM, vm.id()));
     }
 
     /** Ends the step of a VM that stays on a host that shuts down. See {@link LeftToHypervisor}. */
@@ -230,7 +257,7 @@ public final class RestartSteps {
                     StepState.CANCELLED, now, "cancelled; the VM keeps running", Remedy.NONE, Optional.empty());
         }
         if (operation.isForShutdown() && step.kind() == MoveKind.QUICK) {
-            return ShutdownSteps.afterFailedSave(round, step, vm);
+            return afterFailedSave(round, step, vm);
         }
         // The request was not stored, the save failed, the target gave the VM back, or an operator restarted it here.
         String what = isSaved(round, step) ? "it was not saved, or not restored on its target" : "it was not stopped";

@@ -52,35 +52,15 @@ final class ShutdownSteps {
                 && MovePlanner.next(round, drain, restarted, vm, owner) instanceof MovePlanner.Target) {
             return RestartSteps.start(round, drain, restarted, vm, placed);
         }
-        return hasWaitedEnough(round, drain, blocked)
-                ? saveInPlace(round, drain, saved, vm, owner, blocked.obstacle().why())
+        return RestartSteps.hasWaitedEnough(round, drain, blocked)
+                ? RestartSteps.saveInPlace(round, drain, saved, vm, owner, blocked.obstacle().why())
                 : round.holdUp(drain, saved, blocked.obstacle());
-    }
-
-    /** Returns whether a VM that no host takes must stop now. Other VMs may have made room before. */
-    static boolean hasWaitedEnough(Round round, Operation operation, MovePlanner.Blocked blocked) {
-        Duration waited = Duration.between(operation.createdAt(), round.view().now());
-        boolean hasNoHost =
-                blocked.obstacle().kind() == ObstacleKind.NO_HOST && waited.compareTo(Operation.IDLE_LIMIT) >= 0;
-        return (hasNoHost && operation.isForShutdown()) || ShutdownRules.isOutOfTime(round, operation, false);
-    }
-
-    private static OperationStep saveInPlace(
-            Round round, Operation drain, OperationStep step, VmRecord vm, NodeId owner, String obstacle) {
-        String why = "no other node can run it: " + obstacle;
-        round.put(
-                vm.withSavedState(vm.savedState().unkept())
-                        .withStopRequest(new StopRequest(drain.id(), StopRequest.Way.SAVE))
-                        .withDrainedFrom(Optional.of(owner)),
-                Reason.of(Severity.WARNING, EventKind.VM, vm.id(), "is saved with its host " + owner + ": " + why)
-                        .in(drain.id()));
-        return step.begun(owner, round.view().now()).saying("it is saved: " + why, Remedy.NONE);
     }
 
     /** Ends the step of a VM that is saved in place once its owner has given it up. */
     static OperationStep settleSavedInPlace(Round round, OperationStep step, VmRecord vm) {
         if (vm.phase() instanceof Phase.Placed placed && step.source().equals(Optional.of(placed.owner()))) {
-            return vm.stopRequest().isPresent() ? step : afterFailedSave(round, step.withoutTarget(), vm);
+            return vm.stopRequest().isPresent() ? step : RestartSteps.afterFailedSave(round, step.withoutTarget(), vm);
         }
         return step.withoutTarget()
                 .ended(
@@ -91,8 +71,4 @@ final class ShutdownSteps {
                         Optional.empty());
     }
 
-    /** Has a guest shut down that could not be saved. The host leaves no time for a second save. */
-    static OperationStep afterFailedSave(Round round, OperationStep step, VmRecord vm) {
-        return Retries.byRestart(round, step, "it was not saved", Remedy.of(ActionKind.SHOW_VM, vm.id()));
-    }
 }

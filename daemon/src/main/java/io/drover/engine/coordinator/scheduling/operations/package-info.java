@@ -5,6 +5,7 @@
  *
  * <ul>
  *   <li>When is a move retried or given up? {@link MoveSteps}.
+ *   <li>Is a VM saved or shut down when its host shuts down? {@link ShutdownSteps}.
  *   <li>Which operations can wait for a slow shutdown? {@link SlowShutdowns}.
  *   <li>When does a replica become the VM? {@link ReplicaFailoverSteps}. If the VM's host is up, {@link OldCopyRelease}
  *       first makes it give up its copy.
