@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.scheduling.automatic.LastOwners;
 import io.drover.engine.coordinator.failover.Failover;
 import io.drover.engine.coordinator.failover.Fencing;
 import io.drover.engine.coordinator.failover.HostIdentities;
@@ -79,6 +80,7 @@ public final class Coordinator {
         Quarantine.advance(round);
         PowerCycles.advance(round);
         CopyRecords.advance(round);
+        LastOwners.advance(round);
         ReplicaRecords.advance(round);
         Failover.release(round);
         PlannedFailoverStages.advance(round);
