@@ -444,7 +444,7 @@ final class Reporting {
                         probes.get(),
                         whyClosed(),
                         leave.isLeaving(),
-                        lease.keeper().clockAhead(),
+                        lease.keeper().skew(),
                         devices.faults(),
                         undeliveredAlerts.get(),
                         keeper.lastPoll().map(poll -> pollReport(poll, all)).orElse(PollReport.CURRENT)),

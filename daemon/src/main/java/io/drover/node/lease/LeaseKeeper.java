@@ -335,6 +335,11 @@ public final class LeaseKeeper {
         return renewals.clockAhead();
     }
 
+    /** Returns how far this node's time is ahead of most voters', if a person has to correct that; otherwise zero. */
+    public Duration skew() {
+        return renewals.skew();
+    }
+
     /** Sets what the voters are told with each renewal. */
     public void noteIs(RenewalNote note) {
         renewals.noteIs(note);

@@ -26,9 +26,11 @@ final class RenewalCalls {
     private static final double CALL_SHARE = 0.9;
 
     private final VoterClocks clocks = new VoterClocks();
+    private final VoterClocks wallClocks = new VoterClocks();
     private final VoterPaths paths;
     private VoterSet asked = VoterSet.NONE;
     private volatile Duration clockAhead = Duration.ZERO;
+    private volatile Duration skew = Duration.ZERO;
     private volatile RenewalNote note = RenewalNote.NONE;
     private volatile boolean isLeavingEmpty;
     private final Loop loop;
@@ -55,6 +57,11 @@ final class RenewalCalls {
     /** See {@link LeaseKeeper#clockAhead}. Thread-safe. */
     Duration clockAhead() {
         return clockAhead;
+    }
+
+    /** See {@link LeaseKeeper#skew}. Thread-safe. */
+    Duration skew() {
+        return skew;
     }
 
     /** See {@link LeaseKeeper#noteIs}. Thread-safe. */
@@ -136,11 +143,16 @@ final class RenewalCalls {
     }
 
     private void noteClock(NodeId voter, long sentAt, VoterCalls.Renewed renewed) {
-        Instant own = loop.instant();
         Duration trip = Duration.ofNanos(loop.nanos() - sentAt);
+        clockAhead = compare(clocks, loop.instant(), voter, trip, renewed);
+        skew = VoterClocks.skew(compare(wallClocks, loop.wallTime(), voter, trip, renewed), clockAhead);
+    }
+
+    /** Notes a voter's time, and returns how far one of this node's clocks is ahead of most voters'. */
+    private Duration compare(VoterClocks known, Instant own, NodeId voter, Duration trip, VoterCalls.Renewed renewed) {
         (voter.equals(routes.self()) ? Optional.of(own) : renewed.clock())
-                .ifPresent(shown -> clocks.answered(voter, trip, shown, own));
-        clockAhead = clocks.ahead(voters.get());
+                .ifPresent(shown -> known.answered(voter, trip, shown, own));
+        return known.ahead(voters.get());
     }
 
     private static RenewalOutcome answerOf(VoterCalls.Renewed renewed) {

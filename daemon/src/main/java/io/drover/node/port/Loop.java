@@ -1,5 +1,6 @@
 package io.drover.node.port;
 
+import java.time.Instant;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
@@ -12,6 +13,14 @@ import java.util.function.BiConsumer;
  * <p>{@link #instant} is the time a node uses for decisions. It follows the monotonic clock and never goes back.
  */
 public interface Loop extends InstantSource {
+    /** {@link #instant} slowly approaches a wall clock that differs by less than this. */
+    Duration LARGEST_DRIFT = Duration.ofMinutes(1);
+
+    /** Returns the time that the host shows, which may jump. It is only compared with that of other hosts. */
+    default Instant wallTime() {
+        return instant();
+    }
+
     /** Returns the monotonic time shared by all processes on a host, in nanoseconds from an arbitrary origin. */
     long nanos();
 

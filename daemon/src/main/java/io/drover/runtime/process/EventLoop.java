@@ -72,6 +72,11 @@ public final class EventLoop implements Loop, AutoCloseable {
     }
 
     @Override
+    public Instant wallTime() {
+        return InstantSource.system().instant();
+    }
+
+    @Override
     public long nanos() {
         return nanos.getAsLong();
     }
