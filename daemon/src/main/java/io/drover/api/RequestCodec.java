@@ -422,7 +422,9 @@ public final class RequestCodec {
                 message.hasLeaveOthers() ? Optional.of(message.getLeaveOthers()) : Optional.empty(),
                 (int) Math.min(Integer.toUnsignedLong(message.getMaxFailures()), Limits.NODES),
                 message.hasLimit() ? deadline("maintenance", message.getLimit()) : Optional.empty(),
-message.hasPreferPlannedFailover() ? Optional.of(message.getPreferPlannedFailover()) : Optional.empty());
+                message.hasPreferPlannedFailover()
+                        ? Optional.of(message.getPreferPlannedFailover())
+                        : Optional.empty());
     }
 
     static Instant moment(String what, Timestamp time) {

@@ -89,7 +89,8 @@ class RemedyCommandsTest {
             case PROTECTION -> Action.of(ActionKind.ADD_VM, "a1").with(option, "monitor-only");
             case FAILBACK -> Action.failBack("hv1");
             case IMMOVABLE -> Action.of(ActionKind.DRAIN_NODE, "hv1").with(option, "shut-down");
-            case LEAVE_OTHERS, PREFER_PLANNED_FAILOVER, FORCE -> Action.of(ActionKind.DRAIN_NODE, "hv1").with(option);
+            case LEAVE_OTHERS, PREFER_PLANNED_FAILOVER, FORCE ->
+                Action.of(ActionKind.DRAIN_NODE, "hv1").with(option);
             case OFF -> Action.of(ActionKind.STOP_VM, "a1").with(option);
         };
 

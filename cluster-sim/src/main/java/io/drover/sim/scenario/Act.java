@@ -387,10 +387,17 @@ public sealed interface Act {
     sealed interface Command extends Act {}
 
     /** Pause a node and empty it. */
-    record Drain(NodeId node, Optional<NodeId> to, Optional<Duration> deadline, boolean force, Immovable immovable, boolean preferPlannedFailover)
+    record Drain(
+            NodeId node,
+            Optional<NodeId> to,
+            Optional<Duration> deadline,
+            boolean force,
+            Immovable immovable,
+            boolean preferPlannedFailover)
             implements Command {
         /** Creates a drain in which {@code immovable} goes before planned failovers. */
-        public Drain(NodeId node, Optional<NodeId> to, Optional<Duration> deadline, boolean force, Immovable immovable) {
+        public Drain(
+                NodeId node, Optional<NodeId> to, Optional<Duration> deadline, boolean force, Immovable immovable) {
             this(node, to, deadline, force, immovable, false);
         }
     }

@@ -62,8 +62,10 @@ public record OperatorCall<Q>(MethodDescriptor<Q, ?> method, Q request) {
     public static OperatorCall<?> of(Act.Command command, RequestContext context) {
         return switch (command) {
             case Act.Drain drain -> {
-                DrainNodeRequest.Builder request = DrainPolicyCodec.toRequest(
-                                DrainPolicy.DEFAULT.withForce(drain.force()).withImmovable(drain.immovable()).preferringPlannedFailovers(drain.preferPlannedFailover()))
+                DrainNodeRequest.Builder request = DrainPolicyCodec.toRequest(DrainPolicy.DEFAULT
+                                .withForce(drain.force())
+                                .withImmovable(drain.immovable())
+                                .preferringPlannedFailovers(drain.preferPlannedFailover()))
                         .setNode(drain.node().value())
                         .setTarget(orEmpty(drain.to()));
                 drain.deadline().map(Times::toProto).ifPresent(request::setDeadline);

@@ -62,6 +62,7 @@
  *   <li>Who paused or saved it, and until when? {@link Suspension}.
  *   <li>What has self-fencing tried? {@link Escalation}.
  *   <li>Are its dependencies ready, and does no copy block its start? {@link StartGate}.
+ *   <li>Does its start wait for its own delay after a boot? {@link BootOrder}.
  *   <li>Does its start wait for storage or its host? {@link StartWait}.
  *   <li>Is it ready for its dependents? {@link WarmUp}.
  *   <li>What do {@link Duties} need to know of earlier starts and migrations? {@link LocalGuest}.

@@ -1,6 +1,5 @@
 package io.drover.engine.coordinator;
 
-import io.drover.engine.coordinator.scheduling.automatic.LastOwners;
 import io.drover.engine.coordinator.failover.Failover;
 import io.drover.engine.coordinator.failover.Fencing;
 import io.drover.engine.coordinator.failover.HostIdentities;
@@ -34,6 +33,7 @@ import io.drover.engine.coordinator.scheduling.automatic.FailedVmRetries;
 import io.drover.engine.coordinator.scheduling.automatic.GuestShutdowns;
 import io.drover.engine.coordinator.scheduling.automatic.HostTrials;
 import io.drover.engine.coordinator.scheduling.automatic.JointPlan;
+import io.drover.engine.coordinator.scheduling.automatic.LastOwners;
 import io.drover.engine.coordinator.scheduling.automatic.RebootFailback;
 import io.drover.engine.coordinator.scheduling.automatic.ReplicaRecords;
 import io.drover.engine.coordinator.scheduling.automatic.RuleRepair;

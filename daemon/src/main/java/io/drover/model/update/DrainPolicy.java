@@ -11,7 +11,12 @@ package io.drover.model.update;
  * @param prefersPlannedFailovers whether {@code immovable} applies only to the VMs that no planned failover moves
  */
 public record DrainPolicy(
-        boolean force, boolean leavesOthers, Immovable immovable, boolean defersPlannedFailovers, boolean leavesRoles, boolean prefersPlannedFailovers) {
+        boolean force,
+        boolean leavesOthers,
+        Immovable immovable,
+        boolean defersPlannedFailovers,
+        boolean leavesRoles,
+        boolean prefersPlannedFailovers) {
     /** Interrupts no VM, and fails if one is left. Operations that empty no node have it too. */
     public static final DrainPolicy DEFAULT = new DrainPolicy(false, false, Immovable.FAIL);
 
@@ -25,11 +30,13 @@ public record DrainPolicy(
     }
 
     public DrainPolicy withForce(boolean force) {
-        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles, prefersPlannedFailovers);
+        return new DrainPolicy(
+                force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles, prefersPlannedFailovers);
     }
 
     public DrainPolicy withImmovable(Immovable immovable) {
-        return new DrainPolicy(force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles, prefersPlannedFailovers);
+        return new DrainPolicy(
+                force, leavesOthers, immovable, defersPlannedFailovers, leavesRoles, prefersPlannedFailovers);
     }
 
     public DrainPolicy preferringPlannedFailovers(boolean prefers) {

@@ -1,8 +1,8 @@
 package io.drover.node.lease;
 
-import io.drover.node.port.Loop;
 import io.drover.model.NodeId;
 import io.drover.model.node.VoterSet;
+import io.drover.node.port.Loop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +77,9 @@ final class VoterClocks {
      * does not correct by itself.
      */
     static Duration skew(Duration wallAhead, Duration decisionsAhead) {
-        return wallAhead.isZero() && decisionsAhead.abs().compareTo(Loop.LARGEST_DRIFT) >= 0 ? decisionsAhead : wallAhead;
+        return wallAhead.isZero() && decisionsAhead.abs().compareTo(Loop.LARGEST_DRIFT) >= 0
+                ? decisionsAhead
+                : wallAhead;
     }
 
     private static boolean isTolerable(Duration ahead) {

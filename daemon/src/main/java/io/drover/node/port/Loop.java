@@ -1,7 +1,7 @@
 package io.drover.node.port;
 
-import java.time.Instant;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;

@@ -35,7 +35,8 @@ public final class DrainPolicyCodec {
                 request.getLeaveOthers(),
                 request.getImmovableValue() == 0 ? Immovable.FAIL : IMMOVABLE.fromProto(request.getImmovable()),
                 request.getDeferPlannedFailovers(),
-                request.getLeaveRoles(), request.getPreferPlannedFailover());
+                request.getLeaveRoles(),
+                request.getPreferPlannedFailover());
     }
 
     /** Begins a record with the policy. */
@@ -65,6 +66,7 @@ public final class DrainPolicyCodec {
                 record.getLeavesOthers(),
                 IMMOVABLE.find(record.getImmovable()).orElse(Immovable.FAIL),
                 record.getDefersPlannedFailovers(),
-                record.getLeavesRoles(), record.getPrefersPlannedFailovers());
+                record.getLeavesRoles(),
+                record.getPrefersPlannedFailovers());
     }
 }

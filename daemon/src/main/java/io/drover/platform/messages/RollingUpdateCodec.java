@@ -120,7 +120,8 @@ public final class RollingUpdateCodec {
                 message.getRequestId(),
                 Times.fromProto(message.getAt()),
                 message.hasUntil() ? Optional.of(Times.fromProto(message.getUntil())) : Optional.empty(),
-                new DrainPolicy(false, message.getLeaveOthers(), immovable).preferringPlannedFailovers(message.getPreferPlannedFailover()),
+                new DrainPolicy(false, message.getLeaveOthers(), immovable)
+                        .preferringPlannedFailovers(message.getPreferPlannedFailover()),
                 message.getMaxFailures(),
                 Times.fromProto(message.getLimit()));
     }

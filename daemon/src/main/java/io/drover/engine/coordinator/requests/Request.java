@@ -222,8 +222,15 @@ public sealed interface Request {
             Optional<Boolean> preferPlannedFailover)
             implements Request {
         /** Creates a request that leaves the precedence of planned failovers to the settings. */
-        public StartRollingUpdate(Context context, List<NodeId> nodes, Optional<Instant> at, Optional<Instant> until,
-                Optional<Immovable> immovable, Optional<Boolean> leaveOthers, int maxFailures, Optional<Duration> limit) {
+        public StartRollingUpdate(
+                Context context,
+                List<NodeId> nodes,
+                Optional<Instant> at,
+                Optional<Instant> until,
+                Optional<Immovable> immovable,
+                Optional<Boolean> leaveOthers,
+                int maxFailures,
+                Optional<Duration> limit) {
             this(context, nodes, at, until, immovable, leaveOthers, maxFailures, limit, Optional.empty());
         }
     }

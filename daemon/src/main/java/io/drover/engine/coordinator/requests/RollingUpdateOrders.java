@@ -105,9 +105,11 @@ public final class RollingUpdateOrders {
                 TimeOrder.later(request.at().orElse(view.now()), view.now()),
                 request.until(),
                 new DrainPolicy(
-                        false,
-                        request.leaveOthers().orElse(usual.leaveOthers()),
-                        request.immovable().orElse(usual.immovable())).preferringPlannedFailovers(request.preferPlannedFailover().orElse(usual.preferPlannedFailover())),
+                                false,
+                                request.leaveOthers().orElse(usual.leaveOthers()),
+                                request.immovable().orElse(usual.immovable()))
+                        .preferringPlannedFailovers(
+                                request.preferPlannedFailover().orElse(usual.preferPlannedFailover())),
                 request.maxFailures(),
                 request.limit().orElse(usual.limit()));
     }

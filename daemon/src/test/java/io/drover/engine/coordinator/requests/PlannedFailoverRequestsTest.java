@@ -2,9 +2,6 @@ package io.drover.engine.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.update.DrainPolicy;
-import io.drover.model.update.Immovable;
-import java.util.Optional;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.ReplicaPairModel;
 import io.drover.engine.coordinator.Requests;
@@ -12,6 +9,8 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
+import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.Immovable;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.PlannedFailover.Stage;
 import io.drover.model.vm.ReplicationHealth;
@@ -19,6 +18,7 @@ import io.drover.model.vm.ReplicationState;
 import io.drover.platform.messages.RemedyText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PlannedFailoverRequestsTest {
@@ -84,11 +84,17 @@ class PlannedFailoverRequestsTest {
         pair.rehearse();
         assertThat(drainPreview().blocked())
                 .anySatisfy(app -> assertThat(RemedyText.of(app.remedy()))
-                        .contains("to save it, drain with --immovable save", "--immovable save --prefer-planned-failover"));
+                        .contains(
+                                "to save it, drain with --immovable save",
+                                "--immovable save --prefer-planned-failover"));
 
-        assertThat(((Verdict.Planned) cluster.ask(savingDrain(Requests.DRY_RUN, false))).plan().moves())
+        assertThat(((Verdict.Planned) cluster.ask(savingDrain(Requests.DRY_RUN, false)))
+                        .plan()
+                        .moves())
                 .isEmpty();
-        assertThat(((Verdict.Planned) cluster.ask(savingDrain(Requests.DRY_RUN, true))).plan().moves())
+        assertThat(((Verdict.Planned) cluster.ask(savingDrain(Requests.DRY_RUN, true)))
+                        .plan()
+                        .moves())
                 .singleElement()
                 .matches(move -> move.vm().value().equals("db"));
     }

@@ -12,7 +12,7 @@ import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 
 /**
- * Gives a last owner to a VM that was added while it was off, if a host has it registered with another configuration than the
+ * Gives a last owner to a VM that is off and has none in the cluster, if a host has it registered with another configuration than the
  * one on record. The VM may have been added from a registration that a failover has left behind. Only a last owner may search
  * for the current configuration and correct the record, and a VM that stays off would never get one.
  */
@@ -41,7 +41,9 @@ public final class LastOwners {
     /** Any host may start a highly available VM, so its last owner binds it to nothing. */
     private static boolean isOffWithoutLastOwner(ClusterView view, VmRecord vm) {
         return vm.phase() instanceof Phase.Stopped stopped
-                && stopped.lastOwner().isEmpty()
+                && stopped.lastOwner()
+                        .filter(last -> view.node(last).isPresent() || view.isUnreadable(last))
+                        .isEmpty()
                 && vm.desired() == DesiredState.OFF
                 && vm.spec().isProtected()
                 && view.settings().failover().isEnabled(view.now());

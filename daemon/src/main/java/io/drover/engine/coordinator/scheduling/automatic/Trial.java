@@ -99,7 +99,8 @@ public final class Trial {
                         true,
                         policy.immovable(),
                         policy.defersPlannedFailovers(),
-                        policy.leavesRoles(), policy.prefersPlannedFailovers()))
+                        policy.leavesRoles(),
+                        policy.prefersPlannedFailovers()))
                 .build()
                 .mapSteps(step -> step.state() == StepState.FAILED
                         ? leave(

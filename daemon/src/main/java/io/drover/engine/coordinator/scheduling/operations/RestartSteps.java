@@ -1,6 +1,5 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
-import io.drover.model.problem.ObstacleKind;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ReturningSteps;
@@ -23,6 +22,7 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.ObstacleKind;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.CopyTime;

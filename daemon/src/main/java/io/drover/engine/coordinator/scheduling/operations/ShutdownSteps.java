@@ -4,20 +4,14 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.model.NodeId;
-import io.drover.model.event.EventKind;
-import io.drover.model.event.Reason;
-import io.drover.model.event.Severity;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.ObstacleKind;
-import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.Phase;
-import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.VmRecord;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -53,7 +47,8 @@ final class ShutdownSteps {
             return RestartSteps.start(round, drain, restarted, vm, placed);
         }
         return RestartSteps.hasWaitedEnough(round, drain, blocked)
-                ? RestartSteps.saveInPlace(round, drain, saved, vm, owner, blocked.obstacle().why())
+                ? RestartSteps.saveInPlace(
+                        round, drain, saved, vm, owner, blocked.obstacle().why())
                 : round.holdUp(drain, saved, blocked.obstacle());
     }
 
@@ -70,5 +65,4 @@ final class ShutdownSteps {
                         Remedy.of("it is restored when its host is back, or starts once another node can run it"),
                         Optional.empty());
     }
-
 }

@@ -8,7 +8,6 @@ import io.drover.model.operation.Purpose;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.problem.PlannedFailoverObstacles;
-import io.drover.model.update.Immovable;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.VmRecord;
 import java.util.Optional;

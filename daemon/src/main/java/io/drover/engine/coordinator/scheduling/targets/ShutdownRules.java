@@ -71,7 +71,6 @@ public final class ShutdownRules {
         long leftMillis =
                 Duration.between(now, shutdown.createdAt().plus(HOOK_WAITS)).toMillis();
         return withoutMigration(view, vm, source) == MoveKind.QUICK
-                && !Links.isLosing(view, vm)
                 && Reports.guest(view, vm.id(), source)
                         .flatMap(GuestReport::move)
                         .filter(move -> move.bytesLeft() < vm.spec().memory())
@@ -194,9 +193,10 @@ public final class ShutdownRules {
     private static Optional<NodeId> awaitedKeeper(Round round, VmRecord vm) {
         ClusterView view = round.view();
         return wasShutDownWith(vm)
-                .filter(host -> vm.savedState().isKeptBy(host) && Starts.isKeeperGone(view, vm))
-                .filter(host ->
-                        round.node(host).filter(node -> !node.isConfirmedOff()).isPresent())
+                .filter(host -> vm.savedState().isKeptBy(host))
+                .filter(host -> round.node(host)
+                        .filter(node -> NodeStates.isGone(node) && !node.isConfirmedOff())
+                        .isPresent())
                 .filter(host -> round.operations().stream()
                         .filter(drain -> drain.isForShutdown() && drain.node().equals(Optional.of(host)))
                         .map(drain -> TimeOrder.later(drain.finishedAt().orElse(drain.createdAt()), view.since()))
