@@ -96,6 +96,7 @@ public final class Checks implements Truth, Ensemble.Observer {
             invariants.add(new RebootsAreCleared(cluster, judgements));
             invariants.add(new RefusalsAreOutlasted(cluster, judgements));
             invariants.add(new RolesAreEvacuated(cluster, judgements));
+            invariants.add(new YesesForRolesHold(cluster, judgements));
             invariants.add(new RoleRestartsAreTrue(cluster, judgements));
         }
         if (cluster.world().replication().isUsed()) {

@@ -13,6 +13,7 @@ import io.drover.sim.scenario.Scenario;
 import io.drover.sim.scenario.WindowsActs;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.world.Outsider;
+import io.drover.sim.world.RoleTies;
 import io.drover.sim.world.WindowsAnswers;
 import io.drover.sim.world.WindowsParts;
 import io.drover.sim.world.WindowsRoles;
@@ -41,11 +42,12 @@ final class WindowsTroubles {
         boolean hasSpaces = windows.storage()
                 .filter(kind -> kind != WindowsStorage.Kind.SAN)
                 .isPresent();
-        List<Act> acts = switch (dice.below(hasSpaces ? 9 : 6)) {
+        List<Act> acts = switch (dice.below(hasSpaces ? 10 : 7)) {
             case 0, 1 -> ofNode(node);
             case 2 -> ofRole(any(windows.roles()).id(), node);
             case 3 -> ofVotesOrQueries(node);
             case 4, 5 -> ofParts(node);
+            case 6 -> ofTie(any(windows.roles()).id(), node);
             default -> ofStorage(node, length);
         };
         List<Scenario.Moment> moments = new ArrayList<>(List.of(at(at, acts.get(0))));
@@ -86,6 +88,10 @@ final class WindowsTroubles {
             case 2 -> onAndOff(on -> new WindowsActs.PossibleOwners(role, on ? List.of(node) : List.of()));
             default -> andBack(WindowsRoles.Outcome.values(), outcome -> new WindowsActs.RoleMigration(role, outcome));
         };
+    }
+
+    private List<Act> ofTie(VmId role, NodeId node) {
+        return andBack(RoleTies.Kind.values(), kind -> new WindowsActs.RoleTie(role, kind, List.of(node)));
     }
 
     private List<Act> ofVotesOrQueries(NodeId node) {

@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.settings.Signal;
 import io.drover.model.windows.VolumeState;
+import io.drover.sim.world.RoleTies;
 import io.drover.sim.world.SimWindowsCluster;
 import io.drover.sim.world.WindowsAnswers;
 import io.drover.sim.world.WindowsParts;
@@ -183,6 +184,14 @@ public final class WindowsActs {
         @Override
         public void happenIn(SimWindowsCluster windows) {
             windows.roles().possibleOwners(vm, nodes);
+        }
+    }
+
+    /** A role comes to need something that only its owner and these nodes have, or no longer does. */
+    public record RoleTie(VmId vm, RoleTies.Kind kind, List<NodeId> nodes) implements Act.InWindows {
+        @Override
+        public void happenIn(SimWindowsCluster windows) {
+            windows.ties().set(vm, kind, nodes);
         }
     }
 

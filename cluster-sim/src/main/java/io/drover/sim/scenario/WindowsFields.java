@@ -8,6 +8,7 @@ import io.drover.model.settings.Signal;
 import io.drover.model.text.SizeText;
 import io.drover.model.windows.VolumeState;
 import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.world.RoleTies;
 import io.drover.sim.world.WindowsAnswers;
 import io.drover.sim.world.WindowsParts;
 import io.drover.sim.world.WindowsRoles;
@@ -93,6 +94,13 @@ final class WindowsFields {
                 oneOf("answer", WindowsAnswers.Answer.values()),
                 Field.optional("effectAfter", ScenarioValues.MOMENT, Duration.ZERO));
         add(table, "possibleOwners", WindowsActs.PossibleOwners.class, vm, Field.list("nodes", node));
+        add(
+                table,
+                "roleTie",
+                WindowsActs.RoleTie.class,
+                vm,
+                oneOf("by", RoleTies.Kind.values()),
+                Field.list("nodes", node));
         add(table, "role", WindowsActs.RoleFault.class, vm, Field.required("failed", ValueKind.TRUTH));
         add(
                 table,

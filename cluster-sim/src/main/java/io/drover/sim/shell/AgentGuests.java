@@ -122,7 +122,11 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<HostLoad> load() {
-        return CompletableFuture.completedStage(new HostLoad(hypervisor.memoryFree(), CPU_LOAD));
+        return CompletableFuture.completedStage(new HostLoad(
+                hypervisor.memoryFree(),
+                CPU_LOAD,
+                Optional.of(hypervisor.definitions().switches()),
+                Map.of()));
     }
 
     @Override

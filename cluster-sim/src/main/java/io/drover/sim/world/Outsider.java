@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * People and programs that handle VMs in the hypervisor, without Drover. They go by what the hosts show, and give up
@@ -209,7 +210,10 @@ public final class Outsider {
         if (world.replication().covers(vm)) {
             return List.of(MobilityLimit.LOCAL_FILES);
         } else if (world.windows().roles().contains(vm)) {
-            return List.of(MobilityLimit.ROLE);
+            return Stream.concat(
+                            Stream.of(MobilityLimit.ROLE),
+                            world.windows().ties().limits(vm))
+                    .toList();
         }
         Device device = devices.get(vm);
         return device == null ? List.of() : List.of(device.kind());

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What a simulated hypervisor with registrations knows about its VMs, besides their states. */
 public final class SimDefinitions {
@@ -27,7 +28,6 @@ public final class SimDefinitions {
     private static final String VERSION = "10.0";
 
     private static final List<ProcessorVector> PROCESSOR = List.of(new ProcessorVector(1, 0, 1));
-    private static final Map<Need.Kind, Set<String>> OFFERS = Map.of(Need.Kind.VERSION, Set.of(VERSION));
 
     private final SimHypervisor host;
 
@@ -124,23 +124,53 @@ public final class SimDefinitions {
                 vms,
                 HostAbilities.UNKNOWN
                         .withComputer(host.self.value())
-                        .withOffers(OFFERS)
-                        .withMoveFacts(moveFacts(vms))
+                        .withOffers(offers())
+                        .withMoveFacts(moveFacts())
                         .withHasTestedPlannedFailover(host.world.replication().isUsed())
                         .withReplications(host.replicas().describe()),
                 false,
                 host.replicas().automatic());
     }
 
-    /** All simulated hosts are alike, and set up for live migration. */
-    private static MoveFacts moveFacts(List<HostedVm> vms) {
+    /** Returns the names of the host's virtual switches. */
+    public List<String> switches() {
+        return ties().switchesOn(host.self);
+    }
+
+    private RoleTies ties() {
+        return host.world.windows().ties();
+    }
+
+    private Map<Need.Kind, Set<String>> offers() {
+        return ties().isEmpty()
+                ? Map.of(Need.Kind.VERSION, Set.of(VERSION))
+                : Map.of(Need.Kind.VERSION, Set.of(VERSION), Need.Kind.GUARDIAN, ties().keysOn(host.self));
+    }
+
+    private static <T> List<T> joined(List<T> usual, Stream<T> more) {
+        return Stream.concat(usual.stream(), more).toList();
+    }
+
+    /** All simulated hosts are set up for live migration, and alike apart from the {@link RoleTies}. */
+    private MoveFacts moveFacts() {
         Map<String, MoveFacts.Vm> facts = new HashMap<>();
-        vms.forEach(vm -> facts.put(
-                vm.hypervisorId(),
-                new MoveFacts.Vm(vm.cpus(), vm.networks(), vm.traits(), List.of(), List.of(), 0, PROCESSOR)));
+        for (Guest guest : host.guests.values()) {
+            HostedVm vm = hosted(guest);
+            VmId id = guest.spec.id();
+            facts.put(
+                    vm.hypervisorId(),
+                    new MoveFacts.Vm(
+                            vm.cpus(),
+                            vm.networks(),
+                            vm.traits(),
+                            ties().localFiles(id),
+                            List.of(),
+                            0,
+                            joined(PROCESSOR, ties().processor(id, host.self))));
+        }
         return new MoveFacts(
                 WINDOWS,
-                PROCESSOR,
+                joined(PROCESSOR, ties().processorOf(host.self)),
                 Optional.of(Set.of()),
                 Optional.of(new MoveFacts.Migration(true, MoveFacts.Login.KERBEROS, true, Set.of())),
                 facts);
@@ -157,7 +187,7 @@ public final class SimDefinitions {
                         .map(side -> side.spec)
                         .orElse(vm)
                         .disks())
-                .networks(vm.networks())
+                .networks(joined(vm.networks(), ties().switchesOf(vm.id())))
                 .traits(traits(vm.id()))
                 .build();
     }
@@ -167,7 +197,7 @@ public final class SimDefinitions {
                 host.self.value(),
                 0,
                 host.world.outsider().mobilityLimits(vm),
-                List.of(new Need(Need.Kind.VERSION, List.of(VERSION))),
+                joined(List.of(new Need(Need.Kind.VERSION, List.of(VERSION))), ties().needs(vm)),
                 0);
     }
 }

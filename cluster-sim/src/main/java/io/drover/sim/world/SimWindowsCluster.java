@@ -34,6 +34,7 @@ public final class SimWindowsCluster {
     private final World world;
     private final WindowsQuorum quorum;
     private final WindowsRoles roles;
+    private final RoleTies ties;
     private final WindowsStorage storage;
     private final WindowsParts parts;
     private final WindowsSignals signals;
@@ -69,6 +70,7 @@ public final class SimWindowsCluster {
         this.world = world;
         this.quorum = new WindowsQuorum(world);
         this.roles = new WindowsRoles(world, this, quorum, dice);
+        this.ties = new RoleTies(world);
         this.signals = new WindowsSignals(this);
         this.answers = new WindowsAnswers(world);
         this.storage = new WindowsStorage(world, this);
@@ -101,6 +103,10 @@ public final class SimWindowsCluster {
 
     public SimRolePower power() {
         return power;
+    }
+
+    public RoleTies ties() {
+        return ties;
     }
 
     public WindowsSignals signals() {

@@ -163,9 +163,9 @@ public final class WindowsRoles {
                 .map(at -> Duration.ofNanos(world.kernel().now() - at));
     }
 
-    /** Returns whether a node is a possible owner of a role, takes roles and has the memory for it. */
+    /** Returns whether a node is a possible owner of a role, takes roles, has the memory for it and suits its tie. */
     public boolean fits(VmId vm, NodeId node) {
-        return takes(node, role(vm));
+        return takes(node, role(vm)) && cluster.ties().migratesTo(vm, node);
     }
 
     /** Decides how a role's live migrations end from now on. */
@@ -247,6 +247,7 @@ public final class WindowsRoles {
     void mend() {
         for (Role role : roles.values()) {
             fail(role.vm, false);
+            cluster.ties().set(role.vm, RoleTies.Kind.NONE, List.of());
             role.migrations = Outcome.WORKS;
             possibleOwners(role.vm, role.firstPossibleOwners);
         }
@@ -324,6 +325,7 @@ public final class WindowsRoles {
             return;
         }
         boolean hasStarted = !role.isBroken
+                && cluster.ties().startsOn(role.vm, host.self)
                 && host.memoryFree() >= guest.spec.memory()
                 && !world.faults().isDue(role.vm, GuestFaults.Act.START, host.self)
                 && host.execute(
@@ -400,6 +402,9 @@ public final class WindowsRoles {
         boolean isLive = guest(role).hasMemory();
         boolean arrives = takes(target, role)
                 && quorum.areLinked(source, target)
+                && (isLive
+                        ? cluster.ties().migratesTo(role.vm, target)
+                        : cluster.ties().startsOn(role.vm, target))
                 && !(isLive && role.migrations != Outcome.WORKS)
                 && !(isLive && world.patches().has(target, BadPatches.Effect.NO_MIGRATION))
                 && !(isLive && world.faults().isDue(role.vm, GuestFaults.Act.MIGRATE, source));
