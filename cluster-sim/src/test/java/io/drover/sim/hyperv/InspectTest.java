@@ -250,7 +250,9 @@ class InspectTest {
         assertThat(ended.code()).isOne();
         assertThat(ended.json().get("verdict").asText()).isEqualTo("Incomplete");
         assertThat(ended.all("notChecked", "kind")).contains("memory", "signal", "hardware");
-        assertThat(ended.all("notChecked", "text")).allMatch(text -> text.contains("Access denied"));
+        assertThat(ended.all("notChecked", "text"))
+                .contains("whether role role1 can leave hv1: there is no reading of the free memory from hv2")
+                .allMatch(text -> text.contains("Access denied") || text.startsWith("whether role"));
         assertThat(ended.all("hosts", "drain/answer")).containsExactly("not checked", "yes", "yes");
     }
 
