@@ -19,15 +19,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Asks Drover whether the VMs of a host can leave it, and then has the emulator try. The property {@code estates.first}
- * shifts the seeds of the search, and {@code estates.count} sets their number.
+ * shifts the seeds of the search.
  */
 class GeneratedEstatesTest {
+    private static final int BATCH = 100;
+
     @TempDir
     Path folder;
 
@@ -45,10 +49,10 @@ class GeneratedEstatesTest {
         assertThat(decisive).containsExactly(MoveCondition.values());
     }
 
-    @Test
+    @RepeatedTest(2000 / BATCH)
     @Tag("search")
-    void theAnswersHoldInTwoThousandEstates() throws IOException {
-        tryEstates(Integer.getInteger("estates.first", 0), Integer.getInteger("estates.count", 2000));
+    void theAnswersHoldInTwoThousandEstates(RepetitionInfo batch) throws IOException {
+        tryEstates(Integer.getInteger("estates.first", 0) + (batch.getCurrentRepetition() - 1) * BATCH, BATCH);
     }
 
     private void tryEstates(int first, int count) throws IOException {
