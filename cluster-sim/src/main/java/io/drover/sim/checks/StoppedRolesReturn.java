@@ -33,6 +33,8 @@ final class StoppedRolesReturn extends Invariant {
     /** How long a role may have been off when its stop is decided, in nanoseconds. */
     private static final long POLLED_WITHIN = 30_000_000_000L;
 
+    private static final long LOOK_EVERY = 1_000_000_000L;
+
     private final SimWindowsCluster windows;
     private final Map<VmId, Long> stuckAt = new HashMap<>();
     private final Map<VmId, Long> stoppedAt = new HashMap<>();
@@ -46,6 +48,8 @@ final class StoppedRolesReturn extends Invariant {
     /** The roles that are off because they were asked to stop. */
     private final Set<VmId> owed = new TreeSet<>();
 
+    private long lookedAt = -LOOK_EVERY;
+
     StoppedRolesReturn(SimCluster cluster, Judgements judgements) {
         super("stopped roles return", cluster, judgements);
         this.windows = cluster.world().windows();
@@ -54,6 +58,10 @@ final class StoppedRolesReturn extends Invariant {
 
     @Override
     void poll(long now) {
+        if (now - lookedAt < LOOK_EVERY) {
+            return;
+        }
+        lookedAt = now;
         for (VmId role : windows.roles().all()) {
             if (isStuck(role)) {
                 stuckAt.put(role, now);

@@ -31,6 +31,7 @@ import io.drover.model.windows.WindowsOrder;
 import io.drover.model.windows.WindowsRole;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.EmulatedCluster;
+import io.drover.sim.hyperv.host.Fitting;
 import io.drover.sim.hyperv.host.NextFailures;
 import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.RolePolicy;
@@ -353,6 +354,27 @@ class FailoverClusterTest extends EstateFixture {
         management(site.one).obey(DRAIN);
         awaitState(WindowsNodeState.DRAINED);
         cluster().resume(hv1, 0);
+
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .until(() -> change(PowerOrder.Change.START) == PowerAnswer.Course.NEEDLESS);
+
+        awaitRole(RoleState.ONLINE, GuestState.RUNNING);
+    }
+
+    @Test
+    void aRoleWithADeviceComesHomeAfterWindowsHasGivenItToAnotherNode() {
+        cluster().join(hv1);
+        cluster().join(hv2);
+        cluster().addRole(ROLE, hv1, running("C:\\ClusterStorage\\Volume1\\web", "9.0", Fitting.DDA), RolePolicy.USUAL);
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .until(() -> change(PowerOrder.Change.SHUT_DOWN) == PowerAnswer.Course.ACCEPTED);
+        awaitRole(RoleState.OFFLINE, GuestState.OFF);
+        cluster().setResiliency(Duration.ZERO);
+        cluster().setServiceStopped(hv1, true);
+        await().atMost(LIMIT).until(() -> cluster().owners().equals(Map.of(ROLE, "HV2")));
+        cluster().setServiceStopped(hv1, false);
 
         await().atMost(LIMIT)
                 .ignoreExceptions()

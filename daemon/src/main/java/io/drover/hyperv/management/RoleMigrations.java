@@ -40,7 +40,7 @@ record RoleMigrations(HostCalls calls) {
                 .number("ControlCode", START_MIGRATION)
                 .bytes("InputBuffer", VmAction.terminated(node))
                 .build();
-        CimInvocation move = move(group, node).build();
+        CimInvocation move = move(group, node, VmAction.LIVE_MIGRATION).build();
         ClusterCalls windows = new ClusterCalls(calls);
         Optional<HypervisorException> fault = windows.request(control)
                 .flatMap(first -> first.kind() == HypervisorException.Kind.TIMEOUT
@@ -59,11 +59,11 @@ record RoleMigrations(HostCalls calls) {
                 : ofMove;
     }
 
-    /** Returns the call that moves a role, live if it runs. */
-    static CimInvocation.Builder move(String group, String node) {
+    /** Returns the call that moves a role, and says what to do with its VM if that runs. */
+    static CimInvocation.Builder move(String group, String node, VmAction action) {
         return CimInvocation.of(ClusterCalls.reference("MSCluster_ResourceGroup", group), "MoveToNewNodeParams")
                 .text("NodeName", node)
-                .bytes("Parameters", VmAction.LIVE_MIGRATION.parameters())
+                .bytes("Parameters", action.parameters())
                 .number("Flags", RETURN_TO_SOURCE_ON_ERROR | QUEUE);
     }
 

@@ -58,7 +58,7 @@ record RolePowerCalls(HostCalls calls, VmPower power) {
         return Course.ACCEPTED;
     }
 
-    /** Windows gives a role that is off to another node when its own goes down. */
+    /** Windows gives a role that is off to another node when its own goes down. The move back is not live, because Hyper-V refuses that for such VMs. If somebody has started the role just before, it is saved and not turned off. */
     private Course start(String group) {
         Optional<CimInstance> found = read(group);
         RoleState state = found.map(RolePowerCalls::stateOf).orElse(RoleState.UNKNOWN);
@@ -67,7 +67,7 @@ record RolePowerCalls(HostCalls calls, VmPower power) {
         } else if (state == RoleState.PENDING) {
             return Course.OPEN;
         } else if (!isHere(found.get())) {
-            new ClusterCalls(calls).invoke(RoleMigrations.move(group, HostOffers.computer(calls)));
+            new ClusterCalls(calls).invoke(RoleMigrations.move(group, HostOffers.computer(calls), VmAction.SAVE));
             return Course.OPEN;
         }
         return begin(groupMethod(group, "BringOnline"));

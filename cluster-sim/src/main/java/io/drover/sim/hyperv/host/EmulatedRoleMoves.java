@@ -95,6 +95,13 @@ final class EmulatedRoleMoves {
                         && Fittings.versionProblem(host, vm).isEmpty());
     }
 
+    /** Gives a role whose VM is off to its target at once. That host only loads the configuration, and nothing migrates. */
+    static void handOver(ClusterRole role) {
+        role.vm()
+                .filter(vm -> vm.state == EnabledState.OFF && canLoad(role.destination(), role))
+                .ifPresent(vm -> restart(role, vm, role.destination()));
+    }
+
     /** The cluster does not wait for the file server, because its opens close the dead host's handles. */
     private static void restart(ClusterRole role, Vm old, EmulatedHost target) {
         EmulatedHost source = role.owner;

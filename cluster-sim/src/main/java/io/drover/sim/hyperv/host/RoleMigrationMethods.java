@@ -12,11 +12,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The two methods of root/MSCluster that live migrate one role. A move that would save or stop the guest is not
+ * The two methods of root/MSCluster that move one role. A move that would save or stop a running guest is not
  * emulated, so that no caller can come to rely on it.
  */
 record RoleMigrationMethods(EmulatedHost host) {
     private static final long START_MIGRATION = 0x01600004;
+    private static final int SAVE = 1;
     private static final int LIVE = 4;
     private static final int NAME_SYNTAX = 0x00040003;
     private static final int NUMBER_SYNTAX = 0x00010002;
@@ -45,11 +46,17 @@ record RoleMigrationMethods(EmulatedHost host) {
 
     private Map<String, Object> move(CimObject group, Map<String, Object> inputs) {
         ClusterFault.checkAccess(host);
-        if (!actions(bytes(inputs, "Parameters"))
-                .equals(Map.of(ClusterObjects.VM, LIVE, ClusterObjects.CONFIGURATION, LIVE))) {
+        ClusterRole role = host.site().cluster().role(group.text("Name"));
+        Map<String, Integer> actions = actions(bytes(inputs, "Parameters"));
+        boolean isPlain =
+                !role.isOnline && actions.equals(Map.of(ClusterObjects.VM, SAVE, ClusterObjects.CONFIGURATION, SAVE));
+        if (!isPlain && !actions.equals(Map.of(ClusterObjects.VM, LIVE, ClusterObjects.CONFIGURATION, LIVE))) {
             throw invalid("Parameters (expected: a live migration for both resource types).");
         }
-        queue(host.site().cluster().role(group.text("Name")), HostMethods.text(inputs, "NodeName"));
+        queue(role, HostMethods.text(inputs, "NodeName"));
+        if (isPlain) {
+            EmulatedRoleMoves.handOver(role);
+        }
         return ClusterFault.accepted(host, Misbehaviour.CLUSTER_MOVE_FAILS_FALSELY);
     }
 
