@@ -174,7 +174,8 @@ final class EmulatedEstate implements AutoCloseable {
                         : wasStopped ? Outcome.INTERRUPTED : Outcome.MOVED;
             }
             wasStopped |= question != Question.FAILOVER
-                    && leaving.stream().flatMap(this::copies).anyMatch(vm -> vm.state() != EnabledState.RUNNING);
+                    && leaving.stream()
+                            .anyMatch(draft -> copies(draft).noneMatch(vm -> vm.state() == EnabledState.RUNNING));
         }
         return Outcome.FAILED;
     }

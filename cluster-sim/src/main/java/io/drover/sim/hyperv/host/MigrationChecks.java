@@ -66,6 +66,10 @@ final class MigrationChecks {
     }
 
     private void checkServices(EmulatedHost target) {
+        boolean isRole = source.site().cluster().role(source, request.vm()).isPresent();
+        if (isRole && !request.vm().state.isInMemory()) {
+            return; // Only the ownership of the role's group changes, so no listener is needed.
+        }
         for (EmulatedHost each : List.of(source, target)) {
             if (!each.settings.isMigrationOn()) {
                 add(
@@ -74,7 +78,7 @@ final class MigrationChecks {
                                 + each.hostName() + "'.");
             }
         }
-        if (source.site().cluster().role(source, request.vm()).isPresent()) {
+        if (isRole) {
             // The cluster service migrates a role as the cluster, over the cluster's networks.
             return;
         }
