@@ -111,7 +111,14 @@ final class MigrationChecks {
         }
         boolean isSameMaker =
                 source.equipment().processorMaker().equals(target.equipment().processorMaker());
-        if (vm.state.isInMemory()
+        // A cluster restores a role that it has saved for the move, and tries the next owner if that fails.
+        boolean isRestored = vm.state == EnabledState.SAVED
+                && source.site()
+                        .cluster()
+                        .role(source, vm)
+                        .filter(role -> role.isStoppedToMove)
+                        .isPresent();
+        if ((vm.state.isInMemory() || isRestored)
                 && !(isSameMaker
                         && Compatibility.fits(vm.features, target.shape().features()))) {
             problems.add(Compatibility.problem(target));
