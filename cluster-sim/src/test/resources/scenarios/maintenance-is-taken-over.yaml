@@ -7,8 +7,9 @@ timeline:
   - {at: 30s, maintenance: {reboots: on-request, killedAfter: 25s}}
   - {at: 150s, maintenance: {reboots: on-request}}
 until: 500s
+# Each VM leaves its own host, and makes the trial of an empty one.
 expect:
   vms:
-    first: {node: node1, state: running, restarts: 0, migrations: 2}
-    last: {node: node3, state: running, restarts: 0, migrations: 2}
+    first: {node: node1, state: running, restarts: 0, migrations: 4}
+    last: {node: node3, state: running, restarts: 0, migrations: 4}
   nodes: {node1: {state: up}, node2: {state: up}, node3: {state: up}}

@@ -7,10 +7,11 @@ vms:
 timeline:
   - {at: 30s, maintenance: {immovable: save}}
 until: 600s
+# Only web can migrate, so it also makes the trials of node2 and node3.
 expect:
   vms:
     dongle: {node: node1, state: running, restarts: 0}
     legacy: {node: node2, state: running, restarts: 0, migrations: 0}
-    web: {node: node1, state: running, restarts: 0, migrations: 2}
+    web: {node: node1, state: running, restarts: 0, migrations: 6}
   nodes: {node1: {state: up}, node2: {state: up}, node3: {state: up}}
   maxOutage: {web: 1s}

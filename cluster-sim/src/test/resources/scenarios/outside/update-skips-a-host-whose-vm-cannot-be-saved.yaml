@@ -7,7 +7,7 @@ vms:
   - {name: web, owner: node1, share: data}
 timeline:
   - {at: 20s, assignDevice: {vm: cad}}
-  - {at: 90s, maintenance: {immovable: save, reboots: always}}
+  - {at: 90s, maintenance: {immovable: save, reboots: always, maxFailures: 0}}
 until: 10m
 expect:
   vms:

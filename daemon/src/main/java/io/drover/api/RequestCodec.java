@@ -33,6 +33,7 @@ import io.drover.model.vm.MoveKind;
 import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.platform.messages.RemedyText;
 import io.drover.platform.messages.RollingUpdateCodec;
+import io.drover.platform.messages.TerminalRunCodec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
@@ -406,7 +407,12 @@ public final class RequestCodec {
     private static Request setMaintenance(SetMaintenanceRequest message) {
         Request.Context context = context(message.getContext());
         return message.getSignOfLife()
-                ? new Request.RunnerLives(context, message.getMaintenance().getRunner())
+                ? new Request.RunnerLives(
+                        context,
+                        message.getMaintenance().getRunner(),
+                        message.hasTerminal()
+                                ? Optional.of(TerminalRunCodec.fromProto(message.getTerminal()))
+                                : Optional.empty())
                 : new Request.SetRollingUpdate(context, RollingUpdateCodec.fromProto(message.getMaintenance()));
     }
 

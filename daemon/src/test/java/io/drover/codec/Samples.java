@@ -52,6 +52,7 @@ import io.drover.model.settings.RuleScope;
 import io.drover.model.settings.ShutdownPolicy;
 import io.drover.model.settings.TestedHost;
 import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.Ending;
 import io.drover.model.update.GuestStop;
 import io.drover.model.update.HostTurn;
 import io.drover.model.update.Immovable;
@@ -59,6 +60,10 @@ import io.drover.model.update.PendingUpdates;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.RollingUpdateLead;
 import io.drover.model.update.RollingUpdateOrder;
+import io.drover.model.update.RollingUpdateTask;
+import io.drover.model.update.RollingUpdateTerms;
+import io.drover.model.update.TerminalCommand;
+import io.drover.model.update.TerminalRun;
 import io.drover.model.update.TestStart;
 import io.drover.model.update.TurnReport;
 import io.drover.model.update.UpdateHistory;
@@ -418,14 +423,7 @@ final class Samples {
                                 1,
                                 Optional.of(Instant.ofEpochSecond(1_800_000_000))),
                         new RollingUpdateLead(
-                                Optional.of(new RollingUpdateOrder(
-                                        "admin",
-                                        "r1",
-                                        AT,
-                                        Optional.of(AT.plusSeconds(60)),
-                                        new DrainPolicy(false, true, Immovable.SAVE).preferringPlannedFailovers(true),
-                                        1,
-                                        Duration.ofHours(2))),
+                                Optional.of(updateOrder()),
                                 Optional.of(AT),
                                 "it waits",
                                 Optional.of(new HostTurn(
@@ -433,7 +431,13 @@ final class Samples {
                                         new OperationId("3-1"),
                                         Optional.of(new HostTurn.OrderedReboot(AT, "b007")),
                                         List.of(new VmId("web")),
-                                        List.of("SQL role")))))
+                                        List.of("SQL role"))),
+                                Optional.of(new TerminalRun(
+                                        updateOrder(),
+                                        RollingUpdateTerms.Reboots.ALWAYS,
+                                        List.of(TerminalCommand.offered(HV1, RollingUpdateTask.REBOOT_COMMAND, AT)
+                                                .exited(7, "exited with 7")),
+                                        Optional.of(Ending.PAUSED)))))
                 .with(Map.of(
                         "maintenance.window",
                         "sat 02:00-06:00 UTC",
@@ -560,5 +564,16 @@ final class Samples {
                 Optional.of(AT.minusSeconds(5)),
                 List.of("D:\\logs.vhdx"),
                 Optional.of(HV2));
+    }
+
+    private static RollingUpdateOrder updateOrder() {
+        return new RollingUpdateOrder(
+                "admin",
+                "r1",
+                AT,
+                Optional.of(AT.plusSeconds(60)),
+                new DrainPolicy(false, true, Immovable.SAVE).preferringPlannedFailovers(true),
+                1,
+                Duration.ofHours(2));
     }
 }

@@ -1,8 +1,8 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKind;
-import io.drover.engine.update.RollingUpdateTask;
 import io.drover.model.NodeId;
+import io.drover.model.update.RollingUpdateTask;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.BadPatches;

@@ -1,13 +1,13 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
-import io.drover.engine.update.RollingUpdateTask;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.Purpose;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.update.Immovable;
+import io.drover.model.update.RollingUpdateTask;
 import io.drover.sim.shell.HostUpdates;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;

@@ -3,10 +3,10 @@ package io.drover.sim.fuzz;
 import static io.drover.sim.fuzz.Chance.SECOND;
 import static io.drover.sim.fuzz.Chance.at;
 
-import io.drover.engine.update.RollingUpdateTerms.Reboots;
 import io.drover.model.NodeId;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.update.Immovable;
+import io.drover.model.update.RollingUpdateTerms.Reboots;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;

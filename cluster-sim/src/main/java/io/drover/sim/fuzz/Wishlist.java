@@ -4,7 +4,6 @@ import static io.drover.sim.fuzz.Chance.SECOND;
 import static io.drover.sim.fuzz.Chance.at;
 
 import io.drover.engine.placement.Affinity;
-import io.drover.engine.update.RollingUpdateTerms.Reboots;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.settings.AffinityRule;
@@ -17,6 +16,7 @@ import io.drover.model.settings.Rack;
 import io.drover.model.settings.Racks;
 import io.drover.model.settings.RuleScope;
 import io.drover.model.update.Immovable;
+import io.drover.model.update.RollingUpdateTerms.Reboots;
 import io.drover.model.vm.Priority;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmSpecBuilder;

@@ -1,6 +1,5 @@
 package io.drover.sim.scenario;
 
-import io.drover.engine.update.RollingUpdateTerms;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.HealthLevel;
@@ -8,6 +7,7 @@ import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.Rack;
 import io.drover.model.update.Immovable;
+import io.drover.model.update.RollingUpdateTerms;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;

@@ -1,12 +1,12 @@
 package io.drover.sim.scenario;
 
 import io.drover.coordination.Epoch;
-import io.drover.engine.update.RollingUpdateTask;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
+import io.drover.model.update.RollingUpdateTask;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.PlannedFailover;

@@ -6,20 +6,17 @@ import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.update.ClusterSnapshot;
-import io.drover.engine.update.NextStep;
-import io.drover.engine.update.RollingUpdateFacts;
-import io.drover.engine.update.RollingUpdateRun;
-import io.drover.engine.update.RollingUpdateStep;
-import io.drover.engine.update.RollingUpdateTask;
-import io.drover.engine.update.RollingUpdateTerms;
-import io.drover.engine.update.RollingUpdateTerms.Reboots;
 import io.drover.engine.update.StepResult;
 import io.drover.model.NodeId;
 import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.Ending;
 import io.drover.model.update.RollingUpdate;
-import io.drover.model.update.RollingUpdateLead;
+import io.drover.model.update.RollingUpdateTask;
+import io.drover.model.update.RollingUpdateTerms;
+import io.drover.model.update.RollingUpdateTerms.Reboots;
+import io.drover.model.update.TerminalCommand;
+import io.drover.model.update.TerminalRun;
 import io.drover.node.seat.AcceptedRequest;
-import io.drover.node.update.StepRequest;
 import io.drover.platform.update.ClusterSnapshots;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.shell.OperatorConsole;
@@ -32,10 +29,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Stands for one process of {@code drover rolling-update}: carries out in virtual time what {@link NextStep} decides. */
+/** Stands for one process of {@code drover rolling-update}: runs the commands that the coordinator asks for. */
 final class RollingUpdateNight {
     private static final long SECOND = 1_000_000_000L;
-    private static final long ROUND_TRIP = SECOND / 20;
+    private static final long PAUSE = SECOND / 2;
 
     private static final String NOBODY = "nobody coordinates";
 
@@ -44,7 +41,8 @@ final class RollingUpdateNight {
     private final Act.RollingUpdate act;
     private final RollingUpdateTerms terms;
     private final String name;
-    private final Map<RollingUpdateStep.Execute, StepResult> commands = new HashMap<>();
+    private final Map<TerminalCommand, TerminalCommand> commands = new HashMap<>();
+    private long signedAt;
     private int asked;
     private boolean isOver;
 
@@ -77,7 +75,7 @@ final class RollingUpdateNight {
                         .withMaxUnproven(act.maxFailures())
                         .ledBy(name)
                         .revised(),
-                stored -> stored.ifPresentOrElse(this::lead, this::beginAgain));
+                stored -> stored.ifPresentOrElse(this::serve, this::beginAgain));
     }
 
     /** An operator repeats the command, but not if a host that has failed must be dealt with first. */
@@ -91,54 +89,52 @@ final class RollingUpdateNight {
         after(SECOND, hasFailedHost ? this::kill : this::begin);
     }
 
-    private void lead(RollingUpdate record) {
-        giveSignOfLife();
-        decide(RollingUpdateRun.of(terms, record), StepResult.NONE);
-    }
-
-    private void giveSignOfLife() {
-        cluster.console()
-                .submit(
-                        new Request.RunnerLives(context(false), name),
-                        answer -> after(RollingUpdateLead.SIGN_EVERY.toNanos(), this::giveSignOfLife));
-    }
-
-    private void decide(RollingUpdateRun run, StepResult result) {
-        after(ROUND_TRIP, () -> {
-            NextStep.Decided next = NextStep.next(run, new RollingUpdateFacts(kernel.now(), result, snapshot()));
-            next.notes().forEach(this::note);
-            carryOut(next.step(), outcome -> decide(next.run(), outcome));
-        });
-    }
-
-    private void carryOut(RollingUpdateStep step, Consumer<StepResult> then) {
-        switch (step) {
-            case RollingUpdateStep.Wait _, RollingUpdateStep.Follow _ ->
-                after(SECOND, () -> then.accept(StepResult.NONE));
-            case RollingUpdateStep.Execute execute -> poll(execute, then);
-            case RollingUpdateStep.End _ -> {
-                note(step.toString());
-                update(stored -> stored.releasedBy(name), result -> kill());
-            }
-            default -> {
-                StepRequest call =
-                        StepRequest.of(step, terms.limit(), this::context).orElseThrow();
-                ask(call.request(), call.result(), then);
-            }
+    private void serve(RollingUpdate first) {
+        Runnable again = () -> after(PAUSE, () -> serve(first));
+        RollingUpdateState state = view().map(RollingUpdateState::new)
+                .filter(seen -> seen.run().revision() >= first.revision())
+                .orElse(null);
+        if (state == null) {
+            again.run();
+            return;
+        }
+        Optional<TerminalRun> terminal = state.lead().terminal();
+        if (!state.run().runner().equals(name)
+                || terminal.flatMap(TerminalRun::ending).isPresent()) {
+            note("the terminal ends: " + terminal.flatMap(TerminalRun::ending).orElse(Ending.TAKEN_AWAY));
+            update(stored -> stored.releasedBy(name), _ -> kill());
+            return;
+        }
+        List<TerminalCommand> answers =
+                terminal.map(run -> run.answers(this::execute)).orElse(List.of());
+        if (terminal.isEmpty()
+                || !answers.isEmpty()
+                || kernel.now() - signedAt >= state.run().signEvery().toNanos()) {
+            signedAt = kernel.now();
+            cluster.console()
+                    .submit(
+                            new Request.RunnerLives(
+                                    context(false),
+                                    name,
+                                    Optional.of(TerminalRun.of(terms).withCommands(answers))),
+                            _ -> again.run());
+        } else {
+            again.run();
         }
     }
 
-    private void poll(RollingUpdateStep.Execute step, Consumer<StepResult> then) {
-        RollingUpdateStep.Execute start = new RollingUpdateStep.Execute(step.node(), step.task(), true);
-        if (step.starts() && commands.putIfAbsent(start, new StepResult.Running()) == null) {
-            execute(start, code -> commands.put(start, StepResult.Exited.with(code)));
+    private TerminalCommand execute(TerminalCommand taken) {
+        if (commands.putIfAbsent(taken, taken) == null) {
+            execute(
+                    taken,
+                    code -> commands.put(
+                            taken,
+                            taken.exited(code, StepResult.Exited.with(code).text())));
         }
-        after(
-                commands.get(start) instanceof StepResult.Running ? SECOND : 0,
-                () -> then.accept(commands.getOrDefault(start, new StepResult.NotStarted())));
+        return commands.getOrDefault(taken, taken);
     }
 
-    private void execute(RollingUpdateStep.Execute step, Consumer<Integer> exit) {
+    private void execute(TerminalCommand step, Consumer<Integer> exit) {
         long updateNanos = cluster.updates().updateTime().toNanos();
         cluster.updates().announce(step.node(), step.task());
         if (act.failsOn().contains(step.node())) {

@@ -2,7 +2,6 @@ package io.drover.sim.scenario;
 
 import io.drover.config.Section;
 import io.drover.config.ValueKind;
-import io.drover.engine.update.RollingUpdateTerms.Reboots;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
@@ -10,6 +9,7 @@ import io.drover.model.node.HealthLevel;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Words;
 import io.drover.model.update.Immovable;
+import io.drover.model.update.RollingUpdateTerms.Reboots;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
 import io.drover.sim.shell.UpdateChecks;

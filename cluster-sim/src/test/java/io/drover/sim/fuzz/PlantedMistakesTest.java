@@ -97,6 +97,25 @@ class PlantedMistakesTest {
                         "Optional.<String>empty().map(",
                         Profile.WINDOWS,
                         100),
+                mistake(
+                        "an updated host need not rejoin its Windows cluster",
+                        AFTER_UPDATE,
+                        "return absence;",
+                        "return Optional.empty();",
+                        Profile.WINDOWS,
+                        100),
+                // An update waits for a repair before it asks, so random histories hardly ever meet a refusal.
+                Arguments.of(
+                        new PlantedMistake(
+                                "a refused pause is not repeated",
+                                "node.NodePauses",
+                                "current.repeatAt = loop.instant().plus(REPEAT_AFTER);",
+                                ""),
+                        "windows/refused-pause-is-repeated.yaml"));
+    }
+
+    private static Stream<Arguments> mistakesInProofs() {
+        return Stream.of(
                 lapse(
                         "a resume proves a host",
                         REPORTS,
@@ -124,24 +143,9 @@ class PlantedMistakesTest {
                 lapse(
                         "a host to which no VM returns needs no migration",
                         TRIALS,
-                        "hasStarted && report.isStartEnough()",
-                        "hasStarted && !isMoving() && turn.host().record().mode() == NodeMode.ACTIVE",
-                        "another-vm-makes-the-trial"),
-                mistake(
-                        "an updated host need not rejoin its Windows cluster",
-                        AFTER_UPDATE,
-                        "return absence;",
-                        "return Optional.empty();",
-                        Profile.WINDOWS,
-                        100),
-                // An update waits for a repair before it asks, so random histories hardly ever meet a refusal.
-                Arguments.of(
-                        new PlantedMistake(
-                                "a refused pause is not repeated",
-                                "node.NodePauses",
-                                "current.repeatAt = loop.instant().plus(REPEAT_AFTER);",
-                                ""),
-                        "windows/refused-pause-is-repeated.yaml"));
+                        "|| hasArrival();",
+                        "|| hasArrival() || moves().anyMatch(move -> move.shownSteps().isEmpty());",
+                        "another-vm-makes-the-trial"));
     }
 
     private static Stream<Arguments> mistakesInPlannedFailovers() {
@@ -611,6 +615,15 @@ class PlantedMistakesTest {
     }
 
     @ParameterizedTest(name = "{0}")
+    @MethodSource("mistakesInProofs")
+    void aMistakeInTheProofOfAHostIsFound(PlantedMistake mistake, String histories) throws Exception {
+        assertThat(mistake.run(folder, Search.class, histories))
+                .get()
+                .asString()
+                .contains("a bad patch is contained");
+    }
+
+    @ParameterizedTest(name = "{0}")
     @MethodSource("mistakesInPlannedFailovers")
     void aMistakeInPlannedFailoversIsFound(PlantedMistake mistake, String histories) throws Exception {
         assertFound(mistake, histories);
@@ -675,7 +688,7 @@ class PlantedMistakesTest {
         private static Optional<String> play(Path file) {
             try {
                 return Play.play(ScenarioReader.read(Files.readString(file), file), 0).broken().stream()
-                        .findFirst();
+                        .reduce((first, next) -> first + "; " + next);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -3,13 +3,13 @@ package io.drover.sim.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.RecordKey;
-import io.drover.engine.update.RollingUpdateTask;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.NodeMode;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.update.Immovable;
 import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.RollingUpdateTask;
 import io.drover.model.vm.Phase;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.kernel.Kernel;

@@ -72,7 +72,7 @@ public record RollingUpdateView(GetConfigResponse config, Instant now, ZoneId zo
                         config.getHostUpdatesList().stream()
                                 .flatMap(host -> host.getEarlierTurnsList().stream())
                                 .map(TurnReportCodec::fromProto))
-                .filter(turn -> turn.endedAt().isPresent())
+                .filter(turn -> turn.endedAt().isPresent() && (turn.isTouched() || turn.isDone()))
                 .sorted(Comparator.comparing(TurnReport::begunAt))
                 .map(turn ->
                         Quantities.date(Times.toProto(turn.endedAt().get()), zone) + "  " + Printable.line(turn.text()))

@@ -2,24 +2,20 @@ package io.drover.cli.update;
 
 import io.drover.cli.command.WriteCommand;
 import io.drover.client.ClusterClient;
-import io.drover.engine.update.RollingUpdateStep;
 import io.drover.engine.update.StepResult;
 import io.drover.model.NodeId;
-import io.drover.model.OperationId;
 import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.TerminalRun;
 import io.drover.platform.messages.DrainPolicyCodec;
+import io.drover.platform.messages.TerminalRunCodec;
 import io.drover.platform.messages.Times;
-import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;
-import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.MaintenanceRecord;
 import io.drover.proto.v1.MoveKind;
-import io.drover.proto.v1.ResumeNodeRequest;
 import io.drover.proto.v1.SetMaintenanceRequest;
-import io.drover.shell.CommandException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,19 +32,15 @@ record RollingUpdateCalls(WriteCommand command, ClusterClient client) {
         return client.write(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()));
     }
 
-    void giveSignOfLife(String runner) {
+    void giveSignOfLife(String runner, TerminalRun terminal) {
         SetMaintenanceRequest.Builder request =
-                SetMaintenanceRequest.newBuilder().setSignOfLife(true);
+                SetMaintenanceRequest.newBuilder().setSignOfLife(true).setTerminal(TerminalRunCodec.toProto(terminal));
         request.getMaintenanceBuilder().setRunner(runner);
-        try {
-            command.write(
-                    client,
-                    (stub, context) ->
-                            stub.setMaintenance(request.setContext(context).build()),
-                    false);
-        } catch (CommandException lost) {
-            // The next one follows, and the run itself notices a cluster that is away.
-        }
+        command.write(
+                client,
+                (stub, context) ->
+                        stub.setMaintenance(request.setContext(context).build()),
+                false);
     }
 
     void store(MaintenanceRecord run, boolean isDryRun) {
@@ -62,14 +54,14 @@ record RollingUpdateCalls(WriteCommand command, ClusterClient client) {
     }
 
     StepResult.Tried tryDrain(NodeId node, DrainPolicy policy, Duration limit) {
-        return new StepResult.Tried(requestDrain(node, policy, limit, true).getPlan().getBlockedList().stream()
+        return new StepResult.Tried(tryOut(node, policy, limit).getPlan().getBlockedList().stream()
                 .map(blocked -> new StepResult.Staying(blocked.getVm(), blocked.getReason()))
                 .toList());
     }
 
     /** Returns what a drain would do besides live migrations, in sentences. */
     List<String> interruptions(NodeId node, DrainPolicy policy, Duration limit) {
-        DrainNodeResponse preview = requestDrain(node, policy, limit, true);
+        DrainNodeResponse preview = tryOut(node, policy, limit);
         Stream<String> restarts = preview.getPlan().getMovesList().stream()
                 .filter(move -> move.getKind() != MoveKind.MOVE_KIND_LIVE)
                 .map(move -> move.getVm() + " restarts on " + move.getTarget() + ", and again when it returns");
@@ -78,49 +70,12 @@ record RollingUpdateCalls(WriteCommand command, ClusterClient client) {
                 .toList();
     }
 
-    StepResult drain(NodeId node, DrainPolicy policy, Duration limit) {
-        return new StepResult.Begun(new OperationId(
-                requestDrain(node, policy, limit, false).getOperation().getId()));
-    }
-
-    private DrainNodeResponse requestDrain(NodeId node, DrainPolicy policy, Duration limit, boolean isDryRun) {
+    private DrainNodeResponse tryOut(NodeId node, DrainPolicy policy, Duration limit) {
         DrainNodeRequest.Builder request =
                 DrainPolicyCodec.toRequest(policy).setNode(node.value()).setDeadline(Times.toProto(limit));
-        return send(request.setForUpdate(!isDryRun), isDryRun);
-    }
-
-    private DrainNodeResponse send(DrainNodeRequest.Builder request, boolean isDryRun) {
         return command.write(
                 client,
                 (stub, context) -> stub.drainNode(request.setContext(context).build()),
-                isDryRun);
-    }
-
-    StepResult resume(RollingUpdateStep.Resume step) {
-        ResumeNodeRequest.Builder request = ResumeNodeRequest.newBuilder()
-                .setNode(step.node().value())
-                .setFailback(
-                        step.failback() == io.drover.model.settings.FailbackMode.NONE
-                                ? FailbackMode.FAILBACK_MODE_NONE
-                                : FailbackMode.FAILBACK_MODE_IMMEDIATE);
-        String id = command.write(
-                        client,
-                        (stub, context) ->
-                                stub.resumeNode(request.setContext(context).build()),
-                        false)
-                .getOperation()
-                .getId();
-        return id.isEmpty() ? StepResult.NONE : new StepResult.Begun(new OperationId(id));
-    }
-
-    StepResult cancel(OperationId id) {
-        CancelOperationRequest.Builder request =
-                CancelOperationRequest.newBuilder().setId(id.value());
-        command.write(
-                client,
-                (stub, context) ->
-                        stub.cancelOperation(request.setContext(context).build()),
-                false);
-        return StepResult.NONE;
+                true);
     }
 }

@@ -1,9 +1,9 @@
 package io.drover.cli.update;
 
 import io.drover.cli.command.DrainOptions;
-import io.drover.engine.update.RollingUpdateTask;
-import io.drover.engine.update.RollingUpdateTerms;
-import io.drover.engine.update.RollingUpdateTerms.Reboots;
+import io.drover.model.update.RollingUpdateTask;
+import io.drover.model.update.RollingUpdateTerms;
+import io.drover.model.update.RollingUpdateTerms.Reboots;
 import io.drover.shell.CommandException;
 import io.drover.shell.Durations;
 import io.drover.shell.ExitCode;

@@ -5,30 +5,30 @@ import io.drover.cli.command.RootCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.client.ClusterClient;
 import io.drover.client.ClusterPoller;
-import io.drover.engine.update.ClusterSnapshot;
-import io.drover.engine.update.NextStep;
-import io.drover.engine.update.RollingUpdateFacts;
-import io.drover.engine.update.RollingUpdateRun;
-import io.drover.engine.update.RollingUpdateStep;
-import io.drover.engine.update.RollingUpdateTerms;
-import io.drover.engine.update.StepResult;
 import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.model.update.Ending;
+import io.drover.model.update.HostTurn;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.RollingUpdateLead;
+import io.drover.model.update.RollingUpdateTerms;
+import io.drover.model.update.TerminalCommand;
+import io.drover.model.update.TerminalRun;
 import io.drover.platform.messages.RollingUpdateCodec;
 import io.drover.platform.update.ClusterSnapshots;
+import io.drover.proto.v1.GetConfigResponse;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Leads a rolling update from this process: carries out what {@link NextStep} decides. */
+/** Runs the commands of a rolling update when the coordinator asks for them, and shows its progress. */
 final class RollingUpdateRunner {
     private final RootCommand program;
     private final ClusterClient client;
@@ -37,11 +37,16 @@ final class RollingUpdateRunner {
     private final RollingUpdateTerms terms;
     private final String name;
 
-    /** The command ends with this if the run cannot do without the call. */
-    private Optional<CommandException> lastFailure = Optional.empty();
+    private static final Duration PAUSE = Duration.ofMillis(500);
 
-    /** Shows the progress of the drain that the run is following. */
-    private Optional<Runnable> progress = Optional.empty();
+    /** The drain whose progress is shown, and what shows it. */
+    private Optional<Map.Entry<OperationId, Runnable>> progress = Optional.empty();
+
+    private final Set<NodeId> toldFailures = new HashSet<>();
+    private String toldNote = "";
+
+    /** When the last sign of life was given, in nanoseconds. */
+    private long signedAt;
 
     RollingUpdateRunner(WriteCommand command, ClusterClient client, RollingUpdateOptions options) {
         this.program = command.program();
@@ -85,93 +90,116 @@ final class RollingUpdateRunner {
     ExitCode proceed(RollingUpdate record) {
         Thread farewell = new Thread(this::release, "maintenance-farewell");
         Runtime.getRuntime().addShutdownHook(farewell);
-        ScheduledExecutorService signs = Executors.newSingleThreadScheduledExecutor();
-        long every = RollingUpdateLead.SIGN_EVERY.toMillis();
-        NextStep.Decided next;
+        toldFailures.addAll(record.failed().keySet());
+        GetConfigResponse last;
         try {
-            calls.giveSignOfLife(name);
-            var _ = signs.scheduleWithFixedDelay(() -> calls.giveSignOfLife(name), every, every, TimeUnit.MILLISECONDS);
-            next = decide(RollingUpdateRun.of(terms, record.revised()), StepResult.NONE);
-            while (!(next.step() instanceof RollingUpdateStep.End)) {
-                next = decide(next.run(), carryOut(next.step()));
-            }
+            last = serve(record.revised());
         } finally {
             shell.awaitEnd();
-            signs.shutdownNow();
             release();
             OperationWatch.removeHook(farewell);
         }
-        return report((RollingUpdateStep.End) next.step(), next.run().record());
+        RollingUpdate run = RollingUpdateCodec.fromProto(last.getMaintenance());
+        RollingUpdateLead lead = RollingUpdateCodec.fromProto(last.getMaintenanceLead());
+        return report(
+                lead.terminal()
+                        .filter(_ -> run.runner().equals(name))
+                        .flatMap(TerminalRun::ending)
+                        .orElse(Ending.TAKEN_AWAY),
+                lead.note(),
+                run);
     }
 
-    private NextStep.Decided decide(RollingUpdateRun run, StepResult result) {
-        ClusterSnapshot cluster;
-        try {
-            cluster = ClusterSnapshots.of(client.status());
-        } catch (CommandException e) {
-            cluster = new ClusterSnapshot.Unseen(remember(e));
-        }
-        NextStep.Decided next = NextStep.next(run, new RollingUpdateFacts(System.nanoTime(), result, cluster));
-        if (!next.step().equals(run.last())) {
-            progress.ifPresent(Runnable::run);
-            progress = next.step() instanceof RollingUpdateStep.Follow follow
-                    ? Optional.of(new OperationWatch(program, client)
-                            .snapshots(follow.drain().value()))
-                    : Optional.empty();
-        }
-        next.notes().forEach(program::note);
-        return next;
-    }
-
-    private StepResult carryOut(RollingUpdateStep step) {
-        return switch (step) {
-            case RollingUpdateStep.Wait _, RollingUpdateStep.Follow _ -> {
-                progress.ifPresent(Runnable::run);
-                ClusterPoller.pause();
-                yield StepResult.NONE;
+    /** Returns the answer that shows the end. A cluster that is away is waited for, up to the limit. */
+    private GetConfigResponse serve(RollingUpdate first) {
+        long servedAt = System.nanoTime();
+        while (true) {
+            try {
+                GetConfigResponse config = RollingUpdateCalls.config(client);
+                RollingUpdate run = RollingUpdateCodec.fromProto(config.getMaintenance());
+                RollingUpdateLead lead = RollingUpdateCodec.fromProto(config.getMaintenanceLead());
+                // A busy coordinator may answer with a record from before this process took the run up.
+                if (run.revision() >= first.revision()) {
+                    show(run, lead);
+                    if (!run.runner().equals(name)
+                            || lead.terminal().flatMap(TerminalRun::ending).isPresent()) {
+                        return config;
+                    }
+                    answer(run, lead);
+                }
+                servedAt = System.nanoTime();
+            } catch (CommandException e) {
+                if (e.code() == ExitCode.USAGE
+                        || System.nanoTime() - servedAt >= terms.limit().toNanos()) {
+                    throw e;
+                }
+                tell("waiting, because " + e.getMessage());
             }
-            case RollingUpdateStep.Execute execute -> shell.execute(execute);
-            case RollingUpdateStep.TryDrain drain ->
-                call(() -> calls.tryDrain(drain.node(), drain.policy(), terms.limit()));
-            case RollingUpdateStep.Drain drain -> call(() -> calls.drain(drain.node(), drain.policy(), terms.limit()));
-            case RollingUpdateStep.Resume resume -> call(() -> calls.resume(resume));
-            case RollingUpdateStep.Cancel cancel -> call(() -> calls.cancel(cancel.operation()));
-            case RollingUpdateStep.Store store ->
-                call(() -> {
-                    calls.store(RollingUpdateCodec.toProto(store.next()), false);
-                    return StepResult.NONE;
-                });
-            case RollingUpdateStep.End _ -> throw new AssertionError("the run has ended");
-        };
-    }
-
-    private StepResult call(Supplier<StepResult> request) {
-        try {
-            return request.get();
-        } catch (CommandException e) {
-            boolean isRefused = e.code() == ExitCode.REFUSED || e.code() == ExitCode.USAGE;
-            return isRefused ? new StepResult.Refused(remember(e)) : new StepResult.Unanswered(remember(e));
+            ClusterPoller.pause(PAUSE);
         }
     }
 
-    private String remember(CommandException failure) {
-        lastFailure = Optional.of(failure);
-        return failure.getMessage() + (failure.why().isEmpty() ? "" : ": " + failure.why());
+    private void answer(RollingUpdate run, RollingUpdateLead lead) {
+        List<TerminalCommand> answers = lead.terminal()
+                .map(terminal -> terminal.answers(shell::execute))
+                .orElse(List.of());
+
+        if (!answers.isEmpty()
+                || lead.heardAt().isEmpty()
+                || System.nanoTime() - signedAt >= run.signEvery().toNanos()) {
+            calls.giveSignOfLife(name, TerminalRun.of(terms).withCommands(answers));
+            signedAt = System.nanoTime();
+        }
+    }
+
+    private void show(RollingUpdate run, RollingUpdateLead lead) {
+        Optional<HostTurn> turn = lead.turn().filter(_ -> run.runner().equals(name));
+        progress.ifPresent(shown -> shown.getValue().run());
+        if (turn.isPresent() && !turn.map(HostTurn::drain).equals(progress.map(Map.Entry::getKey))) {
+            program.note(turn.get().node() + ": draining");
+        }
+        // The drain is looked at once more after its end, and then no longer.
+        progress = turn.map(HostTurn::drain)
+                .map(drain -> progress.filter(shown -> shown.getKey().equals(drain))
+                        .map(shown -> run.stage() == RollingUpdate.Stage.DRAINING
+                                ? shown
+                                : Map.<OperationId, Runnable>entry(drain, () -> {}))
+                        .orElseGet(
+                                () -> Map.entry(drain, new OperationWatch(program, client).snapshots(drain.value()))));
+        run.failed().forEach((node, setback) -> {
+            if (toldFailures.add(node)) {
+                program.note(node + " failed: " + setback.why());
+            }
+        });
+        if (lead.terminal().isEmpty()
+                && lead.heardAt().isPresent()
+                && run.runner().equals(name)) {
+            tell("waiting, because the coordinator's agent has to be upgraded first");
+        } else if (lead.terminal()
+                .filter(terminal -> terminal.commands().stream()
+                        .allMatch(command -> command.state() == TerminalCommand.State.EXITED))
+                .isPresent()) {
+            // The shell tells of a command that runs.
+            tell(lead.note());
+        } else {
+            toldNote = lead.note();
+        }
+    }
+
+    private void tell(String note) {
+        if (!note.isEmpty() && !note.equals(toldNote)) {
+            program.note(note);
+        }
+        toldNote = note;
     }
 
     int maxFailures() {
         return terms.maxFailures();
     }
 
-    private ExitCode report(RollingUpdateStep.End end, RollingUpdate record) {
-        switch (end.ending()) {
-            case CALL_FAILED ->
-                throw lastFailure.orElseGet(() -> CommandException.of(
-                        ExitCode.FAILED,
-                        "this process has stopped orchestrating the rolling update",
-                        end.why(),
-                        "drover status"));
-            case TAKEN_AWAY ->
+    private ExitCode report(Ending ending, String why, RollingUpdate record) {
+        switch (ending) {
+            case CALL_FAILED, TAKEN_AWAY ->
                 throw CommandException.of(
                         ExitCode.FAILED,
                         "this process has stopped orchestrating the rolling update",
@@ -181,14 +209,14 @@ final class RollingUpdateRunner {
                 throw CommandException.of(
                         ExitCode.REFUSED,
                         "the rolling update stopped before updating " + record.current(),
-                        end.why(),
+                        why,
                         "drover status",
                         "then: drover rolling-update resume --command C");
             case REPAIR_UNFINISHED ->
                 throw CommandException.of(
                         ExitCode.FAILED,
                         "the rolling update stopped before the storage was repaired",
-                        end.why(),
+                        why,
                         "drover status",
                         "to wait longer: drover rolling-update resume --command C");
             case FINISHED, PAUSED, TOO_LATE -> RollingUpdateCommand.Status.show(program, client);

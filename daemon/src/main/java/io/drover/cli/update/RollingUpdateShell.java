@@ -1,26 +1,22 @@
 package io.drover.cli.update;
 
 import io.drover.cli.command.RootCommand;
-import io.drover.engine.update.RollingUpdateStep;
-import io.drover.engine.update.RollingUpdateTask;
-import io.drover.engine.update.StepResult;
 import io.drover.model.NodeId;
+import io.drover.model.update.RollingUpdateTask;
+import io.drover.model.update.TerminalCommand;
 import io.drover.shell.CommandException;
 import io.drover.shell.ShellCommand;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 
 /** Runs a rolling update's commands in the background, each at most once for a host. Not thread-safe. */
 final class RollingUpdateShell {
-    private static final Duration MOMENT = Duration.ofSeconds(1);
 
     private final RootCommand program;
     private final RollingUpdateOptions options;
-    private final Map<HostCommand, CompletableFuture<StepResult>> started = new HashMap<>();
+    private final Map<HostCommand, CompletableFuture<ShellCommand.Outcome>> started = new HashMap<>();
 
     private record HostCommand(NodeId node, RollingUpdateTask task) {}
 
@@ -30,43 +26,39 @@ final class RollingUpdateShell {
     }
 
     /**
-     * Carries out the step.
+     * Starts a command unless it has been started, and returns it as it stands.
      *
      * @throws CommandException if the command was interrupted
      */
-    StepResult execute(RollingUpdateStep.Execute step) {
-        HostCommand command = new HostCommand(step.node(), step.task());
-        if (!step.starts() && !started.containsKey(command)) {
-            return new StepResult.NotStarted();
-        }
+    TerminalCommand execute(TerminalCommand command) {
+        CompletableFuture<ShellCommand.Outcome> outcome =
+                started.computeIfAbsent(new HostCommand(command.node(), command.task()), this::start);
         try {
-            return started.computeIfAbsent(command, this::start)
-                    .copy()
-                    .completeOnTimeout(new StepResult.Running(), MOMENT.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
+            return outcome.isDone()
+                    ? command.exited(outcome.join().code(), outcome.join().text())
+                    : command;
         } catch (CompletionException e) {
             throw e.getCause() instanceof CommandException interrupted ? interrupted : e;
         }
     }
 
-    private CompletableFuture<StepResult> start(HostCommand command) {
+    private CompletableFuture<ShellCommand.Outcome> start(HostCommand command) {
         program.note(command.node() + ": running " + command.task().text());
         return CompletableFuture.supplyAsync(
                 () -> run(command), work -> new Thread(work, "maintenance-command").start());
     }
 
-    private StepResult run(HostCommand command) {
-        ShellCommand.Outcome outcome = new ShellCommand(options.line(command.task()), program.surroundings())
+    private ShellCommand.Outcome run(HostCommand command) {
+        return new ShellCommand(options.line(command.task()), program.surroundings())
                 .run(
                         Map.of("DROVER_NODE", command.node().value()),
                         options.terms().limit());
-        return new StepResult.Exited(outcome.code(), outcome.text());
     }
 
     /** Waits for a command that is still running, which would lose its output if this process ended. */
     void awaitEnd() {
         started.values()
                 .forEach(command ->
-                        command.exceptionally(interrupted -> StepResult.NONE).join());
+                        command.handle((_, interrupted) -> interrupted == null).join());
     }
 }

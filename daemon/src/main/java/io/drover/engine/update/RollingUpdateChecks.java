@@ -10,6 +10,7 @@ import io.drover.model.problem.Cause;
 import io.drover.model.text.Words;
 import io.drover.model.update.DrainPolicy;
 import io.drover.model.update.Immovable;
+import io.drover.model.update.RollingUpdateTerms;
 import io.drover.model.update.Shortfall;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.drover.engine.update;
 
 import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.RollingUpdateTerms;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 

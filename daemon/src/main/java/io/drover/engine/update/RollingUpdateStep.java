@@ -4,7 +4,9 @@ import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.Ending;
 import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.RollingUpdateTask;
 
 /**
  * What the leader of a run does next. A step that calls the cluster may also end as {@link StepResult.Refused} or
@@ -46,24 +48,4 @@ public sealed interface RollingUpdateStep {
      * @param why for people; empty if the ending says all
      */
     record End(Ending ending, String why) implements RollingUpdateStep {}
-
-    /** Why a leader stops. As long as hosts are left, another may go on. */
-    enum Ending {
-        /** Every host has had its turn. Some may have failed. */
-        FINISHED,
-        PAUSED,
-        TOO_MANY_FAILURES,
-        /** The {@link UpdateGate} lets no further host begin. */
-        GATE_CLOSED,
-        /** The cluster could not spare the current host within the limit. */
-        HOST_IS_NEEDED,
-        /** The last host works, but the storage was not whole again within the limit. */
-        REPAIR_UNFINISHED,
-        /** The end time has passed. */
-        TOO_LATE,
-        /** Somebody has cancelled the run, or taken it over. */
-        TAKEN_AWAY,
-        /** The cluster has refused or not answered a call that the run cannot do without. */
-        CALL_FAILED
-    }
 }

@@ -1,5 +1,5 @@
 /**
- * Decides the steps of a rolling update. Whoever leads the run asks {@link io.drover.engine.update.NextStep},
+ * Decides the steps of a rolling update. The coordinator asks {@link io.drover.engine.update.NextStep},
  * carries the step out, and asks again with the result.
  *
  * <h2>Where is it decided?</h2>

@@ -2,6 +2,7 @@ package io.drover.model.update;
 
 import io.drover.model.NodeId;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -11,10 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The progress of a rolling update, which a client or the coordinator leads.
+ * The progress of a rolling update, which the coordinator leads.
  *
  * @param revision increases by one with each change
- * @param runner identifies the process that does the work, or is {@link #CLUSTER}; empty if none does
+ * @param runner identifies the process that runs the commands, or is {@link #CLUSTER}; empty if none does
  * @param pending the nodes that are left, the current one first
  * @param incarnation the current node's incarnation when its reboot was ordered; 0 if it was not. Versions up to
  *     0.4.0 set it throughout {@link Stage#WORKING}
@@ -37,7 +38,7 @@ public record RollingUpdate(
         Optional<Instant> changedAt)
         implements RollingUpdateBuilder.With {
 
-    /** The runner while the coordinator leads, whichever node that is. */
+    /** The runner while the agents run the commands. */
     public static final String CLUSTER = "the cluster";
 
     /** Stands for the last run of a cluster that has had none. */
@@ -116,6 +117,11 @@ public record RollingUpdate(
     /** Returns whether this revision lets the current node's update command begin, and an earlier one did not. */
     public boolean permitsCommandSince(RollingUpdate before) {
         return !pending.isEmpty() && !isBeforeCommand() && (before.isBeforeCommand() || !before.isAt(current()));
+    }
+
+    /** Returns how often a terminal that runs the commands gives a sign of life at this stage. */
+    public Duration signEvery() {
+        return stage == Stage.DRAINING ? TerminalRun.SIGN_WHILE_DRAINING : RollingUpdateLead.SIGN_EVERY;
     }
 
     /** Returns the run at the beginning of the current node's turn. */

@@ -1,6 +1,5 @@
 package io.drover.node.update;
 
-import io.drover.engine.update.RollingUpdateTask;
 import io.drover.engine.update.StepResult;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
@@ -13,6 +12,7 @@ import io.drover.model.settings.ClusterSettings;
 import io.drover.model.update.AppliedUpdate;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.RollingUpdateOrder;
+import io.drover.model.update.RollingUpdateTask;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import java.time.Duration;

@@ -8,16 +8,17 @@ import io.drover.engine.update.NextStep;
 import io.drover.engine.update.RollingUpdateFacts;
 import io.drover.engine.update.RollingUpdateRun;
 import io.drover.engine.update.RollingUpdateStep;
-import io.drover.engine.update.RollingUpdateTerms;
 import io.drover.engine.update.StepResult;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestException;
 import io.drover.model.update.RollingUpdate;
-import io.drover.model.update.RollingUpdateOrder;
+import io.drover.model.update.TerminalCommand;
+import io.drover.model.update.TerminalRun;
 import io.drover.node.port.Loop;
 import io.drover.node.seat.AcceptedRequest;
 import io.drover.node.seat.CoordinatorSeat;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -31,7 +32,7 @@ final class OrchestratedRun {
     private final CoordinatorSeat seat;
     private final RollingUpdateLeader.Ports ports;
     private final long epoch;
-    private final RollingUpdateOrder order;
+    private final Mandate mandate;
     private final Runnable stopped;
 
     /** Calls {@code stopped} once it leads no more, for whatever reason. */
@@ -40,25 +41,24 @@ final class OrchestratedRun {
             CoordinatorSeat seat,
             RollingUpdateLeader.Ports ports,
             long epoch,
-            RollingUpdateOrder order,
+            Mandate mandate,
             Runnable stopped) {
         this.loop = loop;
         this.seat = seat;
         this.ports = ports;
         this.epoch = epoch;
-        this.order = order;
+        this.mandate = mandate;
         this.stopped = stopped;
     }
 
     void takeUp(RollingUpdate record) {
-        decide(RollingUpdateRun.of(RollingUpdateTerms.of(order), record), StepResult.NONE);
+        decide(RollingUpdateRun.of(mandate.terms(), record), StepResult.NONE);
     }
 
     /** Goes on only while this node coordinates, and nobody has cancelled the run or taken it over. */
     private void whileLeading(Consumer<ClusterView> next) {
         seat.view()
-                .filter(view ->
-                        view.epoch() == epoch && view.settings().openOrder().equals(Optional.of(order)))
+                .filter(view -> view.epoch() == epoch && Mandate.of(view).equals(Optional.of(mandate)))
                 .ifPresentOrElse(next, stopped);
     }
 
@@ -69,11 +69,26 @@ final class OrchestratedRun {
                     ClusterSnapshot cluster = failure == null
                             ? snapshot
                             : new ClusterSnapshot.Unseen(failed(failure).why());
-                    boolean isLate = order.until().filter(view.now()::isAfter).isPresent();
+                    boolean isLate =
+                            mandate.order().until().filter(view.now()::isAfter).isPresent();
                     NextStep.Decided next =
                             NextStep.next(run, new RollingUpdateFacts(loop.nanos(), result, cluster, isLate));
-                    carryOut(next, outcome -> decide(next.run(), outcome));
+                    if (awaitsTerminal(view, next.step())) {
+                        loop.pollAfter(PAUSE, () -> decide(run, result));
+                    } else {
+                        carryOut(next, outcome -> decide(next.run(), outcome));
+                    }
                 })));
+    }
+
+    /** A host that is permitted its command stays drained and unproven, which a terminal that has just died must not cause. */
+    private boolean awaitsTerminal(ClusterView view, RollingUpdateStep step) {
+        RollingUpdateState state = new RollingUpdateState(view);
+        Instant lately = view.now().minus(TerminalRun.SIGN_WHILE_DRAINING.multipliedBy(2));
+        return mandate.isOfTerminal()
+                && step instanceof RollingUpdateStep.Store store
+                && store.next().permitsCommandSince(state.run())
+                && state.lead().heardAt().filter(lately::isBefore).isEmpty();
     }
 
     private void carryOut(NextStep.Decided next, Consumer<StepResult> then) {
@@ -86,33 +101,66 @@ final class OrchestratedRun {
             case RollingUpdateStep.Execute execute -> execute(execute, then);
             case RollingUpdateStep.End end -> end(end);
             default -> {
-                StepRequest call =
-                        StepRequest.of(step, order.limit(), this::context).orElseThrow();
+                StepRequest call = StepRequest.of(step, mandate.terms().limit(), this::context)
+                        .orElseThrow();
                 ask(call.request(), call.result(), then);
             }
         }
     }
 
     private void execute(RollingUpdateStep.Execute step, Consumer<StepResult> then) {
-        loop.when(ports.task(order.id(), step), (state, failure) -> {
+        Consumer<StepResult> answered = state -> {
             if (state instanceof StepResult.Running) {
                 note(
                         step.node() + ": running " + step.task().text(),
                         () -> loop.pollAfter(PAUSE, () -> then.accept(state)));
             } else {
-                then.accept(failure == null ? state : failed(failure));
+                then.accept(state);
             }
-        });
+        };
+        if (mandate.isOfTerminal()) {
+            whileLeading(view -> executeInTerminal(view, step, answered));
+        } else {
+            loop.when(
+                    ports.task(mandate.order().id(), step),
+                    (state, failure) -> answered.accept(failure == null ? state : failed(failure)));
+        }
+    }
+
+    /** A command that is on offer may start at any moment, so it counts as running. */
+    private void executeInTerminal(ClusterView view, RollingUpdateStep.Execute step, Consumer<StepResult> then) {
+        Optional<TerminalCommand> known = view.settings()
+                .rollingUpdateLead()
+                .terminal()
+                .flatMap(terminal -> terminal.command(step.node(), step.task()))
+                .filter(command -> !command.hasLapsed(view.now()));
+        if (known.isPresent()) {
+            TerminalCommand command = known.get();
+            then.accept(
+                    command.state() == TerminalCommand.State.EXITED
+                            ? new StepResult.Exited(command.code(), command.text())
+                            : new StepResult.Running());
+        } else if (step.starts()) {
+            ask(
+                    new Request.OfferCommand(context(false), mandate.runner(), step.node(), step.task()),
+                    _ -> new StepResult.Running(),
+                    then);
+        } else {
+            then.accept(new StepResult.NotStarted());
+        }
     }
 
     private void end(RollingUpdateStep.End end) {
         Runnable release = () -> whileLeading(view -> ask(
-                new Request.SetRollingUpdate(
-                        context(false), new RollingUpdateState(view).run().releasedBy(RollingUpdate.CLUSTER)),
+                mandate.isOfTerminal()
+                        ? new Request.EndTerminalRun(context(false), mandate.runner(), end.ending())
+                        : new Request.SetRollingUpdate(
+                                context(false),
+                                new RollingUpdateState(view).run().releasedBy(RollingUpdate.CLUSTER)),
                 done -> StepResult.NONE,
                 result -> stopped.run()));
         switch (end.ending()) {
-            // The run stays the cluster's, and is taken up again.
+            // The run keeps its runner, and is taken up again.
             case CALL_FAILED, TAKEN_AWAY -> note("trying again, because " + end.why(), stopped);
             case FINISHED, PAUSED -> release.run();
             case TOO_LATE -> note("the end time has passed" + (end.why().isEmpty() ? "" : "; " + end.why()), release);
@@ -128,7 +176,10 @@ final class OrchestratedRun {
                 .isPresent()) {
             then.run();
         } else {
-            ask(new Request.NoteRollingUpdate(context(false), text), done -> StepResult.NONE, result -> then.run());
+            ask(
+                    new Request.NoteRollingUpdate(context(false), mandate.runner(), text),
+                    done -> StepResult.NONE,
+                    result -> then.run());
         }
     }
 
@@ -139,7 +190,7 @@ final class OrchestratedRun {
     }
 
     private Request.Context context(boolean isDryRun) {
-        return new Request.Context(order.actor(), "", isDryRun, "");
+        return new Request.Context(mandate.order().actor(), "", isDryRun, "");
     }
 
     static StepResult.Failed failed(Throwable failure) {

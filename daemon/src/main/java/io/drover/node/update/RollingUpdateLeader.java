@@ -12,16 +12,17 @@ import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.update.MaintenanceWindow;
-import io.drover.model.update.RollingUpdateOrder;
+import io.drover.model.update.RollingUpdateLead;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.seat.CoordinatorSeat;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Begins the run of each maintenance window, and leads the cluster's runs, while this node coordinates. It keeps
+ * Begins the run of each maintenance window, and leads all runs, while this node coordinates. It keeps
  * nothing that the next coordinator needs. Runs on the node's loop.
  */
 public final class RollingUpdateLeader {
@@ -62,7 +63,9 @@ public final class RollingUpdateLeader {
     /** Replaces the look that is planned. A cluster that has neither a run nor a window needs none. */
     private void pollIn(Duration delay) {
         int poll = ++lastLook;
-        if (settings.openOrder().isPresent() || !settings.maintenance().window().equals(MaintenanceWindow.NONE)) {
+        if (settings.openOrder().isPresent()
+                || hasLiveTerminal()
+                || !settings.maintenance().window().equals(MaintenanceWindow.NONE)) {
             loop.after(delay, () -> {
                 if (poll == lastLook) {
                     poll();
@@ -73,8 +76,8 @@ public final class RollingUpdateLeader {
 
     private void poll() {
         Optional<ClusterView> seen = seat.view();
-        Optional<RollingUpdateOrder> open = seen.flatMap(view -> view.settings().openOrder());
-        if (open.isPresent() && !open.get().at().isAfter(seen.get().now())) {
+        Optional<Mandate> open = seen.flatMap(Mandate::of);
+        if (open.isPresent()) {
             isLeading = true;
             new OrchestratedRun(loop, seat, ports, seen.get().epoch(), open.get(), this::stopped)
                     .takeUp(new RollingUpdateState(seen.get()).run());
@@ -84,7 +87,13 @@ public final class RollingUpdateLeader {
         boolean isNear = settings.openOrder()
                 .filter(order -> order.at().isBefore(loop.instant().plus(WHILE_IDLE)))
                 .isPresent();
-        pollIn(isNear ? WHILE_OPEN : WHILE_IDLE);
+        pollIn(isNear || hasLiveTerminal() ? WHILE_OPEN : WHILE_IDLE);
+    }
+
+    /** A terminal that returns from its silence changes the settings by its sign of life. */
+    private boolean hasLiveTerminal() {
+        RollingUpdateLead lead = settings.rollingUpdateLead();
+        return lead.terminal().isPresent() && !lead.isSilent(Instant.MIN, loop.instant());
     }
 
     private void stopped() {

@@ -1,4 +1,4 @@
-/** Maintenance runs that the cluster leads: the coordinator's part, and that of each host. */
+/** Rolling updates: the coordinator's part, and that of each host. */
 @NullMarked
 package io.drover.node.update;
 

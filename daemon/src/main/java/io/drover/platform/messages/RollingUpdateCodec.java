@@ -76,19 +76,8 @@ public final class RollingUpdateCodec {
                     .ifPresent(reboot -> stored.setRebootOrderedAt(Times.toProto(reboot.at()))
                             .setBootId(reboot.bootId()));
         });
-        lead.order().ifPresent(order -> {
-            message.getOrderBuilder()
-                    .setActor(order.actor())
-                    .setRequestId(order.requestId())
-                    .setAt(Times.toProto(order.at()))
-                    .setImmovable(
-                            DrainPolicyCodec.IMMOVABLE.toProto(order.policy().immovable()))
-                    .setLeaveOthers(order.policy().leavesOthers())
-                    .setPreferPlannedFailover(order.policy().prefersPlannedFailovers())
-                    .setMaxFailures(order.maxFailures())
-                    .setLimit(Times.toProto(order.limit()));
-            order.until().map(Times::toProto).ifPresent(message.getOrderBuilder()::setUntil);
-        });
+        lead.order().map(RollingUpdateCodec::toProto).ifPresent(message::setOrder);
+        lead.terminal().map(TerminalRunCodec::toProto).ifPresent(message::setTerminal);
         return message.build();
     }
 
@@ -97,7 +86,10 @@ public final class RollingUpdateCodec {
                 message.hasOrder() ? Optional.of(fromProto(message.getOrder())) : Optional.empty(),
                 message.hasHeardAt() ? Optional.of(Times.fromProto(message.getHeardAt())) : Optional.empty(),
                 message.getNote(),
-                message.hasTurn() ? Optional.of(fromProto(message.getTurn())) : Optional.empty());
+                message.hasTurn() ? Optional.of(fromProto(message.getTurn())) : Optional.empty(),
+                message.hasTerminal()
+                        ? Optional.of(TerminalRunCodec.fromProto(message.getTerminal()))
+                        : Optional.empty());
     }
 
     private static HostTurn fromProto(io.drover.proto.v1.HostTurn message) {
@@ -112,7 +104,21 @@ public final class RollingUpdateCodec {
                 message.getRolesList());
     }
 
-    private static RollingUpdateOrder fromProto(io.drover.proto.v1.MaintenanceOrder message) {
+    static io.drover.proto.v1.MaintenanceOrder toProto(RollingUpdateOrder order) {
+        var message = io.drover.proto.v1.MaintenanceOrder.newBuilder()
+                .setActor(order.actor())
+                .setRequestId(order.requestId())
+                .setAt(Times.toProto(order.at()))
+                .setImmovable(DrainPolicyCodec.IMMOVABLE.toProto(order.policy().immovable()))
+                .setLeaveOthers(order.policy().leavesOthers())
+                .setPreferPlannedFailover(order.policy().prefersPlannedFailovers())
+                .setMaxFailures(order.maxFailures())
+                .setLimit(Times.toProto(order.limit()));
+        order.until().map(Times::toProto).ifPresent(message::setUntil);
+        return message.build();
+    }
+
+    static RollingUpdateOrder fromProto(io.drover.proto.v1.MaintenanceOrder message) {
         Immovable immovable =
                 DrainPolicyCodec.IMMOVABLE.find(message.getImmovable()).orElse(Immovable.FAIL);
         return new RollingUpdateOrder(

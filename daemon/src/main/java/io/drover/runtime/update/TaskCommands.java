@@ -1,11 +1,11 @@
 package io.drover.runtime.update;
 
 import io.drover.config.RollingUpdateConfig;
-import io.drover.engine.update.RollingUpdateTask;
 import io.drover.engine.update.StepResult;
 import io.drover.engine.update.UpdateOutput;
 import io.drover.model.update.Installation;
 import io.drover.model.update.PendingUpdates;
+import io.drover.model.update.RollingUpdateTask;
 import io.drover.node.update.HostTasks;
 import io.drover.platform.supervision.ProcessRunner;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.drover.runtime.update;
 
-import io.drover.engine.update.RollingUpdateTask;
 import io.drover.engine.update.StepResult;
+import io.drover.model.update.RollingUpdateTask;
 import io.drover.platform.files.SharedFiles;
 import io.drover.platform.supervision.ProcessMark;
 import java.io.ByteArrayOutputStream;

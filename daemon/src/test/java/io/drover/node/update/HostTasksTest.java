@@ -3,7 +3,6 @@ package io.drover.node.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.drover.engine.update.RollingUpdateTask;
 import io.drover.engine.update.StepResult;
 import io.drover.model.NodeId;
 import io.drover.model.problem.RequestException;
@@ -12,6 +11,7 @@ import io.drover.model.update.DrainPolicy;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.RollingUpdateLead;
 import io.drover.model.update.RollingUpdateOrder;
+import io.drover.model.update.RollingUpdateTask;
 import io.drover.node.TestLog;
 import io.drover.node.TestLoop;
 import java.time.Duration;

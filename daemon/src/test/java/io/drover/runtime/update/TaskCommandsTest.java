@@ -3,8 +3,8 @@ package io.drover.runtime.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.config.RollingUpdateConfig;
-import io.drover.engine.update.RollingUpdateTask;
 import io.drover.engine.update.StepResult;
+import io.drover.model.update.RollingUpdateTask;
 import io.drover.node.update.HostTasks;
 import java.io.IOException;
 import java.nio.file.Path;

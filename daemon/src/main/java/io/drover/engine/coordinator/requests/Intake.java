@@ -45,6 +45,8 @@ public final class Intake {
             case Request.Configure configure -> SettingRequests.configure(view, configure);
             case Request.SetRollingUpdate set -> RollingUpdateRequests.set(view, set);
             case Request.RunnerLives lives -> RollingUpdateRequests.hear(view, lives);
+            case Request.OfferCommand offer -> RollingUpdateRequests.offer(view, offer);
+            case Request.EndTerminalRun end -> RollingUpdateRequests.end(view, end);
             case Request.NoteRollingUpdate note -> RollingUpdateRequests.note(view, note);
             case Request.StartRollingUpdate start -> RollingUpdateOrders.start(view, start);
             case Request.ResumeRollingUpdate resume -> RollingUpdateOrders.resume(view, resume);

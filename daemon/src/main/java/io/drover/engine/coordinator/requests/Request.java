@@ -8,8 +8,11 @@ import io.drover.model.remedy.Remedy;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.Ending;
 import io.drover.model.update.Immovable;
 import io.drover.model.update.RollingUpdate;
+import io.drover.model.update.RollingUpdateTask;
+import io.drover.model.update.TerminalRun;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
@@ -198,11 +201,21 @@ public sealed interface Request {
      */
     record SetRollingUpdate(Context context, RollingUpdate next) implements Request {}
 
-    /** Note that the process which leads the rolling update lives. */
-    record RunnerLives(Context context, String runner) implements Request {}
+    /**
+     * Note that the terminal which runs the commands of the rolling update lives.
+     *
+     * @param terminal its terms, and what it says about the commands; empty from release 0.8.0, which leads by itself
+     */
+    record RunnerLives(Context context, String runner, Optional<TerminalRun> terminal) implements Request {}
 
-    /** Note what the rolling update that the cluster leads waits for, or why it stops. */
-    record NoteRollingUpdate(Context context, String note) implements Request {}
+    /** Note what the rolling update of this runner waits for, or why it stops. */
+    record NoteRollingUpdate(Context context, String runner, String note) implements Request {}
+
+    /** Ask a terminal to run one of its commands for a host. */
+    record OfferCommand(Context context, String runner, NodeId node, RollingUpdateTask task) implements Request {}
+
+    /** Tell a terminal that its rolling update has stopped. */
+    record EndTerminalRun(Context context, String runner, Ending ending) implements Request {}
 
     /**
      * Have the cluster lead a rolling update. What is empty is taken from the settings.

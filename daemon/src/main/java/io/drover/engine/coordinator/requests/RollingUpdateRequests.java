@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.model.Limits;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
@@ -15,8 +16,10 @@ import io.drover.model.settings.ClusterSettings;
 import io.drover.model.text.Summaries;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.RollingUpdateLead;
+import io.drover.model.update.TerminalRun;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Keeps the record of a rolling update. Its revision lets only one of two competing clients go on. */
@@ -98,21 +101,52 @@ final class RollingUpdateRequests {
         boolean hasMovedOn = before.stage() != next.stage() || !before.pending().equals(next.pending());
         RollingUpdateLead kept = hasMovedOn ? lead.withNote("") : lead;
         if (next.runner().isEmpty()) {
-            return kept.withHeardAt(Optional.empty());
+            return kept.withHeardAt(Optional.empty()).withTerminal(Optional.empty());
         }
         return next.runner().equals(before.runner()) ? kept : RollingUpdateLead.NONE;
     }
 
     static Verdict hear(ClusterView view, Request.RunnerLives request) {
         RollingUpdateLead lead = view.settings().rollingUpdateLead().withHeardAt(Optional.of(view.now()));
-        return ofRunner(view, request.runner(), lead);
+        Optional<TerminalRun> terminal = request.terminal()
+                .map(said -> lead.terminal()
+                        .orElseGet(() -> said.begun(request.context().actor(), view.now()))
+                        .after(said.commands(), view.now()));
+        if (terminal.map(TerminalRun::order)
+                .filter(order -> !order.limit().isPositive() || order.maxFailures() < 0)
+                .isPresent()) {
+            return new Verdict.Refused(RequestError.of(
+                    ErrorKind.USAGE,
+                    "the rolling update is not begun",
+                    "its limit is not positive, or its number of failures is negative"));
+        }
+        return ofRunner(view, request.runner(), lead.withTerminal(terminal.or(lead::terminal)));
+    }
+
+    static Verdict offer(ClusterView view, Request.OfferCommand request) {
+        RollingUpdate run = new RollingUpdateState(view).run();
+        return run.isAt(request.node()) && run.stage() == RollingUpdate.Stage.WORKING
+                ? ofTerminal(
+                        view,
+                        request.runner(),
+                        terminal -> terminal.offering(request.node(), request.task(), view.now()))
+                : Verdicts.refused(request.task().text() + " is not run", "it is not the turn of " + request.node());
+    }
+
+    static Verdict end(ClusterView view, Request.EndTerminalRun request) {
+        return ofTerminal(view, request.runner(), terminal -> terminal.ended(request.ending()));
+    }
+
+    private static Verdict ofTerminal(ClusterView view, String runner, UnaryOperator<TerminalRun> change) {
+        RollingUpdateLead lead = view.settings().rollingUpdateLead();
+        return ofRunner(view, runner, lead.withTerminal(lead.terminal().map(change)));
     }
 
     static Verdict note(ClusterView view, Request.NoteRollingUpdate request) {
         String note = Summaries.cut(request.note(), TEXT_MAX);
         return ofRunner(
                 view,
-                RollingUpdate.CLUSTER,
+                request.runner(),
                 view.settings().rollingUpdateLead().withNote(note),
                 Reason.of(Severity.INFO, EventKind.MAINTENANCE, Reason.CLUSTER, "maintenance: " + request.note()));
     }

@@ -11,6 +11,7 @@ import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.RollingUpdate.Stage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -82,7 +83,7 @@ class HostTurnsTest {
     @Test
     void anUntouchedHostGetsItsVmsBackWhenTheLeaderFallsSilent() {
         drain();
-        cluster.ask(new Request.RunnerLives(Requests.ADMIN, "me"));
+        cluster.ask(new Request.RunnerLives(Requests.ADMIN, "me", Optional.empty()));
 
         cluster.until(() -> cluster.nodeOf("web").equals("hv1"), MINUTE);
 

@@ -175,7 +175,7 @@ class RollingUpdateOrdersTest {
         cluster.skip(Duration.ofHours(1)).ticks(2);
         assertThat(problems()).as("an older command gives no signs").isEmpty();
 
-        cluster.ask(new Request.RunnerLives(Requests.ADMIN, "a terminal"));
+        cluster.ask(new Request.RunnerLives(Requests.ADMIN, "a terminal", Optional.empty()));
         cluster.skip(Duration.ofSeconds(30)).ticks(2);
         assertThat(problems()).isEmpty();
         assertThat(cluster.refused(new Request.ResumeRollingUpdate(Requests.ADMIN, false))

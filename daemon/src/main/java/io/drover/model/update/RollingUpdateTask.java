@@ -1,4 +1,4 @@
-package io.drover.engine.update;
+package io.drover.model.update;
 
 /**
  * One of a rolling update's two commands. Only the process that runs them knows their text, which may hold secrets.

@@ -1,8 +1,5 @@
-package io.drover.engine.update;
+package io.drover.model.update;
 
-import io.drover.model.update.DrainPolicy;
-import io.drover.model.update.Immovable;
-import io.drover.model.update.RollingUpdateOrder;
 import java.time.Duration;
 
 /**
@@ -27,16 +24,16 @@ public record RollingUpdateTerms(DrainPolicy policy, Reboots reboots, int maxFai
     }
 
     /** Whether VMs that cannot leave run on until the command says that the host needs a reboot. */
-    boolean stopsLate() {
+    public boolean stopsLate() {
         return reboots == Reboots.ON_REQUEST && policy.immovable().stopsVm();
     }
 
     /** Whether this command reboots the host. */
-    boolean isRebootedBy(RollingUpdateTask task) {
+    public boolean isRebootedBy(RollingUpdateTask task) {
         return task == RollingUpdateTask.REBOOT_COMMAND || reboots == Reboots.ALWAYS;
     }
 
-    DrainPolicy policyBefore(RollingUpdateTask task) {
+    public DrainPolicy policyBefore(RollingUpdateTask task) {
         return task == RollingUpdateTask.COMMAND && stopsLate() ? policy.withImmovable(Immovable.RUN) : policy;
     }
 }
