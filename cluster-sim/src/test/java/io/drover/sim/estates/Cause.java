@@ -47,8 +47,7 @@ enum Cause {
     LITTLE_MEMORY(MEMORY, ANY, Place.TARGETS, Bars.ALL),
     GROWN_MEMORY(MEMORY, ANY, Place.TARGETS, Bars.AT_LEAST_LIVE),
     /**
-     * Several VMs compete for the memory of small hosts. The VMs are alike, because otherwise the order that Windows
-     * chooses may decide, and no reading shows that order.
+     * Several VMs compete for the memory of small hosts, so that the order which Windows chooses may decide.
      */
     CROWD(MEMORY, CLUSTER, Place.SOURCE, Bars.PERHAPS),
     PAUSED_NODE(TARGET_STATE, CLUSTER, Place.TARGETS, Bars.ALL),
@@ -226,9 +225,13 @@ enum Cause {
         for (int i = 1; i <= 3; i++) {
             plot.addVm("crowd" + i, ClusterStorage.VOLUME);
         }
-        long mib = 2048L * plot.random().nextInt(1, 9);
-        plot.sourceVms().forEach(vm -> vm.memoryMib = mib);
-        long share = mib * plot.sourceVms().size() / plot.hit().size();
+        boolean areAlike = plot.random().nextBoolean();
+        long usual = 2048L * plot.random().nextInt(1, 9);
+        plot.sourceVms()
+                .forEach(vm ->
+                        vm.memoryMib = areAlike ? usual : 2048L * plot.random().nextInt(1, 9));
+        long share = plot.sourceVms().stream().mapToLong(vm -> vm.memoryMib).sum()
+                / plot.hit().size();
         plot.refitHit(host -> host.setMemory(4096 + share + plot.random().nextLong(-share / 4, share / 2)));
     }
 }

@@ -105,7 +105,9 @@ class GeneratedEstatesTest {
             return Optional.of("a no names no cause");
         } else if (answer.grade() != Grade.NOT_CHECKED && !estate.blamable().containsAll(answer.causes())) {
             return Optional.of("a cause was named that was not planted");
-        } else if (answer.grade() == Grade.NOT_CHECKED && !estate.leavesOpen(question)) {
+        } else if (answer.grade() == Grade.NOT_CHECKED
+                && !estate.leavesOpen(question)
+                && !isLeftToTheOrder(estate, answer)) {
             return Optional.of("not checked, although everything could be read");
         } else if (expected.filter(grade -> grade != answer.grade()).isPresent()) {
             return Optional.of("expected " + expected.get());
@@ -122,6 +124,11 @@ class GeneratedEstatesTest {
             decisive.add(only);
         }
         return Optional.empty();
+    }
+
+    private static boolean isLeftToTheOrder(Estate estate, Answer answer) {
+        return answer.causes().equals(Set.of(MoveCondition.MEMORY))
+                && estate.causes().stream().anyMatch(planted -> planted.cause() == Cause.CROWD);
     }
 
     /** Windows chooses the node in a drain and a failover, and later moves a guest on that has found no link. */

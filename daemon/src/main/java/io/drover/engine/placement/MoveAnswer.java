@@ -33,7 +33,7 @@ public record MoveAnswer(Grade grade, Optional<Obstacle> obstacle, boolean isTri
         return new MoveAnswer(Grade.NO, Optional.of(lack.at(host.id())), true, Optional.empty());
     }
 
-    static MoveAnswer notChecked(Obstacle obstacle) {
+    public static MoveAnswer notChecked(Obstacle obstacle) {
         return new MoveAnswer(Grade.NOT_CHECKED, Optional.of(obstacle), true, Optional.empty());
     }
 

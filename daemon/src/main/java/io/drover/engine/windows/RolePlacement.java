@@ -6,6 +6,7 @@ import io.drover.engine.placement.MoveQuestion;
 import io.drover.engine.placement.MoveRule;
 import io.drover.engine.placement.MoveVerdict;
 import io.drover.model.Grade;
+import io.drover.model.problem.RoleObstacles;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.MoveCondition;
@@ -63,9 +64,31 @@ final class RolePlacement {
      */
     List<RoleFit> place(List<Role> roles) {
         List<RoleFit> fits = place(roles, questions::countOfOwners);
-        return fits.stream().anyMatch(fit -> fit.is(ConcernKind.ROLE_WITHOUT_MEMORY))
-                ? place(roles, this::countOfSuitable)
-                : fits;
+        return inAnyOrder(
+                fits.stream().anyMatch(fit -> fit.is(ConcernKind.ROLE_WITHOUT_MEMORY))
+                        ? place(roles, this::countOfSuitable)
+                        : fits);
+    }
+
+    /** Takes the yes from each role that fits only if Windows happens to place the others well. */
+    private List<RoleFit> inAnyOrder(List<RoleFit> fits) {
+        Map<Role, MoveQuestion> moves = new HashMap<>();
+        fits.stream()
+                .filter(fit -> fit.target().isPresent() && fit.memoryBytes() > 0)
+                .forEach(fit -> moves.put(fit.role(), question.apply(fit.role())));
+        RoleRivalry rivalry = new RoleRivalry(moves, others.values());
+        MoveAnswer doubt = MoveAnswer.notChecked(RoleObstacles.orderDecides());
+        return fits.stream()
+                .map(fit ->
+                        fit.concern().isEmpty() && moves.containsKey(fit.role()) && rivalry.mayBeCrowdedOut(fit.role())
+                                ? new RoleFit(
+                                        fit.role(),
+                                        fit.memoryBytes(),
+                                        fit.target(),
+                                        concern(fit.role(), ConcernKind.ROLE_UNKNOWN, doubt.why()),
+                                        Map.of(MoveCondition.MEMORY, doubt))
+                                : fit)
+                .toList();
     }
 
     private int countOfSuitable(Role role) {

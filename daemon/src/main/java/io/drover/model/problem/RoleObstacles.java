@@ -48,6 +48,13 @@ public final class RoleObstacles {
                 "bring another possible owner up, or resume it: Get-ClusterNode");
     }
 
+    public static Obstacle orderDecides() {
+        return of(
+                ObstacleKind.NOT_KNOWN,
+                "memory is so tight that it fits only if Windows places the other roles well",
+                "free memory on another node");
+    }
+
     public static Obstacle noOtherNode() {
         return of(ObstacleKind.NOT_AN_OWNER, "has no other node", "add a node to its Windows cluster");
     }

@@ -220,6 +220,19 @@ class ClearanceTest {
     }
 
     @Test
+    void aRoleThatFitsOnlyInSomeOrdersIsNoYes() {
+        PictureDraft three = new PictureDraft("hv1", "hv2", "hv3")
+                .role("large", "hv1", 60 * GIB, "hv1", "hv2", "hv3")
+                .role("a", "hv1", 10 * GIB, "hv1", "hv2", "hv3");
+        assertThat(Clearance.of(three.picture(), "hv1").canBeEmptied().grade()).isEqualTo(YES);
+
+        three.role("b", "hv1", 10 * GIB, "hv1", "hv2", "hv3");
+        assertThat(Clearance.of(three.picture(), "hv1").allFailOver().reasons())
+                .extracting(Concern::kind, Concern::part)
+                .containsExactly(tuple(ConcernKind.ROLE_UNKNOWN, "role large"));
+    }
+
+    @Test
     void unknownOwnersOrMemoryAreNoYes() {
         draft.role("web", "hv1", GIB, "hv1", "hv2").withoutAgent("hv2");
         assertThat(hv1().canBeEmptied().grade()).isEqualTo(NOT_CHECKED);
