@@ -247,6 +247,7 @@ tests:
       - {series: 'drover_problem{job="drover", instance="a", kind="fencing_device", subject="x"}', values: 1x15}
       - {series: 'drover_problem{job="drover", instance="a", kind="vm_paused", subject="x"}', values: 1x15}
       - {series: 'drover_problem{job="drover", instance="a", kind="vm_unsafe", subject="x"}', values: 1x15}
+      - {series: 'drover_problem{job="drover", instance="a", kind="node_undrainable", subject="x"}', values: 1x15}
       - {series: 'drover_problem{job="drover", instance="a", kind="storage_unknown", subject="x"}', values: 1x15}
       - {series: 'drover_problem{job="drover", instance="a", kind="local_volume_full", subject="x"}', values: 1x15}
       - {series: 'drover_problem{job="drover", instance="a", kind="stale_registration", subject="x"}', values: 1x15}
@@ -264,6 +265,7 @@ tests:
           - {labels: '{alertname="DroverFencingDeviceTest"}', value: 1}
           - {labels: '{alertname="DroverVmPaused"}', value: 1}
           - {labels: '{alertname="DroverVmUnsafe"}', value: 1}
+          - {labels: '{alertname="DroverNodeUndrainable"}', value: 1}
           - {labels: '{alertname="DroverStorageUnknown"}', value: 1}
           - {labels: '{alertname="DroverLocalVolumeFull"}', value: 1}
           - {labels: '{alertname="DroverStaleRegistration"}', value: 1}

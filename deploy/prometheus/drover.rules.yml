@@ -110,6 +110,14 @@ groups:
           summary: 'VM {{ $labels.subject }} cannot fail over if its host fails'
           description: 'Run "drover validate" to see why no other host can run the VM.'
 
+      - alert: DroverNodeUndrainable
+        expr: max by (job, subject) (drover_problem{kind="node_undrainable"})
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Node {{ $labels.subject }} could not be drained'
+          description: 'Run "drover validate" to see which VM would stay, and why.'
+
       - alert: DroverConflictingCopy
         expr: max by (job, subject) (drover_problem{kind="conflicting_copy"})
         for: 1m

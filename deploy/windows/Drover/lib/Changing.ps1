@@ -67,7 +67,7 @@ function Suspend-DroverNode {
         foreach ($each in $Name) {
             $request = @{ node = $each; target = $TargetNode; force = $ForceDrain.IsPresent }
             if ($LeaveOthers) { $request.leaveOthers = $LeaveOthers.IsPresent }
-            if ($PreferPlannedFailover) { $request.preferPlannedFailover = $true }
+            if ($PreferPlannedFailover) { $request.preferPlannedFailover = $PreferPlannedFailover.IsPresent }
             if ($Immovable -ne 'Fail') { $request.immovable = $Immovable }
             if ($PSBoundParameters.ContainsKey('Deadline')) { $request.deadline = Resolve-Duration -Caller $PSCmdlet -Value $Deadline }
             Invoke-Change -Caller $PSCmdlet -Target $each -Action 'drain' -Method 'DrainNode' -Request $request -Reason $Reason -Wait $Wait

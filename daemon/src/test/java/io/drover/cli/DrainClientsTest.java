@@ -24,10 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each client offers every field of a drain's request. The scripts are only read, so that this needs no other program. */
 class DrainClientsTest {
-    /** Only a rolling update marks a drain as its own, or drains a second time for the reboot. */
+    /** Only a rolling update marks a drain as its own, or drains a second time for the reboot. Only an eviction leaves roles. */
     private static final List<FieldDescriptor> FIELDS = DrainNodeRequest.getDescriptor().getFields().stream()
             .filter(field -> field.getNumber() != DrainNodeRequest.FOR_UPDATE_FIELD_NUMBER)
             .filter(field -> field.getNumber() != DrainNodeRequest.DEFER_PLANNED_FAILOVERS_FIELD_NUMBER)
+            .filter(field -> field.getNumber() != DrainNodeRequest.LEAVE_ROLES_FIELD_NUMBER)
             .toList();
 
     /** Every client adds the context to all its requests. */
@@ -56,7 +57,8 @@ class DrainClientsTest {
                 .build()
                 .start();
         try {
-            String line = "node drain hv1 --dry-run --to hv2 --deadline 1m --force --leave-others --immovable save";
+            String line = "node drain hv1 --dry-run --to hv2 --deadline 1m --force --leave-others --immovable save"
+                    + " --prefer-planned-failover";
             new Run(home).agents("127.0.0.1:" + server.getPort()).drover(line.split(" ", -1));
         } finally {
             server.shutdownNow();

@@ -8,6 +8,7 @@ import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.model.NodeId;
 import io.drover.model.node.HostAspect;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.ClusterSettingsBuilder;
 import io.drover.model.settings.LeaseTerms;
 import java.io.IOException;
 import java.net.URI;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -335,8 +337,11 @@ class ConfigFileTest {
     @Test
     void aNewClusterStartsWithTheInitialSettings() throws IOException {
         assertThat(read(MINIMAL + "initialSettings: {lease.blip: 1.25s}\n").initialSettings())
-                .isEqualTo(
-                        ClusterSettings.DEFAULTS.withLease(LeaseTerms.UNSTORED).leaseKnown());
+                .isEqualTo(ClusterSettingsBuilder.builder(ClusterSettings.DEFAULTS
+                                .withLease(LeaseTerms.UNSTORED)
+                                .leaseKnown())
+                        .chosen(Set.of("lease.blip"))
+                        .build());
     }
 
     @ParameterizedTest

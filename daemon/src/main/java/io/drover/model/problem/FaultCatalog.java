@@ -196,7 +196,7 @@ public final class FaultCatalog {
         return Fault.of(
                 FaultKind.NODE_TOO_OLD,
                 node,
-                "node " + node + " runs a release before 0.8, which is too old for this cluster: upgrade it");
+                "node " + node + " is too old for this cluster, because it runs a release before 0.8: upgrade it");
     }
 
     public static Fault pathBroken(NodeId from, VoterPath path) {

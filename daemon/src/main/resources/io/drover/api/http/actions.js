@@ -63,11 +63,12 @@ const choices = Object.entries;
 /** @type {(node: string, text?: string) => unknown} */
 export function drain(node, text) {
   /** @param {Form} form */
-  const request = ({ target, deadline, immovable, force, leaveOthers }) => ({
+  const request = ({ target, deadline, immovable, force, leaveOthers, preferPlannedFailover }) => ({
     node,
     target,
     force,
     leaveOthers,
+    ...(preferPlannedFailover && { preferPlannedFailover }),
     ...(deadline && { deadline: Number(deadline) }),
     ...(immovable && { immovable }),
   });
@@ -87,6 +88,7 @@ export function drain(node, text) {
       },
       { name: "force", label: "Restart VMs on another host if live migration is not possible", type: "checkbox" },
       { name: "leaveOthers", label: "Ignore monitor-only and unclustered VMs", type: "checkbox" },
+      { name: "preferPlannedFailover", label: "Stop only the VMs that no planned failover moves", type: "checkbox" },
     ],
     {
       text,

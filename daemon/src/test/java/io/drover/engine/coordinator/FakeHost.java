@@ -14,6 +14,7 @@ import io.drover.model.report.GuestWait;
 import io.drover.model.report.HealthReport;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.LeaseReport;
+import io.drover.model.report.MoveFacts;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.PollReport;
 import io.drover.model.report.ResourceReport;
@@ -189,6 +190,10 @@ public final class FakeHost {
     public FakeHost logsInAt(String... servers) {
         loginServers = List.of(servers);
         return this;
+    }
+
+    public void describes(MoveFacts facts) {
+        offers(abilities.withMoveFacts(facts));
     }
 
     public FakeHost offers(HostAbilities abilities) {

@@ -74,11 +74,11 @@ class ProtoJsonTest {
     @Test
     void leavesAbsentOptionalsAndTheOtherSidesOfAChoiceOut() {
         assertThat(ProtoJson.compact(ProtoJson.tree(ClusterSettingsRecord.getDefaultInstance())))
-                .isEqualTo("{\"rules\":[],\"racks\":[],\"integrations\":[]}");
+                .isEqualTo("{\"rules\":[],\"racks\":[],\"integrations\":[],\"chosen\":[]}");
         ClusterSettingsRecord zero =
                 ClusterSettingsRecord.newBuilder().setMigrationBandwidth(0).build();
         assertThat(ProtoJson.compact(ProtoJson.tree(zero)))
-                .isEqualTo("{\"migrationBandwidth\":0,\"rules\":[],\"racks\":[],\"integrations\":[]}");
+                .isEqualTo("{\"migrationBandwidth\":0,\"rules\":[],\"racks\":[],\"integrations\":[],\"chosen\":[]}");
         VmRecord.Builder vm = VmRecord.newBuilder();
         vm.getStoppedBuilder().setLastOwner("node1");
         assertThat(ProtoJson.tree(vm.build()).has("stopped")).isTrue();

@@ -16,6 +16,7 @@ import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -26,6 +27,8 @@ public final class EstimatedCluster {
     static final long GIB = 1L << 30;
 
     final ClusterModel model = ClusterModel.of(3).settings(ClusterSettings.DEFAULTS.upToDate());
+
+    private final List<String> running = new ArrayList<>();
 
     public EstimatedCluster() {
         report(HandleAccess.Status.ALLOWED, OptionalLong.empty());
@@ -40,7 +43,11 @@ public final class EstimatedCluster {
     }
 
     public void run(VmSpec... vms) {
-        List.of(vms).forEach(vm -> model.running(vm, "hv2"));
+        for (VmSpec vm : vms) {
+            model.running(vm, "hv2").host("hv2").identifies(vm.id().value(), vm.hypervisorId());
+            running.add(vm.hypervisorId());
+        }
+        model.host("hv2").describes(SoundHosts.facts("hv2", running));
     }
 
     /** Has all hosts report this about the share. The VMs a and b have 1 GiB of state files each. */
@@ -52,9 +59,10 @@ public final class EstimatedCluster {
 
     void report(FailoverFacts facts) {
         model.hosts()
-                .forEach((node, host) -> host.offers(SoundHosts.abilities(node.value(), List.of())
-                        .withShares(Map.of(SHARE, ShareReach.reachedIn(Duration.ofMillis(2))))
-                        .withFailover(facts)));
+                .forEach((node, host) -> host.offers(
+                        SoundHosts.abilities(node.value(), node.value().equals("hv2") ? running : List.of())
+                                .withShares(Map.of(SHARE, ShareReach.reachedIn(Duration.ofMillis(2))))
+                                .withFailover(facts)));
     }
 
     /** Has a voter report that hv2 does not answer its probes. */
