@@ -6,6 +6,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.ClusterSettingsBuilder;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.Rack;
 import io.drover.model.settings.RuleScope;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -139,7 +141,12 @@ final class ClusterFields {
     static Function<Map<String, String>, ClusterSettings> startingFrom(int level, boolean isHyperv) {
         return given -> level < FeatureLevel.NEWEST
                 ? ClusterSettings.UNSTORED.with(given).leaseKnown().asOfLevel(level)
-                : ClusterSettings.initial(isHyperv, given);
+                : unchosen(ClusterSettings.initial(isHyperv, given));
+    }
+
+    /** A scenario's settings describe its cluster. Only its steps are a person's choices. */
+    private static ClusterSettings unchosen(ClusterSettings settings) {
+        return ClusterSettingsBuilder.builder(settings).chosen(Set.of()).build();
     }
 
     /** The cluster's settings at the start. Unlike later, they may say that it is disarmed. */
