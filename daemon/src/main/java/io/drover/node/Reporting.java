@@ -441,7 +441,9 @@ final class Reporting {
                         lease.localVoter().remembersOtherRecords(),
                         keeper.laterEra()),
                 new HealthReport(
-                        probes.get(),
+                        probes.get().stream()
+                                .map(probe -> probe.earlierBy(lease.keeper().clockAhead()))
+                                .toList(),
                         whyClosed(),
                         leave.isLeaving(),
                         lease.keeper().skew(),

@@ -34,15 +34,18 @@ record AgentBasics(
         DroverMetrics metrics,
         Optional<AgentTls> security,
         Closing closing) {
+    /** The clock for times that people read. It may jump, so no wait depends on it. */
+    static final InstantSource WALL = InstantSource.system();
+
     static AgentBasics open(AgentConfig written, Path configFile, Closing closing) {
         InstantSource clock = new AgentClock();
         DataDirectory data = closing.add("data directory", DataDirectory.open(written));
         AgentConfig config = data.named(written);
-        EventJournal journal = closing.add(
-                "events", EventJournal.open(config.dataDirectory().resolve("events"), config.node(), clock));
+        EventJournal journal =
+                closing.add("events", EventJournal.open(config.dataDirectory().resolve("events"), config.node(), WALL));
         Consumer<Reason> events = journal::append;
         boolean notifies = config.notifications().isPresent();
-        Reasons reasons = new Reasons(notifies ? events.andThen(Notifications.copier(config, clock, closing)) : events);
+        Reasons reasons = new Reasons(notifies ? events.andThen(Notifications.copier(config, WALL, closing)) : events);
         Folder folder = data.folder(written);
         data.otherName(written).ifPresent(reasons::tell);
         DroverMetrics metrics = new DroverMetrics(Version.text());

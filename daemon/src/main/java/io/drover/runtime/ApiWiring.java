@@ -42,18 +42,19 @@ record ApiWiring(
         CompletableFuture<AgentEnsemble> ensemble = new CompletableFuture<>();
         AgentAccess access = access(agent, lease, host, ensemble);
         EventArchive archive = new EventArchive(data.resolve("event-archive"));
-        Histories histories =
-                closing.add("histories", new Histories(data, lease.memory().bootId(), archive, access, agent.clock()));
+        Histories histories = closing.add(
+                "histories",
+                new Histories(data, lease.memory().bootId(), archive, access, agent.clock(), AgentBasics.WALL));
         access.failoversFrom(histories::recentFailovers);
         IntegrationWiring integrations =
                 new IntegrationWiring(config, access, agent.folder().id(), host.hypervisor(), closing, agent.clock());
         ClusterServiceServer service = new ClusterServiceServer(
                 access,
-                new EventFeed(config.node(), agent.journal(), archive, agent.clock()),
+                new EventFeed(config.node(), agent.journal(), archive, AgentBasics.WALL),
                 histories.queries(),
                 integrations.changes(),
                 () -> agent.security().map(AgentTls::ledger),
-                agent.clock());
+                AgentBasics.WALL);
         ApiWiring api = new ApiWiring(access, histories, integrations, service, ensemble);
         closing.add("grpc", GrpcPort.open(config.grpc(), agent.tls(), api.services(agent, lease, host)));
         closing.add(

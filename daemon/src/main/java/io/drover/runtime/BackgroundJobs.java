@@ -30,7 +30,7 @@ record BackgroundJobs(AgentBasics agent, LeaseWiring lease, NodeWiring host, Api
                                         agent.data().path(),
                                         lease::isVoter,
                                         api.service(),
-                                        agent.clock(),
+                                        AgentBasics.WALL,
                                         agent.reasons())
                                 .start());
         startHistories();

@@ -46,7 +46,8 @@ final class IntegrationWiring {
         this.changes = new IntegrationChanges(
                 config,
                 access,
-                new IntegrationChecks(files, peers, () -> Notifications.testMessage(config, clock.instant())),
+                new IntegrationChecks(
+                        files, peers, () -> Notifications.testMessage(config, AgentBasics.WALL.instant())),
                 closing.add("integration tests", new Workers("drover-integration-test")));
     }
 

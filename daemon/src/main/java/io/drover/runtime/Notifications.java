@@ -168,6 +168,11 @@ record Notifications(
     }
 
     @Override
+    public Instant wallTime() {
+        return AgentBasics.WALL.instant();
+    }
+
+    @Override
     public Optional<List<Fault>> problems() {
         // Every page lists the problems, and the VMs are not needed.
         GetStatusRequest request = GetStatusRequest.newBuilder().setPageSize(1).build();

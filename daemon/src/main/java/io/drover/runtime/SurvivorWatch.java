@@ -87,7 +87,7 @@ final class SurvivorWatch {
 
     /** Returns empty if this node has never read the records. */
     Optional<ClusterView> view() {
-        return known.at().map(_ -> known.view(node.lastReport(), loop.instant()));
+        return known.at().map(_ -> known.view(node.lastReport(), loop.wallTime()));
     }
 
     /** Returns why this node has no coordinator, as far as it can tell. */
@@ -112,7 +112,9 @@ final class SurvivorWatch {
         Instant now = loop.instant();
         Optional<NodeId> recent =
                 node.neighbours().coordinator().filter(_ -> now.isBefore(coordinatedAt.plus(HANDOVER)));
-        return new SurvivorStatus(self, known, node.lastReport(), now).of(why, recent);
+        Instant wall = loop.wallTime();
+        LastKnown shown = new LastKnown(known.records(), known.at().map(at -> wall.minus(Duration.between(at, now))));
+        return new SurvivorStatus(self, shown, node.lastReport(), wall).of(why, recent);
     }
 
     private boolean follows() {

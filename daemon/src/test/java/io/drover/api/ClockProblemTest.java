@@ -36,8 +36,7 @@ class ClockProblemTest {
                 .build()));
 
         assertThat(problems(off))
-                .contains("the clock of node hv1 is " + text
-                        + " that of most voters: correct the clock, and restart that node's agent");
+                .contains("the clock of node hv1 is " + text + " that of most voters: correct the clock");
     }
 
     private static List<String> problems(NodeReport report) {

@@ -80,7 +80,7 @@ class EventReplicationTest {
             EventArchive archive = new EventArchive(data.resolve("archive"));
             journal = EventJournal.open(data, this.name, clock);
             feed = new EventFeed(this.name, journal, archive, clock);
-            Histories histories = new Histories(data, "", archive, UNUSED, clock);
+            Histories histories = new Histories(data, "", archive, UNUSED, clock, clock);
             replicator = histories.replicator(journal, tasks::add);
             String address = InProcessServerBuilder.generateName();
             InProcessServerBuilder builder =

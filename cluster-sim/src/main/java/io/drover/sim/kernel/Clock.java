@@ -1,5 +1,6 @@
 package io.drover.sim.kernel;
 
+import java.time.Duration;
 import java.time.Instant;
 
 /** A node's clocks: a monotonic one that runs slightly fast or slow, and a wall clock. */
@@ -13,6 +14,7 @@ public final class Clock {
     private int ppm;
     private long wallOffset;
     private long slept;
+    private Duration stepped = Duration.ZERO;
 
     /**
      * Creates a clock.
@@ -39,9 +41,19 @@ public final class Clock {
         return nanos / MILLION * ppm + nanos % MILLION * ppm / MILLION;
     }
 
-    /** Returns this node's wall-clock time, which never goes backwards. */
+    /** Returns the agent's time: the wall clock without its steps. */
     public Instant instant() {
         return BEGINNING.plusNanos(read() + wallOffset);
+    }
+
+    /** Returns the time that the host shows. */
+    public Instant wallTime() {
+        return instant().plus(stepped);
+    }
+
+    /** Sets the wall clock forward, or back if the size is negative. */
+    public void step(Duration size) {
+        stepped = stepped.plus(size);
     }
 
     /** Converts a duration on this clock to real time, rounding up. */

@@ -88,7 +88,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
                                 .localVoter()
                                 .renew(asked)
                                 .toRenewed()
-                                .at(other.machine().clock().instant())
+                                .at(other.machine().clock().wallTime())
                                 .from(new Sender(
                                         other.machine().id(),
                                         cluster.network()

@@ -30,6 +30,11 @@ public final class VirtualLoop implements Loop {
     }
 
     @Override
+    public Instant wallTime() {
+        return clock.wallTime();
+    }
+
+    @Override
     public long nanos() {
         return clock.read();
     }

@@ -59,6 +59,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
 
     private final ClusterAccess cluster;
     private final InstantSource clock;
+    private final InstantSource wall;
     private final WatchFolder watches;
     private final LoadFolder load;
     private final GuestLogFile guests;
@@ -80,8 +81,20 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     /** The results of calls, which the next look passes to the watcher on its thread. */
     private final Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
 
+    /**
+     * Opens the histories.
+     *
+     * @param clock the agent's clock, for waits and for the times of its polls
+     * @param wall the clock for dates
+     */
     public Histories(
-            Path dataDirectory, String bootId, EventArchive events, ClusterAccess cluster, InstantSource clock) {
+            Path dataDirectory,
+            String bootId,
+            EventArchive events,
+            ClusterAccess cluster,
+            InstantSource clock,
+            InstantSource wall) {
+        this.wall = wall;
         this.events = events;
         this.cluster = cluster;
         this.clock = clock;
@@ -89,7 +102,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         this.guests = new GuestLogFile(dataDirectory.resolve("availability"), bootId);
         this.load = new LoadFolder(dataDirectory.resolve("load"));
         this.queries = new HistoryQueries(cluster, copiedPeers::contains, clock);
-        this.failovers = new RecentFailovers(cluster, copiedPeers::contains, clock);
+        this.failovers = new RecentFailovers(cluster, copiedPeers::contains, wall);
     }
 
     /** Creates the replicator of these histories. There must be only one. */
@@ -112,7 +125,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
      * @param own this node's latest report
      */
     public void tend(boolean isVoter, Optional<NodeReport> own) {
-        own.ifPresent(report -> load.add(report, clock.instant()));
+        own.ifPresent(report -> load.add(report, wall.instant()));
         try {
             if (cluster.coordinates()) {
                 ClusterView view = cluster.withView(Function.identity())
@@ -196,7 +209,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     public void listLoad(ListLoadRequest request, StreamObserver<ListLoadResponse> out) {
         Observers.answer(
                 loadReads.compute(() -> ListLoadResponse.newBuilder()
-                        .addAllPoints(load.lastDay(request.getVm(), clock.instant()))
+                        .addAllPoints(load.lastDay(request.getVm(), wall.instant()))
                         .build()),
                 out);
     }

@@ -61,7 +61,7 @@ final class Deliveries {
     }
 
     private boolean attempt(NotificationSender sender, List<Fault> begun, List<Fault> over) {
-        Notification notification = new Notification(agent.cluster(), agent.self(), agent.now(), begun, over);
+        Notification notification = new Notification(agent.cluster(), agent.self(), agent.wallTime(), begun, over);
         try {
             sender.deliver(notification);
             forget();

@@ -18,6 +18,11 @@ public interface NotifyingAgent {
 
     Instant now();
 
+    /** Returns the time that a message shows. Unlike {@link #now}, it may jump. */
+    default Instant wallTime() {
+        return now();
+    }
+
     /** Returns the cluster's problems and news; empty if there is no answer. */
     Optional<List<Fault>> problems();
 

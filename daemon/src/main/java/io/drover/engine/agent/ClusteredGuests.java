@@ -70,7 +70,7 @@ final class ClusteredGuests {
     }
 
     void agentStops() {
-        standsDown = !core.settings.failover().isEnabled(core.now);
+        standsDown = !core.isFailoverEnabled();
         core.allChanged();
     }
 

@@ -29,7 +29,6 @@ final class CoreState {
     final boolean isAtomic;
     final boolean hasRegistrations;
     final Optional<LocalFolder> localFolder;
-    final Duties duties;
     final LeaseHold lease = new LeaseHold();
     final SortedMap<VmId, TrackedVm> vms = new TreeMap<>();
     /** Why the last failed poll has failed. */
@@ -40,6 +39,8 @@ final class CoreState {
 
     ClusterSettings settings = ClusterSettings.UNSTORED;
     Instant now = Instant.MIN;
+    RecordClock clock = RecordClock.SAME;
+    Duties duties;
 
     /** See {@link NodeEvent.ReturnedLate}. */
     boolean hasReturnedLate;
@@ -84,6 +85,21 @@ final class CoreState {
         this.hasRegistrations = hasRegistrations;
         this.localFolder = localFolder;
         this.duties = new Duties(self, incarnation, hasRegistrations);
+    }
+
+    void clockIsAhead(Duration ahead) {
+        clock = clock.corrected(ahead, now);
+        duties = new Duties(self, incarnation, hasRegistrations, clock);
+        allChanged();
+    }
+
+    /** Returns the present time as a record has it. */
+    Instant recordTime() {
+        return clock.recorded(now);
+    }
+
+    boolean isFailoverEnabled() {
+        return clock.isFailoverEnabled(settings, now);
     }
 
     long nextId() {

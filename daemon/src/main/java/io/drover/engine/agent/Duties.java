@@ -43,6 +43,7 @@ public final class Duties {
     private final NodeId self;
     private final long incarnation;
     private final boolean hasRegistrations;
+    private final RecordClock clock;
 
     /**
      * Creates the rules for one incarnation of a node.
@@ -50,6 +51,11 @@ public final class Duties {
      * @param hasRegistrations whether the hypervisor keeps guests that are off or saved, and can hand them over
      */
     public Duties(NodeId self, long incarnation, boolean hasRegistrations) {
+        this(self, incarnation, hasRegistrations, RecordClock.SAME);
+    }
+
+    Duties(NodeId self, long incarnation, boolean hasRegistrations, RecordClock clock) {
+        this.clock = clock;
         this.self = self;
         this.incarnation = incarnation;
         this.hasRegistrations = hasRegistrations;
@@ -211,11 +217,11 @@ public final class Duties {
         if (guest.isShutDown() && !record.spec().restartAfterShutdown()) {
             VmRecord off = record.withDesired(DesiredState.OFF).stopped(self);
             return Optional.of(new Duty.Store(
-                    hasRegistrations ? off.withOutsideAct(OutsideAct.Kind.SHUT_DOWN, self, now) : off,
+                    hasRegistrations ? off.withOutsideAct(OutsideAct.Kind.SHUT_DOWN, self, clock.recorded(now)) : off,
                     "was shut down from inside the guest or on its host, and stays off"));
         }
         boolean startsWithHost = guest.isLostWithHost() && record.startsWhileSuspended(settings.failover());
-        if (!settings.failover().isEnabled(now) && !startsWithHost) {
+        if (!clock.isFailoverEnabled(settings, now) && !startsWithHost) {
             // The operator who disarmed the cluster may have turned the guest off manually.
             return Optional.empty();
         }
@@ -240,10 +246,10 @@ public final class Duties {
     }
 
     private Duty.Store failed(VmRecord record, EventKind event, String why, ClusterSettings settings, Instant now) {
-        VmRecord counted = record.withFailure(new VmFailure(now, self, why, record.generation()));
+        VmRecord counted = record.withFailure(new VmFailure(clock.recorded(now), self, why, record.generation()));
         // A record keeps only this many failures, so a higher limit would never be reached.
         int most = Math.min(record.spec().maxRestarts(), VmRecord.FAILURES_KEPT - 1);
-        long failures = ofThisStay(counted, settings.failover().restartWindow(), now);
+        long failures = ofThisStay(counted, settings.failover().restartWindow(), clock.recorded(now));
         if (failures > most) {
             return new Duty.Store(
                     counted.stopped(self),
@@ -256,7 +262,7 @@ public final class Duties {
     /** Gives the VM back because its storage or this host has kept it from starting. No limit counts that. */
     Duty.Store heldUp(VmRecord record, String why, Instant now) {
         return new Duty.Store(
-                record.withFailure(new VmFailure(now, self, why, record.generation(), true))
+                record.withFailure(new VmFailure(clock.recorded(now), self, why, record.generation(), true))
                         .stopped(self),
                 EventKind.VM_GIVEN_BACK,
                 "is given back by " + self + ", so that another host may try: " + why);
@@ -266,7 +272,7 @@ public final class Duties {
     private Duty.Store lostWithHost(VmRecord record, Instant now) {
         String why = "was found not running: its host has booted";
         return new Duty.Store(
-                record.withFailure(new VmFailure(now, self, why, record.generation(), true)),
+                record.withFailure(new VmFailure(clock.recorded(now), self, why, record.generation(), true)),
                 EventKind.VM_CRASHED,
                 why);
     }

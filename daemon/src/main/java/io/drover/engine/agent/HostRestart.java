@@ -25,7 +25,8 @@ final class HostRestart implements VmRule {
         boolean isOwn = core.isPlacedHere(seen) || record.phase() instanceof Phase.Stopped;
         Optional<Instant> actedAt = record.outsideAct()
                 .filter(act -> isOwn && act.node().equals(core.self))
-                .flatMap(OutsideAct::at);
+                .flatMap(OutsideAct::at)
+                .map(at -> core.clock.ownAtLatest(at, core.now));
         if (actedAt.isEmpty()) {
             return Answer.NONE;
         } else if (core.bootedAt.isAfter(actedAt.get())) {
@@ -37,7 +38,7 @@ final class HostRestart implements VmRule {
         }
         Instant settledAt = actedAt.get().plus(OutsideAct.RECENT);
         if (core.now.isBefore(settledAt)) {
-            return Answer.notYet(Wait.Reason.CAUSE_OF_STOP, settledAt);
+            return Answer.notYet(Wait.Reason.CAUSE_OF_STOP, core.clock.lookAgainAt(settledAt, core.now));
         }
         return Answer.of(new Duty.Store(
                 record.has(Kind.SAVED) ? record.withOutsideAct(Kind.SAVED, core.self) : record.withoutOutsideAct(),

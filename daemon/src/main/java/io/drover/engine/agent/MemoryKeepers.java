@@ -68,7 +68,7 @@ record MemoryKeepers(CoreState core) implements VmRule {
         }
         String why = record.savedState().keeper().orElseThrow() + " has not handed over its saved state";
         return Answer.of(
-                !wasGivenBack && core.settings.failover().isEnabled(core.now)
+                !wasGivenBack && core.isFailoverEnabled()
                         ? core.duties.heldUp(record, why, core.now)
                         : new Duty.Store(record.withMemoryLost(), "is started from its files, because " + why));
     }

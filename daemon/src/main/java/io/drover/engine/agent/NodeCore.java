@@ -199,6 +199,7 @@ public final class NodeCore {
             }
             case NodeEvent.PollWanted _ -> polls.poll();
             case NodeEvent.HostBooted booted -> core.bootedAt = booted.at();
+            case NodeEvent.ClockDiffers differs -> core.clockIsAhead(differs.ahead());
             case NodeEvent.AgentStops _ -> clustered.agentStops();
             case NodeEvent.Named named -> polls.named(named.identifiers());
             case NodeEvent.ClosingAllowed allowed ->

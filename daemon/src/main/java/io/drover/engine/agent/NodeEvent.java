@@ -61,6 +61,9 @@ public sealed interface NodeEvent {
     /** The hypervisor has said when its host booted. */
     record HostBooted(Instant at) implements NodeEvent {}
 
+    /** The agent's time is now this far ahead of the wall clock of most voters; negative if it is behind. */
+    record ClockDiffers(Duration ahead) implements NodeEvent {}
+
     /** A voter no longer grants anything to this incarnation. */
     record Revoked() implements NodeEvent {}
 

@@ -340,7 +340,7 @@ final class OutsideActs implements VmRule {
         }
         return vm.suspension.isSavedByOthers() && core.hasRegistrations && Duties.isToRun(record)
                 ? store(
-                        record.withOutsideAct(Kind.SAVED, core.self, core.now),
+                        record.withOutsideAct(Kind.SAVED, core.self, core.recordTime()),
                         "was saved outside Drover, and stays saved")
                 : Answer.NONE;
     }

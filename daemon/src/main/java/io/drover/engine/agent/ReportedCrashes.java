@@ -50,7 +50,8 @@ final class ReportedCrashes {
                     ? Answer.waitFor(Wait.Reason.HYPERVISOR, at.plus(RESTARTS_WITHIN))
                     : Answer.NONE;
         }
-        VmFailure crash = new VmFailure(at, core.self, "its worker process has quit unexpectedly", record.generation());
+        VmFailure crash = new VmFailure(
+                core.clock.recorded(at), core.self, "its worker process has quit unexpectedly", record.generation());
         return vm.is(GuestState.RUNNING) || record.spec().isWatched()
                 ? Answer.of(new Duty.Store(
                         record.withFailure(crash), EventKind.VM_CRASHED, "has crashed: " + crash.reason()))
@@ -59,8 +60,8 @@ final class ReportedCrashes {
 
     private static boolean isRecorded(CoreState core, VmRecord record, Instant crashedAt) {
         return record.failures().stream()
-                .anyMatch(failure ->
-                        failure.node().equals(core.self) && !failure.at().isBefore(crashedAt));
+                .anyMatch(failure -> failure.node().equals(core.self)
+                        && !core.clock.own(failure.at()).isBefore(crashedAt));
     }
 
     private static boolean awaitsRestart(CoreState core, TrackedVm vm, VmRecord record, Instant crashedAt) {

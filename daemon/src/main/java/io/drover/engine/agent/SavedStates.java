@@ -37,7 +37,7 @@ final class SavedStates implements VmRule {
         }
         boolean isUnusable =
                 vm.is(GuestState.SAVED) && vm.ownership().startRetry.isRefused(record, core.self);
-        return isUnusable && known.isByDrover() && Duties.isToRun(record) && isEnabled()
+        return isUnusable && known.isByDrover() && Duties.isToRun(record) && core.isFailoverEnabled()
                 ? Answer.of(GuestCall.of(GuestCall.Kind.DISCARD_SAVED_STATE, Grounds.SAVED_STATE_UNUSABLE))
                 : Answer.NONE;
     }
@@ -46,17 +46,16 @@ final class SavedStates implements VmRule {
     Duty.Store refused(TrackedVm vm, VmRecord record, String why) {
         SavedState known = vm.suspension.isSavedForLease() ? record.savedState().byDrover() : record.savedState();
         VmRecord noted = record.withSavedState(known.withRefusal(core.self));
-        boolean mayLeave = core.hasRegistrations && record.spec().failsOver() && Duties.isToRun(record) && isEnabled();
+        boolean mayLeave = core.hasRegistrations
+                && record.spec().failsOver()
+                && Duties.isToRun(record)
+                && core.isFailoverEnabled();
         if (mayLeave && known.isByDrover() && !known.refusedBy().contains(core.self)) {
             // It must not wait for this host, as a VM does that a drain has shut down.
             return core.duties.heldUp(
                     noted.withDrainedFrom(record.drainedFrom().filter(node -> !node.equals(core.self))), why, core.now);
         }
         return new Duty.Store(
-                noted.withFailure(new VmFailure(core.now, core.self, why, record.generation(), true)), why);
-    }
-
-    private boolean isEnabled() {
-        return core.settings.failover().isEnabled(core.now);
+                noted.withFailure(new VmFailure(core.recordTime(), core.self, why, record.generation(), true)), why);
     }
 }

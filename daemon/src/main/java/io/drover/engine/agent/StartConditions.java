@@ -30,7 +30,7 @@ record StartConditions(
         }
         Instant retryAt = vm.ownership()
                 .startRetry
-                .dueAt(call, record, core.self, core.settings.failover().restartWindow());
+                .dueAt(call, record, core.self, core.settings.failover().restartWindow(), core.clock);
         return core.now.isBefore(retryAt) ? Answer.waitFor(Wait.Reason.NEXT_ATTEMPT, retryAt) : Answer.NONE;
     }
 

@@ -114,7 +114,8 @@ final class StartObstacles {
                         ? seen.record().failovers().stream().reduce((earlier, later) -> later)
                         : seen.record().lastFailover())
                 .filter(failover -> core.hasRegistrations
-                        && (isStillLocked || core.now.isBefore(failover.at().plus(HANDLES_KEPT))))
+                        && (isStillLocked
+                                || core.recordTime().isBefore(failover.at().plus(HANDLES_KEPT))))
                 .map(VmFailure::node);
     }
 }

@@ -154,7 +154,8 @@ final class StartQueue {
         }
         VmRecord record = seen.record();
         boolean hasFailed = record.failures().stream()
-                .anyMatch(failure -> !failure.isFailover() && !failure.at().isBefore(since));
+                .anyMatch(failure ->
+                        !failure.isFailover() && !core.clock.own(failure.at()).isBefore(since));
         return hasFailed || !(isAssignedHere(vm) || (core.isPlacedHere(seen) && Duties.isToRun(record)));
     }
 

@@ -32,13 +32,13 @@ final class StartRetry {
     }
 
     /** Returns the earliest time for a call that starts or restores the guest. */
-    Instant dueAt(GuestCall start, VmRecord record, NodeId self, Duration restartWindow) {
+    Instant dueAt(GuestCall start, VmRecord record, NodeId self, Duration restartWindow, RecordClock clock) {
         if (start.kind() == GuestCall.Kind.RESTORE && isRefused(record, self)) {
             return failedAt.plus(AFTER_REFUSAL);
         }
         long failures = record.failures().stream()
                 .filter(failure -> failure.isOwn() && failure.node().equals(self))
-                .filter(failure -> failure.at().plus(restartWindow).isAfter(failedAt))
+                .filter(failure -> clock.own(failure.at()).plus(restartWindow).isAfter(failedAt))
                 .count();
         return failedAt.plus(PAUSE.after((int) failures));
     }

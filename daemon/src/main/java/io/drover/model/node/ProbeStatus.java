@@ -1,6 +1,7 @@
 package io.drover.model.node;
 
 import io.drover.model.text.Printable;
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -51,5 +52,10 @@ public record ProbeStatus(String name, HealthLevel level, String evidence, Insta
     /** Returns a copy that is no reason to move VMs. */
     public ProbeStatus atMostWarning() {
         return new ProbeStatus(name, level.atMost(HealthLevel.WARNING), evidence, since, finding);
+    }
+
+    /** Returns it with its time by a clock that is this far behind its node's. */
+    public ProbeStatus earlierBy(Duration ahead) {
+        return new ProbeStatus(name, level, evidence, since.minus(ahead), finding);
     }
 }

@@ -188,7 +188,7 @@ public final class FaultCatalog {
         Duration rounded = Duration.ofSeconds(ahead.abs().plusMillis(500).toSeconds());
         String text = "the clock of node " + node + " is " + DurationText.format(rounded)
                 + (ahead.isNegative() ? " behind" : " ahead of")
-                + " that of most voters: correct the clock, and restart that node's agent";
+                + " that of most voters: correct the clock";
         return Fault.of(FaultKind.CLOCK_SKEW, node, text);
     }
 

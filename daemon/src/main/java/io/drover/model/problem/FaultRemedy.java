@@ -31,7 +31,7 @@ public enum FaultRemedy implements Labelled {
     /** Start the cluster. */
     START_CLUSTER,
 
-    /** Set the host's clock, and restart its agent. */
+    /** Set the host's clock. */
     SET_CLOCK,
 
     /** Check the network between two nodes. */

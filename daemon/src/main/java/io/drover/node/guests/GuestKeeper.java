@@ -81,6 +81,7 @@ public final class GuestKeeper {
     private boolean toldMark;
     private boolean toldRevoked;
     private boolean toldLate;
+    private Duration toldAhead = Duration.ZERO;
     private Optional<Instant> wakesAt = Optional.empty();
     private boolean hasReportedPoll;
     private boolean isFeeding;
@@ -281,6 +282,11 @@ public final class GuestKeeper {
         if (isMarked != toldMark) {
             toldMark = isMarked;
             give(new NodeEvent.HoldMarkChanged(isMarked));
+        }
+        Duration ahead = lease.keeper().clockAhead();
+        if (!ahead.equals(toldAhead)) {
+            toldAhead = ahead;
+            give(new NodeEvent.ClockDiffers(ahead));
         }
         lease.takePausedByWatchdog().forEach(vm -> give(new NodeEvent.PausedByWatchdog(vm)));
         if (lease.isRevoked() && !toldRevoked) {

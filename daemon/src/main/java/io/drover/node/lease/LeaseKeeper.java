@@ -335,7 +335,7 @@ public final class LeaseKeeper {
         return renewals.clockAhead();
     }
 
-    /** Returns how far this node's time is ahead of most voters', if a person has to correct that; otherwise zero. */
+    /** Returns how far this host's wall clock is ahead of most voters'; zero if it is correct or unknown. */
     public Duration skew() {
         return renewals.skew();
     }

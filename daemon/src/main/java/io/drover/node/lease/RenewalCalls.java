@@ -13,6 +13,7 @@ import io.drover.node.port.NodeObserver;
 import io.drover.node.port.VoterCalls;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,9 @@ import java.util.function.Supplier;
 final class RenewalCalls {
     /** An answer is overdue after this share of the renewal interval, just before the next renewal. */
     private static final double CALL_SHARE = 0.9;
+
+    /** Estimates differ by this much without a reason. Ignoring it lets a time be converted alike each time. */
+    private static final Duration JITTER = Duration.ofSeconds(1);
 
     private final VoterClocks clocks = new VoterClocks();
     private final VoterClocks wallClocks = new VoterClocks();
@@ -144,14 +148,18 @@ final class RenewalCalls {
 
     private void noteClock(NodeId voter, long sentAt, VoterCalls.Renewed renewed) {
         Duration trip = Duration.ofNanos(loop.nanos() - sentAt);
-        clockAhead = compare(clocks, loop.instant(), voter, trip, renewed);
-        skew = VoterClocks.skew(compare(wallClocks, loop.wallTime(), voter, trip, renewed), clockAhead);
+        Instant wall = loop.wallTime();
+        Optional<Instant> shown = voter.equals(routes.self()) ? Optional.of(wall) : renewed.clock();
+        skew = compare(wallClocks, wall, voter, trip, shown);
+        Duration found = compare(clocks, loop.instant(), voter, trip, shown);
+        if (found.minus(clockAhead).abs().compareTo(JITTER) > 0) {
+            clockAhead = found.truncatedTo(ChronoUnit.MILLIS);
+        }
     }
 
     /** Notes a voter's time, and returns how far one of this node's clocks is ahead of most voters'. */
-    private Duration compare(VoterClocks known, Instant own, NodeId voter, Duration trip, VoterCalls.Renewed renewed) {
-        (voter.equals(routes.self()) ? Optional.of(own) : renewed.clock())
-                .ifPresent(shown -> known.answered(voter, trip, shown, own));
+    private Duration compare(VoterClocks known, Instant own, NodeId voter, Duration trip, Optional<Instant> shown) {
+        shown.ifPresent(time -> known.answered(voter, trip, time, own));
         return known.ahead(voters.get());
     }
 

@@ -2,7 +2,6 @@ package io.drover.node.lease;
 
 import io.drover.model.NodeId;
 import io.drover.model.node.VoterSet;
-import io.drover.node.port.Loop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,16 +69,6 @@ final class VoterClocks {
         // Given two clocks, use the one that is behind, so that nothing expires early.
         Duration middle = known.get(known.size() / 2);
         return isTolerable(middle) ? Duration.ZERO : middle;
-    }
-
-    /**
-     * Returns the difference that needs a person: that of the wall clock, or else one of the decision clock that the agent
-     * does not correct by itself.
-     */
-    static Duration skew(Duration wallAhead, Duration decisionsAhead) {
-        return wallAhead.isZero() && decisionsAhead.abs().compareTo(Loop.LARGEST_DRIFT) >= 0
-                ? decisionsAhead
-                : wallAhead;
     }
 
     private static boolean isTolerable(Duration ahead) {

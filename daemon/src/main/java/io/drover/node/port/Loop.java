@@ -13,10 +13,7 @@ import java.util.function.BiConsumer;
  * <p>{@link #instant} is the time a node uses for decisions. It follows the monotonic clock and never goes back.
  */
 public interface Loop extends InstantSource {
-    /** {@link #instant} slowly approaches a wall clock that differs by less than this. */
-    Duration LARGEST_DRIFT = Duration.ofMinutes(1);
-
-    /** Returns the time that the host shows, which may jump. It is only compared with that of other hosts. */
+    /** Returns the time that the host shows, which may jump. No wait may depend on it. */
     default Instant wallTime() {
         return instant();
     }

@@ -15,6 +15,7 @@ import io.drover.engine.coordinator.health.GuestResets;
 import io.drover.engine.coordinator.requests.AwaitedReports;
 import io.drover.engine.coordinator.requests.GuestNames;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.round.ClockStep;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.scheduling.operations.RoleOrders;
 import io.drover.engine.coordinator.scheduling.operations.StoppedRoles;
@@ -33,6 +34,7 @@ import io.drover.model.event.Severity;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.problem.RequestException;
 import io.drover.model.report.NodeReport;
+import io.drover.model.text.DurationText;
 import io.drover.model.windows.ReadingOrder;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
@@ -75,8 +77,8 @@ public final class CoordinatorSeat implements Election.Listener {
     /** How long a node that cannot decide stays out of the election. */
     private static final Duration STAND_BACK = Duration.ofSeconds(30);
 
-    /** A coordinator whose time is off by more than this steps down for one with a better estimate. */
-    private static final Duration MISTIMED = Duration.ofSeconds(10);
+    /** How often the times of a record are moved in vain, because an agent writes it too, before they are left alone. */
+    private static final int MOVE_ATTEMPTS = 10;
 
     private final Loop loop;
     private final RecordStore store;
@@ -97,7 +99,11 @@ public final class CoordinatorSeat implements Election.Listener {
     private Optional<Election> election = Optional.empty();
     private Optional<Epoch> epoch = Optional.empty();
     private Instant since = Instant.EPOCH;
-    private Duration clockAhead = Duration.ZERO;
+    private CoordinatorClock clock;
+
+    /** Whether the stored times are being moved. The records then disagree with each other, so nothing is decided. */
+    private boolean isMovingTimes;
+
     private int storing;
 
     /** Refusals already logged. */
@@ -133,6 +139,7 @@ public final class CoordinatorSeat implements Election.Listener {
         this.fencing = fencing;
         this.observer = observer;
         this.clockOff = clockOff;
+        this.clock = new CoordinatorClock(loop, clockOff);
         this.nextLookAt = loop.nanos();
         this.mirror = new RecordMirror(loop, store, log, FULL_READ, this::changed, this::letOthersLead);
         fencing.onAnswer(this::changed);
@@ -181,7 +188,8 @@ public final class CoordinatorSeat implements Election.Listener {
     public void elected(Epoch won) {
         loop.execute(() -> {
             epoch = Optional.of(won);
-            clockAhead = clockOff.get();
+            clock = new CoordinatorClock(loop, clockOff);
+            isMovingTimes = false;
             since = instant();
             heard.clear();
             refused.clear();
@@ -223,25 +231,69 @@ public final class CoordinatorSeat implements Election.Listener {
         tellListeners();
     }
 
-    /** Returns the coordinator's time: that of most voters, as estimated at its election. It never jumps. */
     private Instant instant() {
-        return loop.instant().minus(clockAhead);
+        return clock.instant();
     }
 
-    /** Steps down if this coordinator's time differs from the records', because clocks were set or poorly known. */
+    /** Returns the time to compare stored times with, also while this node is not the leader. */
+    public Instant recordTime() {
+        return epoch.isPresent() ? instant() : loop.instant().minus(clockOff.get());
+    }
+
+    /** Ends the term if its time is not that of most voters. */
     private void checkClock() {
-        Duration found = clockOff.get();
-        if (epoch.isEmpty() || found.minus(clockAhead).abs().compareTo(MISTIMED) < 0) {
+        if (epoch.isEmpty() || isMovingTimes) {
             return;
         }
-        epoch.ifPresent(mine -> log.tell(Reason.of(
-                Severity.WARNING,
-                EventKind.LEADERSHIP,
-                mine.coordinator(),
-                "uses a clock that is off by "
-                        + found.minus(clockAhead).abs().toSeconds()
-                        + " s; the next coordinator uses the time of most voters")));
-        queueAgain();
+        Epoch mine = epoch.get();
+        switch (clock.check(isSeated() && isAnyoneSilent())) {
+            case CoordinatorClock.Finding.Keep _ -> {}
+            case CoordinatorClock.Finding.Misjudged(Duration by) -> {
+                log.tell(Reason.of(
+                        Severity.WARNING,
+                        EventKind.LEADERSHIP,
+                        mine.coordinator(),
+                        "uses a clock that is off by " + by.toSeconds()
+                                + " s; the next coordinator uses the time of most voters"));
+                queueAgain();
+            }
+            case CoordinatorClock.Finding.Stepped(ClockStep step) -> {
+                if (isSeated()) {
+                    isMovingTimes = true;
+                    moveTimes(mine, step, new HashSet<>(), MOVE_ATTEMPTS);
+                }
+            }
+        }
+    }
+
+    /**
+     * Moves the stored times, and then hands over to a coordinator with the corrected time.
+     *
+     * @param moved the records that are done. A write with an unknown outcome counts, so that none is moved twice.
+     */
+    private void moveTimes(Epoch mine, ClockStep step, Set<Object> moved, int attemptsLeft) {
+        if (!epoch.equals(Optional.of(mine))) {
+            return;
+        }
+        int attempts = attemptsLeft;
+        if (storing == 0) {
+            Map<Object, Proposal> open =
+                    step.proposals(mirror.records().view(mine.number(), since, instant(), heard.byNode()));
+            open.keySet().removeAll(moved);
+            if (open.isEmpty() || attempts-- == 0) {
+                handOver("the clocks were set " + (step.size().isNegative() ? "back" : "forward") + " by "
+                        + DurationText.format(Duration.ofSeconds(
+                                step.size().abs().plusMillis(500).toSeconds())));
+                return;
+            }
+            open.forEach((name, proposal) -> store(proposal, outcome -> {
+                if (!(outcome instanceof CommitOutcome.Conflict)) {
+                    moved.add(name);
+                }
+            }));
+        }
+        int left = attempts;
+        loop.after(WATCHFUL_TICK, () -> moveTimes(mine, step, moved, left));
     }
 
     private void handOver(String why) {
@@ -268,9 +320,9 @@ public final class CoordinatorSeat implements Election.Listener {
         return false;
     }
 
-    /** Returns whether this node is leader and has loaded the records. */
+    /** Returns whether this node is leader and can decide by the records. */
     public boolean isSeated() {
-        return epoch.isPresent() && mirror.isLoaded();
+        return epoch.isPresent() && mirror.isLoaded() && !isMovingTimes;
     }
 
     /** Returns the current epoch while this node is leader. */

@@ -7,6 +7,7 @@
  * <ul>
  *   <li>Which BMC of the cluster's settings may be used? {@link FencingRunner} decides that in every round, and
  *       {@code runtime.integrations.IntegrationChecks} before it is stored.
+ *   <li>When does a correction of the clocks end the term? {@link CoordinatorClock}.
  * </ul>
  */
 @NullMarked

@@ -18,7 +18,7 @@ record Mandate(String runner, RollingUpdateOrder order, RollingUpdateTerms terms
         RollingUpdateState state = new RollingUpdateState(view);
         return view.settings()
                 .openOrder()
-                .filter(order -> !order.at().isAfter(view.now()))
+                .filter(_ -> state.plannedStart().isEmpty())
                 .map(order -> new Mandate(RollingUpdate.CLUSTER, order, RollingUpdateTerms.of(order)))
                 .or(() -> state.lead()
                         .terminal()

@@ -85,7 +85,7 @@ public final class RollingUpdateLeader {
         }
         seen.flatMap(RollingUpdateOrders::ofWindow).ifPresent(this::begin);
         boolean isNear = settings.openOrder()
-                .filter(order -> order.at().isBefore(loop.instant().plus(WHILE_IDLE)))
+                .filter(order -> order.at().isBefore(seat.recordTime().plus(WHILE_IDLE)))
                 .isPresent();
         pollIn(isNear || hasLiveTerminal() ? WHILE_OPEN : WHILE_IDLE);
     }
@@ -93,7 +93,7 @@ public final class RollingUpdateLeader {
     /** A terminal that returns from its silence changes the settings by its sign of life. */
     private boolean hasLiveTerminal() {
         RollingUpdateLead lead = settings.rollingUpdateLead();
-        return lead.terminal().isPresent() && !lead.isSilent(Instant.MIN, loop.instant());
+        return lead.terminal().isPresent() && !lead.isSilent(Instant.MIN, seat.recordTime());
     }
 
     private void stopped() {

@@ -1,6 +1,5 @@
 package io.drover.runtime.process;
 
-import io.drover.node.port.Loop;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -12,10 +11,13 @@ import java.util.function.LongSupplier;
  * setting the wall clock neither ends nor extends a timeout.
  *
  * <p>Windows' time service does not steer the monotonic clock, which therefore drifts away by seconds in a week. So this clock
- * runs slightly faster or slower while the wall clock is within {@link Loop#LARGEST_DRIFT}. Thread-safe, and takes no lock,
+ * runs slightly faster or slower while the wall clock is within {@link #LARGEST_DRIFT}. Thread-safe, and takes no lock,
  * because the lease's thread reads it.
  */
 public final class AgentClock implements InstantSource {
+    /** A larger difference is a step, which would take too long to follow. It stays, and stored times are converted. */
+    private static final Duration LARGEST_DRIFT = Duration.ofMinutes(1);
+
     /** A correction takes this many times its size. That is 500 ppm, which a timer's own rate may be off by. */
     private static final long SLOWNESS = 2_000;
 
@@ -45,7 +47,7 @@ public final class AgentClock implements InstantSource {
         long elapsed = Math.max(0, now - before.nanos());
         Instant steady = before.instant().plusNanos(elapsed);
         Duration behind = Duration.between(steady, wall.instant());
-        long correction = behind.abs().compareTo(Loop.LARGEST_DRIFT) < 0
+        long correction = behind.abs().compareTo(LARGEST_DRIFT) < 0
                 ? Math.clamp(behind.toNanos(), -elapsed / SLOWNESS, elapsed / SLOWNESS)
                 : 0;
         return new Reading(before.nanos() + elapsed, steady.plusNanos(correction));

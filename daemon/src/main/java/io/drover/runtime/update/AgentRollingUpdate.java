@@ -61,7 +61,7 @@ public final class AgentRollingUpdate extends ChoreServiceGrpc.ChoreServiceImplB
                 config.node(),
                 loop,
                 new HostAnswers.Ports(
-                        commands.flatMap(own -> own.check(loop)),
+                        commands.flatMap(own -> own.check(loop::wallTime)),
                         testVm,
                         () -> commands.flatMap(TaskCommands::installed),
                         () -> tasks.flatMap(HostTasks::applied))));

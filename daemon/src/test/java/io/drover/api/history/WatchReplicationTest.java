@@ -70,7 +70,8 @@ class WatchReplicationTest {
         Voter(NodeId name, Path data) throws IOException {
             this.name = name;
             journal = EventJournal.open(data, name, cluster::now);
-            histories = new Histories(data, "", new EventArchive(data.resolve("archive")), access(), cluster::now);
+            histories = new Histories(
+                    data, "", new EventArchive(data.resolve("archive")), access(), cluster::now, cluster::now);
             replicator = histories.replicator(journal, tasks::add);
             String address = InProcessServerBuilder.generateName();
             server = InProcessServerBuilder.forName(address)

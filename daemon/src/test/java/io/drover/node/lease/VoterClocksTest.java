@@ -47,15 +47,6 @@ class VoterClocksTest {
     }
 
     @Test
-    void onlyAWrongWallClockOrAStepThatTheAgentDoesNotFollowNeedsAPerson() {
-        Duration little = Duration.ofSeconds(7);
-
-        assertThat(VoterClocks.skew(Duration.ZERO, little)).isZero();
-        assertThat(VoterClocks.skew(little, Duration.ZERO)).isEqualTo(little);
-        assertThat(VoterClocks.skew(Duration.ZERO, DAY.negated())).isEqualTo(DAY.negated());
-    }
-
-    @Test
     void smallDifferencesAndSlowAnswersSayNothing() {
         answered(SELF, Duration.ZERO);
         answered(B, Duration.ofMillis(4_900));

@@ -126,9 +126,14 @@ public record RollingUpdateState(ClusterView view) {
                 .toList();
     }
 
-    /** Returns when the cluster's run begins, if that is still to come. */
+    /** Returns when the cluster's run begins, if that is still to come. One that is under way goes on if clocks are set back. */
     public Optional<Instant> plannedStart() {
-        return view.settings().openOrder().map(RollingUpdateOrder::at).filter(view.now()::isBefore);
+        boolean isUnderWay =
+                run().stage() != RollingUpdate.Stage.WAITING || !run().done().isEmpty();
+        return view.settings()
+                .openOrder()
+                .map(RollingUpdateOrder::at)
+                .filter(at -> !isUnderWay && view.now().isBefore(at));
     }
 
     /** Returns a warning if the next window cannot start its run, because a later one is planned. */
