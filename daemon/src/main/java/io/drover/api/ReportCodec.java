@@ -242,6 +242,7 @@ public final class ReportCodec {
                 .setWaitsFor(guest.waitsFor())
                 .setWaitsForDependencies(isForDependencies)
                 .setShuttingDown(guest.awaited().kind() == GuestWait.Kind.SHUTDOWN)
+                .setStartDelayed(guest.awaited().kind() == GuestWait.Kind.START_DELAY)
                 .setLockedOut(guest.awaited().kind() == GuestWait.Kind.LOCKED_OUT)
                 .setMoveExtended(guest.move().filter(MoveProgress::isExtended).isPresent())
                 .setWarmingUp(guest.isWarmingUp())
@@ -356,7 +357,8 @@ public final class ReportCodec {
         GuestWait forStart = message.getLockedOut()
                 ? new GuestWait(GuestWait.Kind.LOCKED_OUT, message.getWaitsFor())
                 : GuestWait.onHost(message.getWaitsFor());
-        GuestWait other = message.getShuttingDown() ? GuestWait.SHUTDOWN : forStart;
+        GuestWait forStartOrDelay = message.getStartDelayed() ? GuestWait.START_DELAY : forStart;
+        GuestWait other = message.getShuttingDown() ? GuestWait.SHUTDOWN : forStartOrDelay;
         return new GuestReport(
                 new VmId(message.getVm()),
                 Enums.GUEST_STATE.fromProto(message.getState()),

@@ -49,6 +49,7 @@ final class HealthyIsTrue extends Invariant {
         lookedAt = now;
         List<VmId> idle = cluster.world().ensemble().truth(RecordKind.VMS).stream()
                 .filter(vm -> vm.desired() == DesiredState.RUNNING && !cluster.isWorking(vm.id()))
+                .filter(vm -> !isInStartDelay(vm))
                 .map(VmRecord::id)
                 .filter(vm -> !isOfflineRole(vm))
                 .toList();
@@ -70,6 +71,16 @@ final class HealthyIsTrue extends Invariant {
                 toldAt.put(vm, now);
             }
         });
+    }
+
+    /** Hyper-V alone would not have started it yet either. */
+    private boolean isInStartDelay(VmRecord vm) {
+        return vm.isStartedForHyperv()
+                && vm.phase().node().map(cluster::machine).stream()
+                        .anyMatch(host -> host.bootedAt()
+                                .flatMap(at -> vm.own().former().delay().map(at::plus))
+                                .filter(host.clock().instant()::isBefore)
+                                .isPresent());
     }
 
     /** Windows decides whether a role is wanted, whatever its record says. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Validation;
+import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.OldCopies;
 import io.drover.model.NodeId;
@@ -109,6 +110,23 @@ class ReplicaScenariosTest {
                                 .orElseThrow()
                                 .isRunning()))
                 .containsExactly(running.split(" "));
+    }
+
+    @Test
+    void aVmThatWaitsForItsStartDelaySaysSoAndIsNoProblem() {
+        SimCluster cluster = play(ScenarioReader.read("""
+                nodes: {count: 3}
+                registrations: true
+                vms: [{name: app, owner: node1, replica: node2, care: moved, startDelay: 5m}]
+                timeline: [{at: 50s, reboot: {node: node1}}]
+                until: 200s
+                """, Path.of("delay.yaml")));
+        ClusterView view = view(cluster);
+
+        assertThat(new VmStates(view).of(view.vm(new VmId("app")).orElseThrow()))
+                .extracting(VmStates.Condition::cause, VmStates.Condition::message)
+                .containsExactly(Cause.START_DELAY, "waiting for its automatic start delay");
+        assertThat(problems(cluster)).isEmpty();
     }
 
     @Test

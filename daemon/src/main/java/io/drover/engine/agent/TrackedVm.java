@@ -183,7 +183,7 @@ final class TrackedVm {
             return startWait.awaited();
         }
         if (waits.stream().anyMatch(wait -> wait.reason() == Wait.Reason.START_DELAY)) {
-            return GuestWait.onHost("its automatic start delay");
+            return GuestWait.START_DELAY;
         }
         if (shutdown.isUnderWay() && !isOff()) {
             return GuestWait.SHUTDOWN;

@@ -65,6 +65,7 @@ final class MigrationAnswers {
         return move.source()
                 .flatMap(MoveQuestion.Source::guest)
                 .map(guest -> guest.awaited().kind() == GuestWait.Kind.HOST
+                                || guest.awaited().kind() == GuestWait.Kind.START_DELAY
                         ? MoveAnswer.no(MoveObstacles.busy(guest.waitsFor()))
                         : MoveAnswer.YES)
                 .orElseGet(() -> move.unread("its state"));

@@ -67,6 +67,9 @@ public enum Cause implements Labelled {
     /** Another VM has to start first. */
     DEPENDENCY,
 
+    /** The VM's own automatic start delay has not passed since its host's boot. */
+    START_DELAY,
+
     /** The VM's settings leave its start to a person. */
     MANUAL_START,
 

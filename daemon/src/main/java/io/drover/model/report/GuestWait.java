@@ -12,6 +12,7 @@ public record GuestWait(Kind kind, String text) {
     public static final GuestWait DEPENDENCIES = new GuestWait(Kind.DEPENDENCIES, "the VMs that it starts after");
 
     public static final GuestWait SHUTDOWN = new GuestWait(Kind.SHUTDOWN, "its guest to shut down");
+    public static final GuestWait START_DELAY = new GuestWait(Kind.START_DELAY, "its automatic start delay");
 
     /** Who ends the wait. */
     public enum Kind {
@@ -23,6 +24,8 @@ public record GuestWait(Kind kind, String text) {
         SHUTDOWN,
         /** The host that has its files open. Its start has kept finding them locked, and this node cannot free them. */
         LOCKED_OUT,
+        /** Time, until the VM's own start delay has passed since its host's boot. */
+        START_DELAY,
         /** Its host or its storage. */
         HOST
     }

@@ -39,7 +39,13 @@ import java.util.stream.Stream;
 final class FailoverNews {
     /** What a VM waits for in the normal course of a failover. */
     private static final Set<Cause> PASSING = EnumSet.of(
-            Cause.NONE, Cause.HOST_DOWN, Cause.NO_SLOT, Cause.DEPENDENCY, Cause.WHEREABOUTS_UNKNOWN, Cause.HELD_UP);
+            Cause.NONE,
+            Cause.HOST_DOWN,
+            Cause.NO_SLOT,
+            Cause.DEPENDENCY,
+            Cause.START_DELAY,
+            Cause.WHEREABOUTS_UNKNOWN,
+            Cause.HELD_UP);
 
     private record Loss(VmId vm, NodeId host, Instant at, boolean isProtected) {}
 

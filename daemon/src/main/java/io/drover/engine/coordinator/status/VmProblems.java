@@ -113,7 +113,7 @@ final class VmProblems {
         VmState state = condition.state();
         boolean isWanted = vm.desired() == DesiredState.RUNNING;
         boolean waits = state == VmState.OFF && isWanted;
-        if (waits && view.clusterStop().isPresent()) {
+        if (waits && (view.clusterStop().isPresent() || condition.cause() == Cause.START_DELAY)) {
             return Optional.empty();
         }
         Optional<NodeId> host = waits || state == VmState.SAVED ? ShutdownRules.keptFor(view, vm) : Optional.empty();

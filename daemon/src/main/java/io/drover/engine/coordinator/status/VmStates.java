@@ -230,7 +230,11 @@ public final class VmStates {
                     VmState.STARTING, Cause.WHEREABOUTS_UNKNOWN, () -> "checking that no other host runs a copy of it");
         }
         if (awaited.isWaiting() && !state.isInMemory() && !vm.has(OutsideAct.Kind.SAVED)) {
-            Cause cause = awaited.kind() == GuestWait.Kind.DEPENDENCIES ? Cause.DEPENDENCY : Cause.HELD_UP;
+            Cause cause = switch (awaited.kind()) {
+                case DEPENDENCIES -> Cause.DEPENDENCY;
+                case START_DELAY -> Cause.START_DELAY;
+                case NONE, SHUTDOWN, LOCKED_OUT, HOST -> Cause.HELD_UP;
+            };
             return Found.waiting(cause, () -> "waiting for " + awaited.text());
         } else if (awaited.isWaiting()
                 && state == GuestState.RUNNING
