@@ -15,6 +15,7 @@ import io.drover.sim.hyperv.host.EmulatedReplication;
 import io.drover.sim.hyperv.host.ReplicaServer.Accepts;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,6 +207,8 @@ class PlannedFailoverCallsTest extends PlannedFailoverFixture {
     @Test
     void theGroundTruthReportsAFailoverThatRestsOnTheStateAlone() {
         replicate(Accepts.KERBEROS);
+        // Time passes for as long as a call takes, and no cycle may send the last writes meanwhile.
+        one.replication().stall(Duration.ZERO);
         turnOff(one);
         assertThat(one.calls().prepareFailover(GUID, 1)).isLessThan(100);
         assertThat(pair()).isEqualTo("1/4 2/3");

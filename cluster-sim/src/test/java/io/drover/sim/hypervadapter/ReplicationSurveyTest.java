@@ -102,7 +102,12 @@ class ReplicationSurveyTest extends EstateFixture {
                 "Msvm_ReplicationServiceSettingData",
                 "Win32_OperatingSystem")) {
             hv1.misbehaviours().setMissing(Set.of(name));
-            assertThat(read(site.one)).as(name).isEqualTo(Replication.unknown(ReplicationRole.PRIMARY));
+            // The VM's own settings give its size, whatever is missing of its replication.
+            assertThat(read(site.one))
+                    .as(name)
+                    .usingRecursiveComparison()
+                    .ignoringFields("startupMemory", "processors")
+                    .isEqualTo(Replication.unknown(ReplicationRole.PRIMARY));
         }
         hv1.misbehaviours().setMissing(Set.of());
         primary.stall(Duration.ofDays(-1));
