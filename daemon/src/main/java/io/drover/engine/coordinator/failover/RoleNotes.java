@@ -148,11 +148,16 @@ public final class RoleNotes {
                 !kept.isEmpty() && before.isCoordinator());
     }
 
-    /** Windows waits minutes for an isolated node, which joins again with its guests if it has only lost its network. */
+    /**
+     * Windows waits minutes for an isolated node, which joins again with its guests if it has only lost its network. A guest
+     * that is gone without having stopped may have migrated after that, before a poll has shown the node back.
+     */
     private boolean mayRunUnheard(NotedRole role, WindowsNodeState state) {
         boolean isAwaited =
                 state == WindowsNodeState.ISOLATED || (before.isIsolated() && state == WindowsNodeState.JOINING);
-        return isAwaited && !NodeStates.isHeard(host, view.now()) && !isAtRest(role);
+        boolean isUnseen =
+                !NodeStates.isHeard(host, view.now()) || host.guest(role.vm()).isEmpty();
+        return isAwaited && isUnseen && !isAtRest(role);
     }
 
     private boolean hasRebootedInIsolation() {
@@ -203,7 +208,20 @@ public final class RoleNotes {
      */
     private boolean mayHaveArrivedLive(NotedRole role) {
         boolean wasUnwatched = host.heard().isEmpty() && !before.isCoordinator() && !before.isIsolated();
-        return runsElsewhere(role) && (wasUnwatched || isBeingMoved(role));
+        return runsElsewhere(role) && (wasUnwatched || isBeingMoved(role) || hasLeftAfterIsolation(role));
+    }
+
+    /** Returns whether the poll that has found a role on its new node also shows this node back. Other polls may lag. */
+    private boolean hasLeftAfterIsolation(NotedRole role) {
+        return before.isIsolated()
+                && windows.role(role, host)
+                        .flatMap(windows::runsOn)
+                        .flatMap(owner -> WindowsClusters.answerOf(owner, view))
+                        .filter(seen -> seen.roles().stream()
+                                .anyMatch(own -> own.group().equals(role.group())))
+                        .filter(seen ->
+                                !seen.stateOf(WindowsClusters.nameOf(host)).isOut())
+                        .isPresent();
     }
 
     private boolean runsElsewhere(NotedRole role) {
