@@ -41,9 +41,10 @@ public final class RoleObstacles {
                 Remedy.NONE);
     }
 
+    /** Has the same kind, because a node that is not up cannot own a role now. */
     public static Obstacle notUp(WindowsNodeState state) {
         return of(
-                ObstacleKind.HOST_CLOSED,
+                ObstacleKind.NOT_AN_OWNER,
                 "is " + (state.isPaused() ? "paused" : state.text()) + " in its Windows cluster",
                 "bring another possible owner up, or resume it: Get-ClusterNode");
     }
