@@ -1,4 +1,4 @@
-// What the tests of the page share: a local cluster in a home folder of its own, and a browser tab.
+// What the tests of the page share: a browser tab, and the cluster of the journey that runs them. See Browser.java.
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { appendFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -15,8 +15,10 @@ export const PHONE = { width: 390, height: 844 };
 export const LAPTOP = { width: 1280, height: 720 };
 const WALL = { width: 1920, height: 1080 };
 
-export const home = mkdtempSync(join(tmpdir(), "drover-page-"));
-export const CLUSTER = join(home, "cluster");
+const { JOURNEY, JOURNEY_HOME, JOURNEY_CLUSTER } = process.env;
+
+export const home = JOURNEY_HOME ?? mkdtempSync(join(tmpdir(), "drover-page-"));
+export const CLUSTER = JOURNEY_CLUSTER ?? join(home, "cluster");
 // Java ignores HOME. Without a home of its own, the test would end the local cluster of whoever runs it.
 const environment = { ...process.env, DROVER_JAVA_OPTS: `-Duser.home=${home}`, DROVER_AGENTS: undefined, DROVER_CREDENTIALS: undefined };
 
@@ -26,13 +28,25 @@ export let page;
 let browser;
 const ownAgents = new Map();
 
-/** Returns what a command prints as JSON. A status exits with 1 while the cluster is degraded. */
-export const drover = (...args) =>
-  new Promise((resolve, reject) =>
-    execFile(program("drover"), [...args, "-o", "json"], { env: environment }, (failure, out, err) =>
-      failure && !out ? reject(new Error(`drover ${args.join(" ")}: ${err}`)) : resolve(JSON.parse(out || "null")),
-    ),
+/** Has the journey carry out one of its actions, such as `journey("crash", "node2")`. */
+export async function journey(action, ...args) {
+  const answer = await fetch(new URL(action, JOURNEY), { method: "POST", body: JSON.stringify(args.map(String)) });
+  const result = await answer.json();
+  assert.ok(answer.ok, `${action} ${args.join(" ")}: ${result}`);
+  return result;
+}
+
+const ownCommand = (...args) =>
+  new Promise((resolve) =>
+    execFile(program("drover"), args, { env: environment }, (failure, out, err) => resolve({ code: failure ? 1 : 0, out, err })),
   );
+
+/** Returns what a command prints as JSON. A status exits with 1 while the cluster is degraded. */
+export async function drover(...args) {
+  const { code, out, err } = await (JOURNEY ? journey("drover", ...args, "-o", "json") : ownCommand(...args, "-o", "json"));
+  if (code !== 0 && !out) throw new Error(`drover ${args.join(" ")}: ${err}`);
+  return JSON.parse(out || "null");
+}
 
 /** Starts three hosts, unless an option says otherwise, and returns the addresses of their web UIs. */
 export async function startCluster(...options) {
@@ -83,7 +97,21 @@ export async function openTab() {
   page.on("console", (message) => /Content Security|Trusted/.test(message.text()) && complaints.push(message.text()));
 }
 
+/** Opens the web UI of a node, and logs in if the cluster is secured. Takes further options of `drover web-ui`. */
+export async function visit(node, ...options) {
+  const { grpcAddress } = (await drover("status")).nodes.find(({ name }) => name === node);
+  await page.goto("about:blank");
+  await page.goto((await drover("web-ui", "--agents", grpcAddress, ...options)).url);
+}
+
+/** Closes the browser, and fails if there are complaints. */
+export async function closeTab() {
+  await browser?.close();
+  assert.deepEqual(complaints, []);
+}
+
 export async function cleanUp() {
+  if (JOURNEY) return closeTab();
   await browser?.close();
   ownAgents.forEach((agent) => agent.kill("SIGKILL"));
   await drover("local", "down", "--yes").catch(console.error);
