@@ -136,8 +136,11 @@ final class Browser {
             assertThat(process.exitValue())
                     .as("exit code of %s%n%s", file, output)
                     .isZero();
-            // A name that matches no test is no failure to Node.js.
-            assertThat(output).as("the tests that %s has run", file).contains(tests);
+            // Node.js also exits with 0 if a name matches no test, or if a file's after hook fails.
+            assertThat(output)
+                    .as("the tests that %s has run", file)
+                    .contains(tests)
+                    .doesNotContain("failing tests:");
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
