@@ -3,6 +3,7 @@ package io.drover.api;
 import io.drover.codec.IntegrationCodec;
 import io.drover.codec.PlacementCodec;
 import io.drover.codec.PolicyCodec;
+import io.drover.engine.coordinator.requests.RollingUpdateOrders;
 import io.drover.engine.coordinator.status.RuleStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.RollingUpdateState;
@@ -37,6 +38,9 @@ public final class ConfigResponses {
                 .addAllVmSettings(described(VmSpec.SETTINGS, Map.of()))
                 .addAllIntegrations(IntegrationCodec.toProto(view.settings().integrations()))
                 .addAllNotPatched(WindowsClusters.withoutAgent(view))
+                .addAllUpdateOrder(RollingUpdateOrders.defaultOrder(view).stream()
+                        .map(NodeId::value)
+                        .toList())
                 .addAllRacks(PlacementCodec.toProto(view.settings().placement().racks()));
         view.settings()
                 .rollingUpdateRun()

@@ -406,6 +406,12 @@ public final class RequestCodec {
 
     private static Request setMaintenance(SetMaintenanceRequest message) {
         Request.Context context = context(message.getContext());
+        if (context.dryRun() && !message.getSignOfLife() && message.hasTerminal()) {
+            return new Request.TryTerminalRun(
+                    context,
+                    RollingUpdateCodec.fromProto(message.getMaintenance()),
+                    TerminalRunCodec.fromProto(message.getTerminal()).terms().policy());
+        }
         return message.getSignOfLife()
                 ? new Request.RunnerLives(
                         context,

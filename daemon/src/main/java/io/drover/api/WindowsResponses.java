@@ -1,15 +1,14 @@
 package io.drover.api;
 
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
+import io.drover.engine.coordinator.status.UpdateSnapshots;
 import io.drover.engine.coordinator.status.WindowsProblems;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.engine.coordinator.view.WindowsTurn;
-import io.drover.engine.windows.RoleFit;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.problem.RoleObstacles;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.GetStatusResponse;
@@ -59,8 +58,9 @@ final class WindowsResponses {
                 .setUpdateHoldup(turn.holdup().orElse(""))
                 .setUpdateAwaitsReading(turn.awaitsReading())
                 .setAwaitedRepair(turn.awaitedRepair().orElse(""))
-                .setDrainFutility(
-                        turn.futility().map(WindowsResponses::futility).orElse(""))
+                .setDrainFutility(turn.futility()
+                        .map(pinned -> UpdateSnapshots.futility(pinned, RemedyText::command))
+                        .orElse(""))
                 .setRefusal(WindowsDrains.refusal(host.view(), host.host().id()).orElse(""));
         host.windows().of(host.host()).ifPresent(cluster -> {
             place.setCluster(cluster.name())
@@ -74,13 +74,6 @@ final class WindowsResponses {
                 .ifPresent(clearance -> place.setCanBeEmptied(SignalResponses.toProto(clearance.canBeEmptied()))
                         .setMayGoDown(SignalResponses.toProto(clearance.mayGoDown())));
         return place;
-    }
-
-    /** The command comes first, because an update stores only the beginning of a long reason. */
-    private static String futility(RoleFit pinned) {
-        return "role " + pinned.role().name() + " would stay; for --immovable to stop it, run: "
-                + RemedyText.command(RoleObstacles.permitStop(pinned.role().vm()))
-                + pinned.concern().map(concern -> " (" + concern.why() + ")").orElse("");
     }
 
     private static String hostOf(String windowsNode, WindowsClusters windows) {

@@ -1,15 +1,21 @@
 package io.drover.model;
 
-import java.util.regex.Pattern;
-
 /** The naming rule for nodes and operations, and for VMs in the first release. */
 public final class Names {
-    private static final Pattern LEGAL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
+    private static final int LENGTH_MAX = 63;
 
     private Names() {}
 
+    /** Every name that is made passes here, so this is a loop and no regular expression. */
     static boolean isPlain(String value) {
-        return LEGAL.matcher(value).matches();
+        for (int i = 0; i < value.length(); i++) {
+            char each = value.charAt(i);
+            boolean isLetterOrDigit = each < 128 && Character.isLetterOrDigit(each);
+            if (!isLetterOrDigit && (i == 0 || "._-".indexOf(each) < 0)) {
+                return false;
+            }
+        }
+        return !value.isEmpty() && value.length() <= LENGTH_MAX;
     }
 
     /**

@@ -43,7 +43,7 @@ public record VmId(String value) implements Comparable<VmId> {
      * gets a hash if it loses a character, so that {@code Dev/Test} is not taken for {@code Dev:Test}.
      */
     public static VmId of(String nameOnHost) {
-        if (isValid(nameOnHost)) {
+        if (Names.isPlain(nameOnHost) || isValid(nameOnHost)) {
             return new VmId(nameOnHost);
         }
         String line = Printable.line(nameOnHost);

@@ -19,6 +19,7 @@ import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,11 @@ final class OffersAreAccepted extends Invariant {
             ActionKind.RESUME_NODE, ActionKind.DRAIN_NODE,
             ActionKind.DRAIN_NODE, ActionKind.CONFIRM_DEAD);
 
+    /** Time alone changes few offers, and the status is costly. */
+    private static final Duration WITHOUT_NEWS = Duration.ofSeconds(30);
+
     private long lookedAt;
+    private Optional<ClusterView> checked = Optional.empty();
 
     OffersAreAccepted(SimCluster cluster, Judgements judgements) {
         super("offered actions are accepted", cluster, judgements);
@@ -49,11 +54,22 @@ final class OffersAreAccepted extends Invariant {
     void poll(long now) {
         if (now - lookedAt >= LOOK_EVERY) {
             lookedAt = now;
-            cluster.coordinator().flatMap(agent -> agent.node().seat().view()).ifPresent(this::check);
+            cluster.coordinator()
+                    .flatMap(agent -> agent.node().seat().view())
+                    .filter(this::isDue)
+                    .ifPresent(this::check);
         }
     }
 
+    private boolean isDue(ClusterView view) {
+        return checked.filter(last -> view.saysTheSameAs(last)
+                        && view.findings().equals(last.findings())
+                        && view.now().isBefore(last.now().plus(WITHOUT_NEWS)))
+                .isEmpty();
+    }
+
     private void check(ClusterView view) {
+        checked = Optional.of(view);
         Diagnosis status = Diagnosis.of(view, Validation.NONE, vm -> Optional.empty());
         List<Fault> faults = Stream.concat(status.problems().stream(), status.news().stream())
                 .toList();

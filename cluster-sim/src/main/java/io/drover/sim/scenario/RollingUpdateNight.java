@@ -1,11 +1,9 @@
 package io.drover.sim.scenario;
 
-import io.drover.api.StatusResponses;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.engine.coordinator.status.Validation;
+import io.drover.engine.coordinator.requests.RollingUpdateOrders;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.RollingUpdateState;
-import io.drover.engine.update.ClusterSnapshot;
 import io.drover.engine.update.StepResult;
 import io.drover.model.NodeId;
 import io.drover.model.update.DrainPolicy;
@@ -17,7 +15,6 @@ import io.drover.model.update.RollingUpdateTerms.Reboots;
 import io.drover.model.update.TerminalCommand;
 import io.drover.model.update.TerminalRun;
 import io.drover.node.seat.AcceptedRequest;
-import io.drover.platform.update.ClusterSnapshots;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.shell.OperatorConsole;
 import io.drover.sim.shell.SimCluster;
@@ -33,8 +30,6 @@ import java.util.function.UnaryOperator;
 final class RollingUpdateNight {
     private static final long SECOND = 1_000_000_000L;
     private static final long PAUSE = SECOND / 2;
-
-    private static final String NOBODY = "nobody coordinates";
 
     private final SimCluster cluster;
     private final Kernel kernel;
@@ -69,7 +64,7 @@ final class RollingUpdateNight {
     }
 
     private void begin() {
-        List<NodeId> hosts = snapshot() instanceof ClusterSnapshot.Seen seen ? seen.hostsInService() : List.of();
+        List<NodeId> hosts = view().map(RollingUpdateOrders::defaultOrder).orElse(List.of());
         update(
                 last -> (last.pending().isEmpty() ? last.followedBy(hosts) : last)
                         .withMaxUnproven(act.maxFailures())
@@ -189,10 +184,6 @@ final class RollingUpdateNight {
         return new Request.Context("operator", "as the scenario says", isDryRun, name + "-" + ++asked);
     }
 
-    private ClusterSnapshot snapshot() {
-        return view().map(RollingUpdateNight::snapshotOf).orElse(new ClusterSnapshot.Unseen(NOBODY));
-    }
-
     private Optional<ClusterView> view() {
         return cluster.coordinator()
                 .filter(agent -> agent.machine().agent().isResponsive())
@@ -210,12 +201,5 @@ final class RollingUpdateNight {
 
     private void note(String text) {
         cluster.world().journal().note("  maintenance: " + text);
-    }
-
-    /** Goes through the status, as the command and the agent do. */
-    static ClusterSnapshot snapshotOf(ClusterView view) {
-        return ClusterSnapshots.of(StatusResponses.of(view, subject -> Optional.empty(), Validation.NONE)
-                .setCoordinator("somebody")
-                .build());
     }
 }

@@ -59,7 +59,6 @@ public final class Stage {
         this.ambushes = new Ambushes(cluster, this::perform);
         this.hosts = new HostTroubles(cluster);
         this.files = new FileActs(world, this::perform);
-        cluster.updates().seeBy(RollingUpdateNight::snapshotOf);
     }
 
     /** Returns the command outcomes in the order they arrived. */

@@ -1,5 +1,6 @@
 package io.drover.sim.shell;
 
+import io.drover.engine.coordinator.status.UpdateSnapshots;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.update.ClusterSnapshot;
 import io.drover.engine.update.RollingUpdateStep;
@@ -12,6 +13,7 @@ import io.drover.node.port.Loop;
 import io.drover.node.update.HostAnswers;
 import io.drover.node.update.HostTasks;
 import io.drover.node.update.RollingUpdateLeader;
+import io.drover.platform.messages.RemedyText;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +56,7 @@ final class AgentUpdates implements RollingUpdateLeader.Ports, HostTasks.Command
     }
 
     @Override
-    public CompletionStage<ClusterSnapshot> snapshot(ClusterView view) {
+    public ClusterSnapshot snapshot(ClusterView view) {
         // Mere polling changes nothing, and must not keep idle time from being skipped.
         List<Object> progress =
                 List.of(view.settings(), Set.copyOf(view.operations().keySet()));
@@ -62,7 +64,7 @@ final class AgentUpdates implements RollingUpdateLeader.Ports, HostTasks.Command
             lastProgress = progress;
             cluster.disturb();
         }
-        return CompletableFuture.completedStage(cluster.updates().snapshotOf(view));
+        return UpdateSnapshots.of(view, RemedyText::command);
     }
 
     @Override

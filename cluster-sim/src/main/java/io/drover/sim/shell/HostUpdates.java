@@ -1,8 +1,6 @@
 package io.drover.sim.shell;
 
 import io.drover.coordination.RecordKey;
-import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.update.ClusterSnapshot;
 import io.drover.model.NodeId;
 import io.drover.model.update.Immovable;
 import io.drover.model.update.Installation;
@@ -23,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /** The hosts' update commands: what they find, how long they take, and where they run. Outlasts agents and reboots. */
@@ -46,8 +43,6 @@ public final class HostUpdates {
     private final Set<NodeId> dismissed = new HashSet<>();
     private final Set<NodeId> failing = new HashSet<>();
     private final Set<Immovable> permitted = EnumSet.noneOf(Immovable.class);
-    private Function<ClusterView, ClusterSnapshot> snapshots =
-            view -> new ClusterSnapshot.Unseen("no status is served");
 
     /** An update command, which belongs to one boot of its host. */
     private record Running(NodeId host, int powerCycles) {}
@@ -187,15 +182,6 @@ public final class HostUpdates {
 
     private Running current(NodeId host) {
         return new Running(host, cluster.machine(host).powerCycles());
-    }
-
-    /** Sets how the leader of a run sees the cluster. That takes the API's code, which this package may not use. */
-    public void seeBy(Function<ClusterView, ClusterSnapshot> snapshots) {
-        this.snapshots = snapshots;
-    }
-
-    ClusterSnapshot snapshotOf(ClusterView view) {
-        return snapshots.apply(view);
     }
 
     /** Gives these hosts an update that needs a reboot, and makes the command fail on those. */

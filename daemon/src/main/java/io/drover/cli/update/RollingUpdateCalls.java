@@ -5,8 +5,10 @@ import io.drover.client.ClusterClient;
 import io.drover.engine.update.StepResult;
 import io.drover.model.NodeId;
 import io.drover.model.update.DrainPolicy;
+import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.TerminalRun;
 import io.drover.platform.messages.DrainPolicyCodec;
+import io.drover.platform.messages.RollingUpdateCodec;
 import io.drover.platform.messages.TerminalRunCodec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.DrainNodeRequest;
@@ -51,6 +53,20 @@ record RollingUpdateCalls(WriteCommand command, ClusterClient client) {
                 (stub, context) ->
                         stub.setMaintenance(request.setContext(context).build()),
                 isDryRun);
+    }
+
+    /** Returns which hosts of a run would stay unproven, in sentences. */
+    List<String> unprovable(RollingUpdate run, TerminalRun terminal) {
+        SetMaintenanceRequest.Builder request = SetMaintenanceRequest.newBuilder()
+                .setMaintenance(
+                        RollingUpdateCodec.toProto(run.revised()).toBuilder().clearChangedAt())
+                .setTerminal(TerminalRunCodec.toProto(terminal));
+        return command.write(
+                        client,
+                        (stub, context) ->
+                                stub.setMaintenance(request.setContext(context).build()),
+                        true)
+                .getEffectsList();
     }
 
     StepResult.Tried tryDrain(NodeId node, DrainPolicy policy, Duration limit) {

@@ -15,16 +15,18 @@ import io.drover.model.text.NearMiss;
 import io.drover.model.update.RollingUpdate;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.RollingUpdateCodec;
-import io.drover.platform.update.ClusterSnapshots;
 import io.drover.platform.update.Interruption;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.MaintenanceRecord;
+import io.drover.proto.v1.NodeState;
+import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.ResumeMaintenanceRequest;
 import io.drover.proto.v1.ResumeMaintenanceResponse;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import io.drover.shell.Surroundings;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -112,7 +114,8 @@ public final class RollingUpdateCommand {
         @Override
         protected ExitCode run(ClusterClient client) {
             RollingUpdateRunner run = new RollingUpdateRunner(this, client, work);
-            MaintenanceRecord last = RollingUpdateCalls.read(client);
+            GetConfigResponse config = RollingUpdateCalls.config(client);
+            MaintenanceRecord last = config.getMaintenance();
             if (last.getPendingCount() > 0) {
                 throw CommandException.of(
                         ExitCode.REFUSED,
@@ -121,7 +124,7 @@ public final class RollingUpdateCommand {
                         "resume it: drover rolling-update resume --command C",
                         "or cancel it: drover rolling-update cancel");
             }
-            List<String> hosts = hosts(client.status());
+            List<String> hosts = hosts(client.status(), config.getUpdateOrderList());
             RollingUpdate first = RollingUpdateCodec.fromProto(last)
                     .followedBy(hosts.stream().map(NodeId::new).toList())
                     .withMaxUnproven(run.maxFailures())
@@ -129,10 +132,9 @@ public final class RollingUpdateCommand {
             List<String> obstacles = isDryRun() ? run.obstacles(first.pending()) : List.of();
             obstacles.forEach(program()::note);
             if (isDryRun()) {
-                run.interruptions(first.pending()).forEach(program()::note);
+                run.effects(first).forEach(program()::note);
             }
-            WindowsFaults.notPatched(RollingUpdateCalls.config(client).getNotPatchedList())
-                    .ifPresent(program()::note);
+            WindowsFaults.notPatched(config.getNotPatchedList()).ifPresent(program()::note);
             ExitCode code = store(
                             client,
                             "update " + String.join(", ", hosts) + ", one host at a time",
@@ -141,9 +143,11 @@ public final class RollingUpdateCommand {
             return obstacles.isEmpty() ? code : ExitCode.REFUSED;
         }
 
-        private List<String> hosts(GetStatusResponse status) {
-            List<String> up = ClusterSnapshots.of(status).hostsInService().stream()
-                    .map(NodeId::value)
+        private List<String> hosts(GetStatusResponse status, List<String> order) {
+            List<String> up = status.getNodesList().stream()
+                    .filter(node -> !node.getWitness() && node.getState() == NodeState.NODE_STATE_UP)
+                    .map(NodeStatus::getName)
+                    .sorted(Comparator.comparingInt(order::indexOf))
                     .toList();
             if (up.size() < 2) {
                 throw CommandException.of(

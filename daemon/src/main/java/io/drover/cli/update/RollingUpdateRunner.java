@@ -15,7 +15,6 @@ import io.drover.model.update.RollingUpdateTerms;
 import io.drover.model.update.TerminalCommand;
 import io.drover.model.update.TerminalRun;
 import io.drover.platform.messages.RollingUpdateCodec;
-import io.drover.platform.update.ClusterSnapshots;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
@@ -66,23 +65,23 @@ final class RollingUpdateRunner {
 
     /** Tries the drain of each host as the cluster is now, and returns what would stay or wait. */
     List<String> obstacles(List<NodeId> hosts) {
-        Stream<String> waits = ClusterSnapshots.of(client.status()).nodes().stream()
-                .filter(node -> hosts.contains(node.id()))
-                .flatMap(node -> node
-                        .windows()
-                        .holdup()
-                        .map(holdup -> node.id() + ": its update would wait, because " + holdup.why())
-                        .stream());
+        Stream<String> waits = client.status().getNodesList().stream()
+                .filter(node -> hosts.contains(new NodeId(node.getName()))
+                        && !node.getWindows().getUpdateHoldup().isEmpty())
+                .map(node -> node.getName() + ": its update would wait, because "
+                        + node.getWindows().getUpdateHoldup());
         Stream<String> stays = hosts.stream()
                 .flatMap(node -> calls.tryDrain(node, terms.policy(), terms.limit()).staying().stream()
                         .map(staying -> node + ": " + staying.vm() + " would stay: " + staying.why()));
         return Stream.concat(waits, stays).toList();
     }
 
-    /** Returns what would happen to the guests that do not migrate live. */
-    List<String> interruptions(List<NodeId> hosts) {
-        return hosts.stream()
-                .flatMap(node -> calls.interruptions(node, terms.policy(), terms.limit()).stream())
+    /** Returns what would happen to the guests that do not migrate live, and which hosts would stay unproven. */
+    List<String> effects(RollingUpdate run) {
+        return Stream.concat(
+                        run.pending().stream()
+                                .flatMap(node -> calls.interruptions(node, terms.policy(), terms.limit()).stream()),
+                        calls.unprovable(run, TerminalRun.of(terms)).stream())
                 .toList();
     }
 
@@ -238,7 +237,7 @@ final class RollingUpdateRunner {
             }
         } catch (CommandException e) {
             program.note("the rolling update is still assigned to this process; to continue: drover"
-                    + " maintenance resume --force --command C");
+                    + " rolling-update resume --force --command C");
         }
     }
 }

@@ -11,72 +11,48 @@ import io.drover.model.update.Shortfall;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
-/** The state of the cluster on which a rolling update bases its next step. */
-public sealed interface ClusterSnapshot {
-    /** No agent answers. */
-    record Unseen(String why) implements ClusterSnapshot {}
+/**
+ * The state of the cluster on which a rolling update bases its next step.
+ *
+ * @param run the stored progress
+ * @param withoutStorage the hosts that have lost a share
+ * @param answers those of the run's current host
+ */
+public record ClusterSnapshot(
+        boolean isEnabled,
+        boolean isStopped,
+        RollingUpdate run,
+        Quorum quorum,
+        List<Node> nodes,
+        List<Vm> vms,
+        Set<NodeId> withoutStorage,
+        UpdateGate gate,
+        TurnAnswers answers) {
+    public ClusterSnapshot {
+        nodes = List.copyOf(nodes);
+        vms = List.copyOf(vms);
+        withoutStorage = Set.copyOf(withoutStorage);
+    }
 
-    /**
-     * An agent has answered. Without a coordinator, it tells what it knew last.
-     *
-     * @param run the stored progress
-     * @param withoutStorage the hosts that have lost a share
-     * @param answers those of the run's current host
-     */
-    record Seen(
-            boolean hasCoordinator,
-            boolean isEnabled,
-            boolean isStopped,
-            RollingUpdate run,
-            Quorum quorum,
-            List<Node> nodes,
-            List<Vm> vms,
-            Set<NodeId> withoutStorage,
-            UpdateGate gate,
-            TurnAnswers answers)
-            implements ClusterSnapshot {
-        public Seen {
-            nodes = List.copyOf(nodes);
-            vms = List.copyOf(vms);
-            withoutStorage = Set.copyOf(withoutStorage);
-        }
-
-        /** Returns the hosts that a new run may work on, in its default order. */
-        public List<NodeId> hostsInService() {
-            List<NodeId> hosts = nodes.stream()
-                    .filter(node -> !node.isWitness() && node.state() == NodeState.UP)
-                    .map(Node::id)
-                    .toList();
-            Set<NodeId> withVms =
-                    vms.stream().flatMap(vm -> vm.movesLiveFrom().stream()).collect(Collectors.toSet());
-            return gate.inOrder(
-                    hosts,
-                    _ -> false,
-                    host -> withVms.contains(host)
-                            || !node(host).windows().roles().isEmpty());
-        }
-
-        /** A node that was removed counts as down. */
-        Node node(NodeId id) {
-            return nodes.stream()
-                    .filter(node -> node.id().equals(id))
-                    .findFirst()
-                    .orElseGet(() -> new Node(
-                            id,
-                            false,
-                            NodeState.DOWN,
-                            0,
-                            false,
-                            false,
-                            "",
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.empty(),
-                            List.of(),
-                            InWindows.NONE));
-        }
+    /** A node that was removed counts as down. */
+    Node node(NodeId id) {
+        return nodes.stream()
+                .filter(node -> node.id().equals(id))
+                .findFirst()
+                .orElseGet(() -> new Node(
+                        id,
+                        false,
+                        NodeState.DOWN,
+                        0,
+                        false,
+                        false,
+                        "",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        InWindows.NONE));
     }
 
     /**
@@ -85,7 +61,7 @@ public sealed interface ClusterSnapshot {
      * @param spare how many more may fail; negative without a majority
      * @param text for people
      */
-    record Quorum(int voters, Set<NodeId> alive, int spare, String text) {
+    public record Quorum(int voters, Set<NodeId> alive, int spare, String text) {
         public Quorum {
             alive = Set.copyOf(alive);
         }
@@ -101,8 +77,9 @@ public sealed interface ClusterSnapshot {
      * @param update empty unless the coordinator knows that a rolling update has drained it
      * @param failback the running operation that moves its VMs back
      * @param otherVms the VMs that run there and are not in the cluster
+     * @param windows {@link InWindows#UNREAD} unless it is the host's turn
      */
-    record Node(
+    public record Node(
             NodeId id,
             boolean isWitness,
             NodeState state,
@@ -129,7 +106,7 @@ public sealed interface ClusterSnapshot {
      * @param repair why the storage is not known to be whole after its resume
      * @param roles the names of its roles
      */
-    record InWindows(
+    public record InWindows(
             Optional<Holdup> holdup,
             Optional<String> futility,
             Optional<String> refusal,
@@ -137,6 +114,14 @@ public sealed interface ClusterSnapshot {
             List<String> roles) {
         public static final InWindows NONE =
                 new InWindows(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+
+        /** Of a host whose turn it is not. It holds the host up, in case the leader is ahead of its view. */
+        public static final InWindows UNREAD = new InWindows(
+                Optional.of(new Holdup(Holdup.Kind.READING, "its turn is not on record yet")),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
 
         public InWindows {
             roles = List.copyOf(roles);
@@ -146,11 +131,11 @@ public sealed interface ClusterSnapshot {
     /**
      * Who took a node out of service, and with which drain. The texts may be empty.
      *
-     * @param immovable the drain's option; empty if the status no longer lists the drain
+     * @param immovable the drain's option; empty if the drain is no longer on record
      * @param defersPlannedFailovers whether the drain has left such VMs running
      * @param outcome the drain's last message
      */
-    record Pause(
+    public record Pause(
             OperationId drain,
             DrainStatus status,
             Optional<Immovable> immovable,
@@ -167,7 +152,7 @@ public sealed interface ClusterSnapshot {
      * @param hasRebooted empty unless a reboot was ordered and the host's boot id is known
      * @param shortfall why it does not work again after its commands
      */
-    record Update(
+    public record Update(
             boolean ownsPause, List<String> blockingVms, Optional<Boolean> hasRebooted, Optional<Shortfall> shortfall) {
         public Update {
             blockingVms = List.copyOf(blockingVms);
@@ -178,14 +163,12 @@ public sealed interface ClusterSnapshot {
      * A clustered VM.
      *
      * @param watchedOn its node, if the cluster only watches it
-     * @param movesLiveFrom its node, if it runs and a drain would migrate it live
      * @param isMobile whether nothing about the VM itself keeps it on its host
      * @param isPinned whether its settings rule out every live migration, or expect a role to be unable to leave
      */
-    record Vm(
+    public record Vm(
             String name,
             Optional<NodeId> watchedOn,
-            Optional<NodeId> movesLiveFrom,
             boolean isMobile,
             boolean isPinned,
             boolean mayUsePlannedFailover,

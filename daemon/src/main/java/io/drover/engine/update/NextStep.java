@@ -1,7 +1,6 @@
 package io.drover.engine.update;
 
 import io.drover.engine.update.ClusterSnapshot.Pause;
-import io.drover.engine.update.ClusterSnapshot.Seen;
 import io.drover.engine.update.Holdup.Kind;
 import io.drover.engine.update.RollingUpdateRun.Waiting;
 import io.drover.engine.update.RollingUpdateStep.Cancel;
@@ -94,12 +93,9 @@ public final class NextStep {
         if (run.last() instanceof Drain && facts.result() instanceof StepResult.Begun begun) {
             remember(turn().withOwnDrain(Optional.of(begun.operation())).withDrains(turn().drains() + 1));
         }
-        if (!(facts.cluster() instanceof Seen seen) || !seen.hasCoordinator()) {
-            String why =
-                    facts.cluster() instanceof ClusterSnapshot.Unseen unseen ? unseen.why() : "there is no coordinator";
-            return await(new Holdup(Kind.COORDINATOR, why));
-        } else if (!seen.run().runner().equals(run.record().runner())) {
-            // A busy coordinator may answer with a status from before this leader took the run up.
+        ClusterSnapshot seen = cluster();
+        if (!seen.run().runner().equals(run.record().runner())) {
+            // The view may be from before this leader took the run up.
             return seen.run().revision() < run.record().revision()
                     ? await(new Holdup(Kind.COORDINATOR, "the cluster status does not show the rolling update"))
                     : new End(Ending.TAKEN_AWAY, "");
@@ -511,8 +507,8 @@ public final class NextStep {
     }
 
     /** Only {@link #decide} deals with a cluster that is not seen. */
-    private Seen cluster() {
-        return (Seen) facts.cluster();
+    private ClusterSnapshot cluster() {
+        return facts.cluster();
     }
 
     private RollingUpdateChecks checks() {

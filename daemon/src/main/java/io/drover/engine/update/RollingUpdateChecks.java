@@ -1,7 +1,6 @@
 package io.drover.engine.update;
 
 import io.drover.engine.update.ClusterSnapshot.Node;
-import io.drover.engine.update.ClusterSnapshot.Seen;
 import io.drover.engine.update.Holdup.Kind;
 import io.drover.model.NodeId;
 import io.drover.model.node.DrainStatus;
@@ -20,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says whether the cluster can spare a host, and whether that host is empty or back. Pure. */
-record RollingUpdateChecks(Seen cluster, NodeId node) {
+record RollingUpdateChecks(ClusterSnapshot cluster, NodeId node) {
     Node host() {
         return cluster.node(node);
     }

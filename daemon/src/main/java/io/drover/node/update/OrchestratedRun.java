@@ -3,7 +3,6 @@ package io.drover.node.update;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.RollingUpdateState;
-import io.drover.engine.update.ClusterSnapshot;
 import io.drover.engine.update.NextStep;
 import io.drover.engine.update.RollingUpdateFacts;
 import io.drover.engine.update.RollingUpdateRun;
@@ -63,22 +62,16 @@ final class OrchestratedRun {
     }
 
     private void decide(RollingUpdateRun run, StepResult result) {
-        whileLeading(seen -> loop.when(
-                ports.snapshot(seen),
-                (snapshot, failure) -> whileLeading(view -> {
-                    ClusterSnapshot cluster = failure == null
-                            ? snapshot
-                            : new ClusterSnapshot.Unseen(failed(failure).why());
-                    boolean isLate =
-                            mandate.order().until().filter(view.now()::isAfter).isPresent();
-                    NextStep.Decided next =
-                            NextStep.next(run, new RollingUpdateFacts(loop.nanos(), result, cluster, isLate));
-                    if (awaitsTerminal(view, next.step())) {
-                        loop.pollAfter(PAUSE, () -> decide(run, result));
-                    } else {
-                        carryOut(next, outcome -> decide(next.run(), outcome));
-                    }
-                })));
+        whileLeading(view -> {
+            boolean isLate = mandate.order().until().filter(view.now()::isAfter).isPresent();
+            NextStep.Decided next =
+                    NextStep.next(run, new RollingUpdateFacts(loop.nanos(), result, ports.snapshot(view), isLate));
+            if (awaitsTerminal(view, next.step())) {
+                loop.pollAfter(PAUSE, () -> decide(run, result));
+            } else {
+                carryOut(next, outcome -> decide(next.run(), outcome));
+            }
+        });
     }
 
     /** A host that is permitted its command stays drained and unproven, which a terminal that has just died must not cause. */

@@ -40,7 +40,8 @@ public final class RollingUpdateLeader {
 
     /** What a leader needs besides its seat. The stages may complete on any thread, and fail. */
     public interface Ports {
-        CompletionStage<ClusterSnapshot> snapshot(ClusterView view);
+        /** Calls {@code UpdateSnapshots.of}, which needs the words of the commands. */
+        ClusterSnapshot snapshot(ClusterView view);
 
         /** Calls {@link HostTasks#ask} on a host. */
         CompletionStage<StepResult.CommandState> task(long run, RollingUpdateStep.Execute step);

@@ -3,6 +3,7 @@ package io.drover.runtime.update;
 import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
 import io.drover.config.AgentConfig;
+import io.drover.engine.coordinator.status.UpdateSnapshots;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.update.ClusterSnapshot;
 import io.drover.engine.update.RollingUpdateStep;
@@ -15,7 +16,7 @@ import io.drover.node.port.Loop;
 import io.drover.node.update.HostAnswers;
 import io.drover.node.update.HostTasks;
 import io.drover.node.update.RollingUpdateLeader;
-import io.drover.platform.update.ClusterSnapshots;
+import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.ChoreServiceGrpc;
 import io.drover.proto.v1.RunChoreRequest;
 import io.drover.proto.v1.RunChoreResponse;
@@ -101,8 +102,8 @@ public final class AgentRollingUpdate extends ChoreServiceGrpc.ChoreServiceImplB
     }
 
     @Override
-    public CompletionStage<ClusterSnapshot> snapshot(ClusterView view) {
-        return cluster.status().thenApply(ClusterSnapshots::of);
+    public ClusterSnapshot snapshot(ClusterView view) {
+        return UpdateSnapshots.of(view, RemedyText::command);
     }
 
     @Override

@@ -68,7 +68,7 @@ class NextStepTest {
     private Set<NodeId> withoutStorage = Set.of();
     private boolean ownsPause = true;
     private long incarnation = 1;
-    private boolean isSeen = true;
+
     private boolean isEnabled = true;
     private boolean isLate;
     private UpdateHistory history = UpdateHistory.NONE;
@@ -111,19 +111,16 @@ class NextStepTest {
                 List.of(),
                 new ClusterSnapshot.InWindows(windowsHoldup, futility, windowsRefusal, repair, List.of())));
         ClusterSnapshot.Quorum quorum = new ClusterSnapshot.Quorum(3, Set.of(HV1, HV2, HV3), 1, "");
-        return isSeen
-                ? new ClusterSnapshot.Seen(
-                        true,
-                        isEnabled,
-                        false,
-                        stored,
-                        quorum,
-                        nodes,
-                        vms,
-                        withoutStorage,
-                        new UpdateGate(history, formerAgents),
-                        answers)
-                : new ClusterSnapshot.Unseen("silence");
+        return new ClusterSnapshot(
+                isEnabled,
+                false,
+                stored,
+                quorum,
+                nodes,
+                vms,
+                withoutStorage,
+                new UpdateGate(history, formerAgents),
+                answers);
     }
 
     private TurnAnswers answers = TurnAnswers.NONE;
@@ -385,10 +382,8 @@ class NextStepTest {
     @Test
     void whileAHostIsMissingOnlyAVmThatCouldMoveHoldsTheRunUp() {
         others.add(other(new NodeId("hv4"), NodeState.DOWN));
-        vms.add(new ClusterSnapshot.Vm(
-                "web", Optional.empty(), Optional.empty(), true, false, false, true, Cause.NONE));
-        vms.add(new ClusterSnapshot.Vm(
-                "dongle", Optional.empty(), Optional.empty(), false, true, false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("dongle", Optional.empty(), false, true, false, true, Cause.NONE));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("web"))).isEqualTo(new Wait());
         assertThat(poll()).isInstanceOf(TryDrain.class);
@@ -398,16 +393,14 @@ class NextStepTest {
     @Test
     void aVmThatCannotLeaveDuringAStorageOutageIsWaitedFor() {
         withoutStorage = Set.of(HV2, HV3);
-        vms.add(new ClusterSnapshot.Vm(
-                "web", Optional.empty(), Optional.empty(), true, false, false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, false, true, Cause.NONE));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("web"))).isEqualTo(new Wait());
     }
 
     @Test
     void nothingMovesIfAWatchedVmWouldStay() {
-        vms.add(new ClusterSnapshot.Vm(
-                "lab", Optional.of(HV1), Optional.empty(), true, false, false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("lab", Optional.of(HV1), true, false, false, true, Cause.NONE));
         assertThat(takeUp(Stage.DRAINING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("lab"))).isEqualTo(FAILED);
     }
@@ -421,10 +414,10 @@ class NextStepTest {
 
     @Test
     void aPauseDuringTheWaitKeepsTheDrainFromBeginning() {
-        isSeen = false;
+        isEnabled = false;
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isEqualTo(new Wait());
         stored = stored.withIsPaused(true).revised();
-        isSeen = true;
+        isEnabled = true;
         assertThat(poll()).isEqualTo(new End(Ending.PAUSED, ""));
     }
 
@@ -436,13 +429,11 @@ class NextStepTest {
     }
 
     @Test
-    void aWriteWhoseAnswerWasLostWaitsForACoordinatorAndCountsOnce() {
+    void aWriteWhoseAnswerWasLostCountsOnce() {
         runCommand(Reboots.NEVER);
         RollingUpdate written = ((Store) decide(exit(1))).next();
         stored = written;
-        isSeen = false;
         assertThat(after(new StepResult.Unanswered(""))).isEqualTo(new Wait());
-        isSeen = true;
         assertThat(poll()).isEqualTo(FAILED);
         assertThat(stored).isEqualTo(written);
     }

@@ -44,6 +44,7 @@ public final class Intake {
             case Request.SetVm set -> VmSettings.set(view, set);
             case Request.Configure configure -> SettingRequests.configure(view, configure);
             case Request.SetRollingUpdate set -> RollingUpdateRequests.set(view, set);
+            case Request.TryTerminalRun run -> UpdatePreview.ofTerminal(view, run);
             case Request.RunnerLives lives -> RollingUpdateRequests.hear(view, lives);
             case Request.OfferCommand offer -> RollingUpdateRequests.offer(view, offer);
             case Request.EndTerminalRun end -> RollingUpdateRequests.end(view, end);

@@ -201,6 +201,9 @@ public sealed interface Request {
      */
     record SetRollingUpdate(Context context, RollingUpdate next) implements Request {}
 
+    /** Tell, without storing anything, which of these hosts would stay unproven in a run from a terminal. */
+    record TryTerminalRun(Context context, RollingUpdate next, DrainPolicy policy) implements Request {}
+
     /**
      * Note that the terminal which runs the commands of the rolling update lives.
      *

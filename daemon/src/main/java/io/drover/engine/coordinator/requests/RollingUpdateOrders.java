@@ -63,7 +63,7 @@ public final class RollingUpdateOrders {
 
     /** Returns why a run of all hosts would be refused now. */
     static Optional<String> refusal(ClusterView view) {
-        List<NodeId> hosts = inTurn(new RollingUpdateState(view));
+        List<NodeId> hosts = defaultOrder(view);
         return unlessFree(new RollingUpdateState(view))
                 .or(() -> GateRefusals.unlessLedOn(view, NOT_BEGUN, RollingUpdate.NONE.followedBy(hosts)))
                 .or(() -> unlessInService(view, hosts))
@@ -78,7 +78,7 @@ public final class RollingUpdateOrders {
                 && last.lead().order().map(RollingUpdateOrder::requestId).equals(Optional.of(order.requestId()))) {
             return unchanged(view);
         }
-        List<NodeId> hosts = request.nodes().isEmpty() ? inTurn(last) : request.nodes();
+        List<NodeId> hosts = request.nodes().isEmpty() ? defaultOrder(view) : request.nodes();
         RollingUpdate run = last.run().followedBy(hosts).withMaxUnproven(order.maxFailures());
         return unlessFree(last)
                 .or(() -> GateRefusals.unlessLedOn(view, NOT_BEGUN, run))
@@ -114,10 +114,9 @@ public final class RollingUpdateOrders {
                 request.limit().orElse(usual.limit()));
     }
 
-    /** The hosts that the last run did not get to come before the others, in the order that they had. */
-    private static List<NodeId> inTurn(RollingUpdateState last) {
-        ClusterView view = last.view();
-        List<NodeId> left = last.run().pending();
+    /** Returns the hosts in service, in the order of a new run. Those that the last run did not get to come early. */
+    public static List<NodeId> defaultOrder(ClusterView view) {
+        List<NodeId> left = new RollingUpdateState(view).run().pending();
         List<NodeId> up = inService(view);
         return GateRefusals.gate(view)
                 .inOrder(

@@ -48,13 +48,7 @@ final class UpdatePreview {
                 .awaitedUpgrade()
                 .ifPresent(why -> obstacles.add("the update would wait, because " + why));
         for (NodeId host : hosts) {
-            view.node(host)
-                    .flatMap(node -> HostTrials.whyUnprovable(view, node, policy))
-                    .ifPresent(why -> effects.add(Reason.of(
-                            Severity.WARNING,
-                            EventKind.MAINTENANCE,
-                            host,
-                            "would stay unproven, which stops the update, because " + why)));
+            unprovable(view, host, policy).ifPresent(effects::add);
             view.node(host)
                     .flatMap(node -> new WindowsHost(view, windows, node).updateHoldup())
                     .ifPresent(why -> obstacles.add(host + ": its update would wait, because " + why));
@@ -84,6 +78,29 @@ final class UpdatePreview {
         List<String> sentences = new ArrayList<>(Verdict.sentences(effects));
         WindowsFaults.notPatched(WindowsClusters.withoutAgent(view)).ifPresent(sentences::add);
         return new Verdict.Planned(Plan.EMPTY.withNotes(obstacles).withBlocked(forSettings), sentences);
+    }
+
+    /** Previews a run from a terminal, which tries the drains by itself. */
+    static Verdict ofTerminal(ClusterView view, Request.TryTerminalRun request) {
+        Verdict stored =
+                RollingUpdateRequests.set(view, new Request.SetRollingUpdate(request.context(), request.next()));
+        return stored instanceof Verdict.Refused
+                ? stored
+                : new Verdict.Planned(
+                        Plan.EMPTY,
+                        Verdict.sentences(request.next().pending().stream()
+                                .flatMap(host -> unprovable(view, host, request.policy()).stream())
+                                .toList()));
+    }
+
+    private static Optional<Reason> unprovable(ClusterView view, NodeId host, DrainPolicy policy) {
+        return view.node(host)
+                .flatMap(node -> HostTrials.whyUnprovable(view, node, policy))
+                .map(why -> Reason.of(
+                        Severity.WARNING,
+                        EventKind.MAINTENANCE,
+                        host,
+                        "would stay unproven, which stops the update, because " + why));
     }
 
     /** Returns what happens to each guest that stops in a host's turn. None does if the host cannot be drained. */

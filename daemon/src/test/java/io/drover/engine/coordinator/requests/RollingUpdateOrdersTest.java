@@ -12,6 +12,7 @@ import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.model.NodeId;
 import io.drover.model.problem.Fault;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.update.DrainPolicy;
 import io.drover.model.update.RollingUpdate;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,6 +51,22 @@ class RollingUpdateOrdersTest {
 
     private void store(RollingUpdate next) {
         cluster.ask(new Request.SetRollingUpdate(Requests.ADMIN, next.revised()));
+    }
+
+    @Test
+    void thePreviewOfARunFromATerminalNamesTheHostsThatWouldStayUnproven() {
+        Request.Context dryRun = new Request.Context("admin", "", true, "");
+        RollingUpdate first = run().followedBy(List.of(HV1)).ledBy("a terminal").revised();
+        Request preview = new Request.TryTerminalRun(dryRun, first, DrainPolicy.DEFAULT);
+        assertThat(((Verdict.Planned) Intake.answer(cluster.view(), preview)).effects())
+                .isEmpty();
+
+        cluster.end(cluster.begin(Requests.stop("vm1")));
+
+        assertThat(((Verdict.Planned) Intake.answer(cluster.view(), preview)).effects())
+                .singleElement()
+                .asString()
+                .contains("hv1", "would stay unproven");
     }
 
     private List<String> problems() {

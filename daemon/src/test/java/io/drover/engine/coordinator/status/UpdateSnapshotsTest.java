@@ -1,16 +1,15 @@
-package io.drover.platform.update;
+package io.drover.engine.coordinator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.api.StatusResponses;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.update.ClusterSnapshot;
 import io.drover.model.problem.Cause;
-import java.util.Optional;
+import io.drover.platform.messages.RemedyText;
 import org.junit.jupiter.api.Test;
 
-class ClusterSnapshotsTest {
+class UpdateSnapshotsTest {
     @Test
     void aRunningVmWhoseMoveFindsNoRoomLacksCapacity() {
         ClusterModel cluster = ClusterModel.of(2)
@@ -20,8 +19,7 @@ class ClusterSnapshotsTest {
         cluster.begin(Requests.drain("hv1"));
         cluster.ticks(2);
 
-        ClusterSnapshot.Seen seen = ClusterSnapshots.of(
-                StatusResponses.of(cluster.view(), key -> Optional.empty()).build());
+        ClusterSnapshot seen = UpdateSnapshots.of(cluster.view(), RemedyText::command);
 
         assertThat(seen.vms()).extracting(ClusterSnapshot.Vm::cause).containsExactly(Cause.NO_CAPACITY, Cause.NONE);
     }
