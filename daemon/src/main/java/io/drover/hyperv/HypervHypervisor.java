@@ -264,8 +264,14 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     @Override
     public List<GuestStatus> guests() {
         management.finishRestart();
+        Set<VmId> awaited = migration.awaited();
         List<SystemFacts> systems = inventory.reported();
         last = systems;
+        // Hyper-V resumes an incoming VM itself, so only a poll shows that it has arrived.
+        systems.stream()
+                .filter(each -> awaited.contains(each.vm()) && !names.isNamesake(each))
+                .filter(each -> each.hasMemory() && !each.isMigrating())
+                .forEach(each -> migration.awaitNoMore(each.vm()));
         registration.images().ejected().retry(systems);
         return statuses.of(systems);
     }

@@ -12,9 +12,11 @@ import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.SendRecord;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.Backups;
@@ -50,6 +52,22 @@ class OtherHandsTest extends EstateFixture {
         assertThat(copy.state()).isEqualTo(EnabledState.OFF);
         assertThat(polled(site.two).isReplica()).isEqualTo(isReplica);
         assertThat(site.hosts.site().touches().all()).isEmpty();
+    }
+
+    /** An agent only polls after a live migration, and never resumes the VM. */
+    @Test
+    void aVmThatIsDeletedAfterItsArrivalIsNotAwaitedAgain() throws Exception {
+        running();
+        String endpoint = site.two.migration().receive(recorded()).endpoint();
+        SendRecord told = new SendRecord();
+        site.one.migration().send(VM, endpoint, TwoHosts.with(StoragePlan.NONE), told);
+        assertThat(told.await().kind()).isEqualTo("departed");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> TwoHosts.state(site.two).equals(Optional.of(GuestState.RUNNING)));
+
+        new Backups(hv2, hv2.vm(GUID).orElseThrow()).restore(Duration.ofDays(1));
+
+        assertThat(TwoHosts.state(site.two)).isEmpty();
     }
 
     @ParameterizedTest
