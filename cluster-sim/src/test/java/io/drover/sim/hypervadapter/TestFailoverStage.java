@@ -13,6 +13,7 @@ import io.drover.hyperv.testfailover.TrialStep;
 import io.drover.hyperv.testfailover.Trials;
 import io.drover.hypervisor.Mounts;
 import io.drover.hypervisor.RemovalUrgency;
+import io.drover.model.node.ProbeStatus;
 import io.drover.model.vm.VmSpec;
 import io.drover.node.TestLog;
 import io.drover.node.port.Irreversible;
@@ -141,6 +142,11 @@ final class TestFailoverStage implements AutoCloseable {
     /** Returns what failovers go by, on each host. */
     List<TestedAbility> known() {
         return HOSTS.stream().map(host -> results.get(host).of(vmOnShare())).toList();
+    }
+
+    /** Returns what the status of a host's node says of its test failovers. */
+    Optional<String> warning(String host) {
+        return results.get(host).warning().map(ProbeStatus::evidence);
     }
 
     private static VmSpec vmOnShare() {

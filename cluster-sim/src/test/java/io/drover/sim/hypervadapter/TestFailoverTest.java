@@ -124,6 +124,7 @@ class TestFailoverTest {
         stage.rehearse(Optional.empty());
         stage.startAgent("HV2");
         assertThat(stage.known()).containsExactly(TestedAbility.UNTESTED, TestedAbility.FAILED);
+        assertThat(stage.warning("HV2")).get().asString().contains("imports VMs in place");
 
         stage.misbehave(Misbehaviour.GUEST_STATE_KEEPS_PATH, false);
         stage.misbehave(Misbehaviour.REFERENCE_POINTS_LOST, true);
@@ -140,6 +141,7 @@ class TestFailoverTest {
                         step -> assertThat(step).contains("--restart-service"),
                         step -> assertThat(step).contains("--restart-service"));
         assertThat(stage.known()).containsOnly(TestedAbility.PASSED);
+        assertThat(stage.warning("HV2")).isEmpty();
     }
 
     @Test
