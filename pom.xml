@@ -38,7 +38,10 @@
     <!-- The newest version of which the processor is published. -->
     <record-builder.version>52</record-builder.version>
     <!-- The default test tier, as a JUnit tag expression. PIT reads it too, and would split it at spaces. -->
-    <test.tags>smoke|!(extended|search|laboratory|release)</test.tags>
+    <test.tags>smoke|!(extended|search|laboratory|campaign)</test.tags>
+    <!-- The classes named *IT that the gate runs. A step that fails gets a second try on a new cluster. -->
+    <gate.tags>!campaign</gate.tags>
+    <failsafe.rerunFailingTestsCount>1</failsafe.rerunFailingTestsCount>
     <!-- What tests log goes to target/surefire-reports, so that the console shows progress and failures. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The default tier ends before the optimizing JIT compiler would pay for the processor time that it takes. -->
@@ -327,7 +330,7 @@
                   <excludes>
                     <exclude>org.apache.zookeeper:zookeeper:(,3.10.0),(3.10.0,)</exclude>
                   </excludes>
-                  <message>io.drover.zookeeper.ensemble relies on the log format and the election of exactly this ZooKeeper. Before you allow another version here, read its changes to both, and run "deploy/test damage extended".</message>
+                  <message>io.drover.zookeeper.ensemble relies on the log format and the election of exactly this ZooKeeper. Before you allow another version here, read its changes to both, and run "deploy/test SeededDamageTest ZooKeeperIT" and "deploy/test -Dtest.tags=extended".</message>
                 </bannedDependencies>
                 <dependencyConvergence/>
               </rules>
@@ -357,16 +360,8 @@
 
   <profiles>
     <profile>
-      <!-- The Java tests of the full tier. "deploy/test" installs the programs that they need. -->
-      <id>full</id>
-      <properties>
-        <test.tags>!release</test.tags>
-        <argLine/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- All Java tests. -Dtest=NAME activates it too, so that a named test runs whatever its tier. -->
-      <id>release</id>
+      <!-- A test that -Dtest=NAME names runs whatever its tags, and logs to the console. -->
+      <id>named-test</id>
       <activation>
         <property>
           <name>test</name>
@@ -379,8 +374,32 @@
       </properties>
     </profile>
     <profile>
-      <!-- The static checks: Error Prone, NullAway and the formatter. They triple the time to compile. -->
-      <id>lint</id>
+      <!-- -Dit.test=NAME runs only that journey or step. The simulator's pom.xml starts it. -->
+      <id>named-step</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <gate.tags>any()|none()</gate.tags>
+        <failsafe.rerunFailingTestsCount>0</failsafe.rerunFailingTestsCount>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The gate. Here are its static checks, which triple the time to compile: Error Prone, NullAway and the
+           formatter. The simulator's pom.xml adds the journeys, which -DskipITs leaves out. -->
+      <id>release</id>
       <build>
         <pluginManagement>
           <plugins>

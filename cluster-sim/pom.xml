@@ -169,4 +169,70 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The gate's tests with real processes, two classes at a time. -->
+      <id>release</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <version>3.7.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <groups>${gate.tags}</groups>
+              <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+              <!-- One report for all tests. -->
+              <reportsDirectory>${project.build.directory}/surefire-reports</reportsDirectory>
+              <argLine>${argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+              <trimStackTrace>false</trimStackTrace>
+              <environmentVariables>
+                <LC_ALL>C.UTF-8</LC_ALL>
+                <!-- Debian installs server programs in directories that are only on root's PATH. -->
+                <PATH>${env.PATH}:/usr/sbin:/sbin</PATH>
+              </environmentVariables>
+              <systemPropertyVariables>
+                <junit.jupiter.execution.parallel.config.fixed.parallelism>${test.clusters}</junit.jupiter.execution.parallel.config.fixed.parallelism>
+                <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${test.clusters}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.8.1</version>
+            <executions>
+              <execution>
+                <!-- With the class archives of the services, a cluster starts in about half the processor time. -->
+                <id>class-archives</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${archive.skip}</skip>
+                  <executable>${project.basedir}/../deploy/bin/drover-archive</executable>
+                  <!-- It says why it has failed, and Drover works without an archive. -->
+                  <successCodes>0,1,2</successCodes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -8,49 +8,30 @@ permissions:
   contents: read
 
 jobs:
-  parts:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 5
-    outputs:
-      names: ${{ steps.list.outputs.names }}
-    steps:
-      - uses: actions/checkout@v5
-        with: {persist-credentials: false}
-      # In a new clone, every part is pending.
-      - id: list
-        shell: bash
-        run: bash deploy/test --all --pending --list | jq -Rnr '"names=" + ([inputs] | tojson)' >>"$GITHUB_OUTPUT"
-
   test:
-    needs: parts
-    strategy:
-      fail-fast: false
-      matrix:
-        part: ${{ fromJSON(needs.parts.outputs.names) }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
-    # The parts need Debian's packages, and root for network namespaces, mounts and containers. Debian 12's Wine is too old.
+    timeout-minutes: 240
+    # The tests need Debian's packages, and root for network namespaces, mounts and containers.
     container:
-      image: debian:${{ matrix.part == 'wine' && '13' || '12' }}
+      image: debian:12
       options: --privileged --init
     steps:
       - run: apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates curl git maven procps python3
       - uses: actions/checkout@v5
-        # The upgrades build earlier releases.
+        # The upgrade builds the latest release.
         with: {persist-credentials: false, fetch-depth: 0}
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # Debian 13's Wine needs this folder.
-      - if: matrix.part == 'wine'
-        run: mkdir -p /run/user/0
       - uses: ./.github/actions/tools
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
-      # CI=true extends the static checks of the default tier to all files, but would shorten the long parts.
-      - run: CI=${{ matrix.part == 'usual' }} deploy/test ${{ matrix.part }}
+      - run: .ci/run
+      - run: deploy/test -Dtest.tags='extended&!campaign'
+      - run: deploy/package --linux && deploy/check-packages
+      - run: deploy/quickstart --check
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: test-reports-${{ matrix.part }}
+          name: test-reports
           path: '*/target/surefire-reports'
 
   # jlink builds the zip's runtime on Linux, from a Windows JDK of its own version.

@@ -15,8 +15,8 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/tools
-      - run: deploy/test
-      - run: deploy/test linters
+      - run: mvn --batch-mode --no-transfer-progress verify -Prelease -DskipITs -Darchive.skip
+      - run: deploy/check-shell && deploy/check-javascript
       - if: failure()
         uses: actions/upload-artifact@v6
         with: {name: test-reports, path: '*/target/surefire-reports'}

@@ -3,12 +3,18 @@
 
 forget_reports() { rm -rf {daemon,cluster-sim}/target/surefire-reports; }
 
-# Reads all reports, or those that were written after a time in seconds since 1970.
-read_reports() { # AWK-PROGRAM [SINCE]; the program may call attribute(NAME)
-    find {daemon,cluster-sim}/target/surefire-reports -name 'TEST-*.xml' -newermt "@${2:-0}" -exec cat {} + 2>/dev/null | awk '
+has_run_a_test() { grep -qs '<testcase ' {daemon,cluster-sim}/target/surefire-reports/TEST-*.xml; }
+
+read_reports() { # AWK-PROGRAM, which may call attribute(NAME), and repeated() in the line of a test case
+    find {daemon,cluster-sim}/target/surefire-reports -name 'TEST-*.xml' -exec cat {} + 2>/dev/null | awk '
         function attribute(name) {
             if (!match($0, " " name "=\"[^\"]*")) return ""
             return substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3)
+        }
+        function repeated(  class, method) {
+            class = attribute("classname"); sub(/.*\./, "", class)
+            method = attribute("name"); sub(/[^A-Za-z0-9_].*/, "", method)
+            return "deploy/test " class (method == "" || method == "initializationError" ? "" : "#" method)
         }'"$1"
 }
 
@@ -21,27 +27,25 @@ print_slowest_classes() {
 }
 
 # Prints each test that passed only when it was retried, with the start of its failure.
-second_tries() { # SINCE
+second_tries() {
     read_reports '
-        /<testcase / { test = attribute("classname") "." attribute("name") }
+        /<testcase / { test = repeated() }
         /<flaky(Failure|Error)/ {
             why = attribute("message")
             gsub(/(&#10;| )+/, " ", why); sub(/^ /, "", why)
             gsub(/&lt;/, "<", why); gsub(/&gt;/, ">", why); gsub(/&quot;/, "\"", why); gsub(/&amp;/, "\\&", why)
             printf "  %s: %s\n", test, substr(why, 1, 160)
-        }' "$1"
+        }'
 }
-
-has_too_many_second_tries() { [[ $(second_tries 0 | wc -l) -gt 2 ]]; }
 
 print_second_tries() {
     local second
-    second=$(second_tries 0)
+    second=$(second_tries)
     [[ -z $second ]] || printf '\ndeploy/test: FAILED AT FIRST, passed at the second try, to check:\n%s\n' "$second"
 }
 
 # Maven keeps what tests log in its reports. Prints the last 30 lines of that for each of the first ten failures.
-print_logs_of_failures() { # SINCE
+print_logs_of_failures() {
     read_reports '
         /<testcase / { test = attribute("classname") "." attribute("name"); failed = count = 0 }
         /^ *<(failure|error)[ >\/]/ { failed = 1 }
@@ -53,24 +57,21 @@ print_logs_of_failures() { # SINCE
         /<\/testcase>/ && count > 0 && ++shown <= 10 {
             printf "\ndeploy/test: the log of %s ends with:\n", test
             for (i = (count > 30 ? count - 29 : 1); i <= count; i++) print "  " lines[i % 30]
-        }' "$1"
+        }'
 }
 
-print_left_out() { # PART...
+print_failures() {
+    local failed
+    failed=$(read_reports '
+        /<testcase / { test = repeated() }
+        /^ *<(failure|error)[ >\/]/ { print "  " test }' | uniq)
+    [[ -z $failed ]] || printf '\ndeploy/test: these failed; each command repeats one alone:\n%s\n' "$failed"
+}
+
+print_skipped() {
     local skipped
-    printf '\ndeploy/test: left out:\n'
-    if [[ $# -gt 0 ]]; then
-        echo "  these parts, which deploy/test PART or --all runs:"
-        fold -s -w 110 <<<"${*//,/ }" | sed 's/^/    /'
-    fi
-    lints_everything ||
-        echo "  the static checks of unchanged files; CI=true deploy/test checks all files"
     skipped=$(read_reports '
         /<testcase / { name = attribute("classname"); sub(/.*\./, "", name); sub(/\[.*/, "", name) }
-        /<skipped/ { print name }' | sort | uniq -c | awk '{ printf "%s (%s) ", $2, $1 }')
-    if [[ -n $skipped ]]; then
-        echo "  tests that skipped themselves; target/surefire-reports says why:"
-        fold -s -w 110 <<<"$skipped" | sed 's/^/    /'
-    fi
-    echo "  what reports rather than passes: deploy/mutation-test, deploy/check-libraries, the benchmarks"
+        /<skipped/ { print name }' | sort | uniq -c | awk '{ printf "  %s (%s)\n", $2, $1 }')
+    [[ -z $skipped ]] || printf '\ndeploy/test: skipped themselves; target/surefire-reports says why:\n%s\n' "$skipped"
 }

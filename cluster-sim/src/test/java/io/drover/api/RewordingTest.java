@@ -60,7 +60,7 @@ class RewordingTest {
         assertSameInOtherWords(Files.readString(Path.of("src/test/resources/scenarios", name + ".yaml")));
     }
 
-    @Tag("release")
+    @Tag("campaign")
     @ParameterizedTest
     @EnumSource(names = {"SWARM", "HEALTH", "OUTSIDER", "PLANS", "MOVES"})
     void randomHistoriesGoTheSameWayInAnyWords(Profile profile) throws Exception {

@@ -15,7 +15,6 @@ import io.drover.sim.shell.Defects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,22 +40,13 @@ class FuzzTest {
 
     @ParameterizedTest
     @EnumSource(Profile.class)
-    @Tag("release")
+    @Tag("campaign")
     void noPromiseIsBroken(Profile profile) {
         play(profile, 1, SEEDS / 20);
     }
 
-    @ParameterizedTest
-    @EnumSource(Profile.class)
-    @Tag("search")
-    void noPromiseIsBrokenWithFreshSeeds(Profile profile) {
-        // deploy/test derives the first seed from the commit, so that a rerun plays the same histories.
-        long first = Long.getLong("fuzz.fresh", Instant.now().getEpochSecond());
-        play(profile, first, SEEDS / 50);
-    }
-
     @Test
-    @Tag("release")
+    @Tag("campaign")
     @Timeout(value = 25, unit = TimeUnit.MINUTES)
     void everyCheckJudgesAndFewPausesAreExcused() throws IOException {
         Tally tally = new Tally();

@@ -78,14 +78,14 @@ class FailoverCrashesTest {
         return Misbehaviour.forms();
     }
 
-    @Tag("release")
+    @Tag("campaign")
     @ParameterizedTest
     @MethodSource("forms")
     void nothingIsLostInAnyFormWithoutCheckpoints(Misbehaviour form) throws IOException {
         play(Optional.of(form), false);
     }
 
-    @Tag("release")
+    @Tag("campaign")
     @ParameterizedTest
     @MethodSource("forms")
     void nothingIsLostInAnyFormWithCheckpoints(Misbehaviour form) throws IOException {

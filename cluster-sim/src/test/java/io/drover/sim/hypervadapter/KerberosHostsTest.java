@@ -291,7 +291,7 @@ class KerberosHostsTest {
         assertThat(said.get(0).at("/settings/authentication").asText()).isEqualTo("kerberos");
     }
 
-    /** Wine hands the calls to MIT's library, without their bindings. "deploy/test wine" names the JDK. */
+    /** Wine hands the calls to MIT's library, without their bindings. -Ddrover.windowsJava names its java.exe. */
     @Test
     @EnabledIfSystemProperty(named = "drover.windowsJava", matches = ".+")
     void aWindowsJvmLogsInThroughSspi() throws Exception {

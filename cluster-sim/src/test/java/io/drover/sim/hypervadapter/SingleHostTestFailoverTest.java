@@ -123,7 +123,7 @@ class SingleHostTestFailoverTest {
         return Misbehaviour.forms().stream().filter(form -> !REVEALED_BY.containsKey(form));
     }
 
-    @Tag("release")
+    @Tag("campaign")
     @ParameterizedTest
     @MethodSource("harmlessForms")
     void aHarmlessFormContradictsNothing(Misbehaviour form) throws IOException {

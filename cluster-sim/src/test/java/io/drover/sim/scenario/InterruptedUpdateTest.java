@@ -50,7 +50,6 @@ class InterruptedUpdateTest {
     @ParameterizedTest
     @MethodSource("matrix")
     @Tag("search")
-    @Tag("slow")
     @Execution(ExecutionMode.CONCURRENT)
     void everyEventInEveryStep(int hosts, UpdateInterruption event, int host, UpdateTrial.Step step) {
         compare(new Case(hosts, event, host), step);

@@ -27,7 +27,6 @@ class SkippingTest {
     @ParameterizedTest
     @MethodSource("shortScenarios")
     @Tag("extended")
-    @Tag("slow")
     @Execution(ExecutionMode.CONCURRENT)
     void aScenarioEndsTheSameWithoutSkips(Path file) {
         Result slow = playWithoutSkips(read(file));

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Ddamage.seeds=1,2} repeats the choices of those seeds, though not the timing.
  */
 @Tag("integration")
-@Tag("release")
+@Tag("campaign")
 class SeededDamageTest {
     private static final List<Integer> SERVERS = List.of(1, 2, 3);
     private static final ServerProbe PROBE = new ServerProbe(Optional.empty(), Duration.ofSeconds(2));
