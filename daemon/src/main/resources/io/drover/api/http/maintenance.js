@@ -52,7 +52,12 @@ export function progress({ at, settings: { maintenance: run, maintenanceLead: le
 }
 
 /** @type {Record<string, string>} */
-const QUESTIONS = { PendingUpdates: "checking for updates", TestBefore: "starting a test VM", TestAfter: "starting a test VM", PendingAfter: "checking for updates" };
+const QUESTIONS = {
+  PendingUpdates: "checking for updates",
+  TestBefore: "starting a test VM",
+  TestAfter: "starting a test VM",
+  PendingAfter: "checking for updates",
+};
 
 /** @type {(run: api.MaintenanceRecord, lead: api.MaintenanceLead | undefined, updates: api.HostUpdateRecord[]) => unknown} */
 const hosts = ({ done, failed, pending, stage }, lead, updates) =>
