@@ -96,8 +96,7 @@ class EnsembleSupervisorTest {
 
         first.destroyForcibly();
 
-        await().atMost(LIMIT).until(() -> supervisor.process().isPresent());
-        assertThat(supervisor.process().orElseThrow()).isNotEqualTo(first);
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(supervisor.process()).isPresent().get().isNotEqualTo(first));
     }
 
     @Test
