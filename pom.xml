@@ -288,6 +288,22 @@
           </configuration>
         </plugin>
         <plugin>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>3.7.0</version>
+          <configuration>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <!-- One report for all tests. -->
+            <reportsDirectory>${project.build.directory}/surefire-reports</reportsDirectory>
+            <argLine>${argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+              <!-- Debian installs server programs in directories that are only on root's PATH. -->
+              <PATH>${env.PATH}:/usr/sbin:/sbin</PATH>
+            </environmentVariables>
+          </configuration>
+        </plugin>
+        <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
         </plugin>
@@ -398,7 +414,7 @@
     </profile>
     <profile>
       <!-- The gate. Here are its static checks, which triple the time to compile: Error Prone, NullAway and the
-           formatter. The simulator's pom.xml adds the journeys, which -DskipITs leaves out. -->
+           formatter. The simulator's pom.xml adds the journeys. -DskipITs leaves only the default tier. -->
       <id>release</id>
       <build>
         <pluginManagement>

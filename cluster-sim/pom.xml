@@ -183,32 +183,23 @@
         <plugins>
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>
-            <version>3.7.0</version>
             <executions>
               <execution>
+                <id>journeys</id>
                 <goals>
                   <goal>integration-test</goal>
                   <goal>verify</goal>
                 </goals>
+                <configuration>
+                  <groups>${gate.tags}</groups>
+                  <summaryFile>${project.build.directory}/surefire-reports/summary.xml</summaryFile>
+                  <systemPropertyVariables>
+                    <junit.jupiter.execution.parallel.config.fixed.parallelism>${test.clusters}</junit.jupiter.execution.parallel.config.fixed.parallelism>
+                    <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${test.clusters}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+                  </systemPropertyVariables>
+                </configuration>
               </execution>
             </executions>
-            <configuration>
-              <groups>${gate.tags}</groups>
-              <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-              <!-- One report for all tests. -->
-              <reportsDirectory>${project.build.directory}/surefire-reports</reportsDirectory>
-              <argLine>${argLine} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
-              <trimStackTrace>false</trimStackTrace>
-              <environmentVariables>
-                <LC_ALL>C.UTF-8</LC_ALL>
-                <!-- Debian installs server programs in directories that are only on root's PATH. -->
-                <PATH>${env.PATH}:/usr/sbin:/sbin</PATH>
-              </environmentVariables>
-              <systemPropertyVariables>
-                <junit.jupiter.execution.parallel.config.fixed.parallelism>${test.clusters}</junit.jupiter.execution.parallel.config.fixed.parallelism>
-                <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${test.clusters}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
-              </systemPropertyVariables>
-            </configuration>
           </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>

@@ -26,8 +26,7 @@ jobs:
         with: {init-shell: none}
       - run: .ci/run
       - run: deploy/test -Dtest.tags='extended&!campaign'
-      - run: deploy/package --linux && deploy/check-packages
-      - run: deploy/quickstart --check
+      - run: deploy/test ShippingIT
       - if: failure()
         uses: actions/upload-artifact@v6
         with:

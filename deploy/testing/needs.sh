@@ -1,15 +1,11 @@
 # shellcheck shell=bash
 # The programs that tests need beside the JDK, and how they are installed.
 
-# For the journeys, the static checks and the checks of scripts.
-gate_packages=(
+packages=(
     qemu-system-x86 qemu-utils ovmf iproute2 procps python3 binutils curl openssl zip unzip shellcheck chromium prometheus
     samba acl libfuse2 bindfs krb5-kdc krb5-admin-server krb5-user
     # On Debian 12, the file server's package has the domain controller's program, but not its modules.
     samba-ad-dc samba-ad-provision samba-dsdb-modules samba-vfs-modules
-)
-
-campaign_packages=(
     # Other people's programs, which the tests tagged "extended" hold Drover against.
     fence-agents ipmitool openipmi faketime python3-winrm python3-aiosmtpd
     # The Linux guest, and the packages in clean roots.
@@ -44,14 +40,9 @@ install_powershell() {
         die "could not install PowerShell (see above)"
 }
 
-install_for_gate() {
+install_programs() {
     node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)' 2>/dev/null ||
         die "Node.js 26 or newer was not found"
-    install_packages "${gate_packages[@]}"
+    install_packages "${packages[@]}"
     install_powershell
-}
-
-install_for_all() {
-    install_for_gate
-    install_packages "${campaign_packages[@]}"
 }

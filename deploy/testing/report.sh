@@ -12,7 +12,7 @@ read_reports() { # AWK-PROGRAM, which may call attribute(NAME), and repeated() i
             return substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3)
         }
         function repeated(  class, method) {
-            class = attribute("classname"); sub(/.*\./, "", class)
+            class = attribute("classname"); sub(/.*\./, "", class); sub(/\(.*/, "", class)
             method = attribute("name"); sub(/[^A-Za-z0-9_].*/, "", method)
             return "deploy/test " class (method == "" || method == "initializationError" ? "" : "#" method)
         }'"$1"

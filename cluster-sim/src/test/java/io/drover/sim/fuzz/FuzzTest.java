@@ -32,18 +32,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A fixed budget of random histories. The long search is {@code drover-sim fuzz --minutes 60}. */
+/** Tests the fuzzer itself. {@code SeedsIT} plays its histories. */
 @Order(4)
 @Execution(ExecutionMode.CONCURRENT)
 class FuzzTest {
-    private static final long SEEDS = Long.getLong("fuzz.seeds", 400);
-
-    @ParameterizedTest
-    @EnumSource(Profile.class)
-    @Tag("campaign")
-    void noPromiseIsBroken(Profile profile) {
-        play(profile, 1, SEEDS / 20);
-    }
 
     @Test
     @Tag("campaign")
@@ -75,11 +67,10 @@ class FuzzTest {
         assertThat(tally.byCheck().get("no harm")).isGreaterThanOrEqualTo(9 * excused);
     }
 
-    /** Plays so many seeds, and at least one. */
     private static Tally play(Profile profile, long first, long seeds) {
         Fuzz fuzz = new Fuzz(OptionalInt.empty(), profile, Defects.NONE);
         Tally tally = new Tally();
-        LongStream.range(first, first + Math.max(1, seeds)).forEach(seed -> {
+        LongStream.range(first, first + seeds).forEach(seed -> {
             Fuzz.Outcome outcome = fuzz.run(seed, 0);
             assertThat(outcome.failure())
                     .as("repeat it with " + fuzz.command(seed))

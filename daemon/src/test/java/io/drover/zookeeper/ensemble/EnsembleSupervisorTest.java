@@ -96,7 +96,9 @@ class EnsembleSupervisorTest {
 
         first.destroyForcibly();
 
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(supervisor.process()).isPresent().get().isNotEqualTo(first));
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () -> assertThat(supervisor.process()).isPresent().get().isNotEqualTo(first));
     }
 
     @Test
