@@ -18,8 +18,10 @@ import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.InstanceText;
+import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.Mounts;
+import io.drover.model.VmId;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.vm.GuestControl;
@@ -29,6 +31,7 @@ import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.NextFailures;
+import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.Vm;
 import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
@@ -215,6 +218,23 @@ class PeoplesChangesTest {
         failOver();
 
         assertThat(onSurvivor("Msvm_ComputerSystem", "ElementName")).contains("Tom & Jerry <old>");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".NET Build", "Dev/Test", "Is it? ", "\ud83d\ude80 launch"})
+    void vmWhoseNameNoFileCouldHaveFailsOver(String name) {
+        new OtherHands(site.hosts.host("HV1"), site.hosts.host("HV1").vm(GUID).orElseThrow()).rename(name);
+        VmSpec known =
+                Emulated.spec(VmId.of(name), TwoHosts.MEMORY_MIB << 20, GUID).knownAs(GUID, KNOWN.definition());
+        site.hosts.powerOff("HV1");
+
+        try (Hypervisor survivor = TwoHosts.over(site.session("HV2"), "HV2")) {
+            survivor.start(known);
+        }
+
+        Vm vm = site.hosts.host("HV2").vm(GUID).orElseThrow();
+        assertThat(vm.state()).isEqualTo(EnabledState.RUNNING);
+        assertThat(vm.name()).isEqualTo(name);
     }
 
     @Test

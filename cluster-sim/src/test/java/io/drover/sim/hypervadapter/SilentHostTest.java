@@ -109,6 +109,15 @@ class SilentHostTest {
         notKnown(() -> host.start(spec()));
     }
 
+    @Test
+    void hostThatHidesItsVmsIsSaidToDenyRights() {
+        site.hosts.misbehave("HV1", Misbehaviour.VMS_HIDDEN, true);
+
+        assertThatExceptionOfType(HypervisorException.class)
+                .isThrownBy(host::guests)
+                .withMessageContaining("so the account probably lacks rights");
+    }
+
     /** What the watchdog process feeds the watchdog by. */
     @Test
     void watchdogIsNotToldThatNobodyIsThere() {

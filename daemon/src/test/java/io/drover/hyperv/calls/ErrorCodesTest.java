@@ -70,6 +70,24 @@ class ErrorCodesTest {
                 .isEqualTo(problem);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "No right to read data.vhdx (0x80070005), ACCESS_DENIED",
+        "setup.iso is damaged (0x80070570), ATTACHMENT",
+        "Something else uses data.vhdx (0x800700AA), STORAGE_LOCKED",
+        "HostGuardianService cannot open the protector (0x80070057), KEY_MISSING",
+        "The target cannot provide the memory (0x8007000E), NO_RESOURCES",
+        "The target does not know these credentials (0x8009030D), AUTH_DELEGATION"
+    })
+    void causeThatTheHostNamesLastDecidesAndIsQuotedFirst(String cause, HypervProblem problem) {
+        String id = " (VM 0A1B2C3D-0000-4000-8000-00000000000F)";
+        List<HostError> errors = List.of(
+                new HostError("", "A device of the VM stays without power" + id), new HostError("", cause + id));
+
+        assertThat(ErrorCodes.of(errors)).isEqualTo(problem);
+        assertThat(ErrorCodes.evidence(errors)).startsWith(cause).doesNotContain("0A1B2C3D");
+    }
+
     @Test
     void warningIsNotTheCauseOfAFailure() {
         HostError slow = new HostError("20417", "何か");
