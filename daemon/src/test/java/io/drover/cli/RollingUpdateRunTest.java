@@ -59,6 +59,7 @@ class RollingUpdateRunTest {
     private static final class Cluster extends ClusterServiceGrpc.ClusterServiceImplBase {
         private final Deque<RollingUpdateTask> offers = new ArrayDeque<>();
         private final List<Integer> exits = new CopyOnWriteArrayList<>();
+        private final List<String> outcomes = new CopyOnWriteArrayList<>();
         private MaintenanceRecord run = MaintenanceRecord.getDefaultInstance();
         private Optional<TerminalRun> terminal = Optional.empty();
         private volatile Ending ending = Ending.FINISHED;
@@ -105,7 +106,10 @@ class RollingUpdateRunTest {
             TerminalRun next = terminal.orElse(said).after(said.commands(), Instant.EPOCH.plus(takenAfter));
             said.commands().stream()
                     .filter(command -> command.state() == TerminalCommand.State.EXITED)
-                    .forEach(command -> exits.add(command.code()));
+                    .forEach(command -> {
+                        exits.add(command.code());
+                        outcomes.add(command.text());
+                    });
             if (next.commands().stream().noneMatch(command -> command.state() == TerminalCommand.State.RUNNING)) {
                 next = offers.isEmpty()
                         ? end(next)
@@ -181,6 +185,17 @@ class RollingUpdateRunTest {
         assertThat(result.err())
                 .contains("stopped before updating node1", "2 of 3 voters answer")
                 .doesNotContain(WORK);
+    }
+
+    @Test
+    void aCommandThatHangsIsEndedAtTheLimit() {
+        cluster.offers.add(RollingUpdateTask.COMMAND);
+
+        Run.Result result = new Run(home)
+                .agents("127.0.0.1:" + server.getPort())
+                .drover("rolling-update", "run", "--nodes", "node1", "--limit", "1s", "--command", "sleep 600");
+
+        assertThat(cluster.outcomes).as(result.err()).containsExactly("did not end within 1s");
     }
 
     @Test

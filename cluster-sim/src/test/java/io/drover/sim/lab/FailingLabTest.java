@@ -38,6 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** A Linux guest with a database and its client, while the guest, its storage or its network fails. */
 @WithClusters
+@Tag("campaign")
 @Isolated("an emulated Linux needs a processor to itself")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -110,7 +111,6 @@ class FailingLabTest {
     }
 
     @Test
-    @Tag("release")
     void aFrozenGuestIsReset() throws Exception {
         lab.cluster()
                 .awaitStatus(
@@ -139,7 +139,6 @@ class FailingLabTest {
     }
 
     @Test
-    @Tag("release")
     void aGuestKeepsItsMemoryWhileNobodyHasItsStorage() throws Exception {
         paths.values().forEach(SharePath::hang);
 
@@ -158,7 +157,6 @@ class FailingLabTest {
     }
 
     @Test
-    @Tag("release")
     void aHostWithSlowStorageIsEmptiedLive() throws Exception {
         paths.get(host).slow();
 

@@ -41,8 +41,10 @@ final class Guests {
     static void assertCounting(Lab lab, List<String> vms) {
         Map<String, Long> before = new TreeMap<>();
         vms.forEach(vm -> before.put(vm, counter(lab, vm)));
-        vms.forEach(vm ->
-                await(vm + " counts").atMost(Lab.LIMIT).until(() -> counter(lab, vm) > before.getOrDefault(vm, 0L)));
+        vms.forEach(vm -> await(vm + " counts")
+                .atMost(Lab.LIMIT)
+                .pollDelay(Lab.TICK)
+                .until(() -> counter(lab, vm) > before.getOrDefault(vm, 0L)));
     }
 
     /** Grows with each tick of a guest, also after a boot, at which it counts anew: each start has a log of its own. */

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** {@code drover-sim lab run} on real processes. */
-@WithClusters
+/** {@code drover-sim lab run}. Its plays keep to the wall clock, which a busy machine breaks, so they are a campaign. */
 @ResourceLock("network namespaces")
 class LabRunTest {
     private static final Path SCENARIOS = Path.of("src", "test", "resources");
@@ -38,7 +37,7 @@ class LabRunTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("campaign")
     void vmOfAHostThatDiesStartsElsewhereOnce() {
         Run run = run(
                 "lab",
@@ -54,6 +53,7 @@ class LabRunTest {
     }
 
     @Test
+    @Tag("campaign")
     void shortCutRestartsNobodyAndALongOneMovesTheVmOnce() {
         Clusters.assumeNamespaces();
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Real guests leave a host at the speed of its link. */
 @WithClusters
-@Tag("release")
+@Tag("campaign")
 @Isolated("it measures time")
 class LimitedLinkLabTest {
     private static final long LINK = RateText.parse("200Mbit");

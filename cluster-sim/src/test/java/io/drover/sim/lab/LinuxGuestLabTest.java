@@ -51,6 +51,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * {@code -Ddrover.endurance=true} it moves 200 times, 20 of them with its disk, and loses its host 20 times.
  */
 @WithClusters
+@Tag("campaign")
 @Isolated("an emulated Linux needs a processor to itself")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
@@ -144,7 +145,6 @@ class LinuxGuestLabTest {
     }
 
     @Test
-    @Tag("release")
     void switchLearnsWhereASilentGuestIs() throws Exception {
         client.close();
         assertThat(client.tally().lost()).isZero();
@@ -232,7 +232,6 @@ class LinuxGuestLabTest {
 
     @ParameterizedTest
     @EnumSource(Mishap.class)
-    @Tag("release")
     void disturbedMoveOfADiskLeavesOneWholeCopy(Mishap mishap) throws Exception {
         int broken = client.tally().connectionsBroken();
         set("migrationBandwidth", SLOW);

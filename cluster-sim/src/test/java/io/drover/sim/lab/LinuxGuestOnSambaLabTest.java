@@ -26,8 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** A Linux guest with Redis, whose disk each host reaches through its own SMB connection to Samba. */
 @WithClusters
-@Tag("samba")
-@Tag("slow")
+@Tag("campaign")
 @Isolated("an emulated Linux needs a processor to itself")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class LinuxGuestOnSambaLabTest {

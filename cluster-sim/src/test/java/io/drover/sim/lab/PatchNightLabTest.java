@@ -1,6 +1,7 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.drover.proto.v1.MaintenanceRecord;
 import io.drover.proto.v1.StartMaintenanceRequest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Maintenance runs with reboots, as the clients of two Linux guests see them. One guest's disk is local. */
 @WithClusters
+@Tag("campaign")
 @Isolated("emulated Linux guests need the processors to themselves")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
@@ -75,13 +77,13 @@ class PatchNightLabTest {
         assertThat(awaitEnd().getDoneList()).containsExactly("node1", "node2", "node3");
         awaitAnswers();
         assertThat(ofShared.tally().connectionsBroken()).isEqualTo(broken);
-        assertThat(homes()).isEqualTo(homes);
+        // A guest has migrated to the empty host to prove it, and may still be on its way back.
+        await().atMost(Lab.LIMIT).untilAsserted(() -> assertThat(homes()).isEqualTo(homes));
         assertThat(host("node2").localFolder().resolve("local/disk.img")).exists();
         assertThat(lab.cluster().events()).anyMatch(event -> event.getText().endsWith("exited with 194: 3 upgraded"));
     }
 
     @Test
-    @Tag("release")
     void theRunWaitsForAHostThatDiesAndOnlyItsVmRestarts() throws Exception {
         int broken = ofShared.tally().connectionsBroken();
         WorkedHosts hosts = start("node3");

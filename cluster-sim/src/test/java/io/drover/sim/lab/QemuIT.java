@@ -1,0 +1,27 @@
+package io.drover.sim.lab;
+
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+
+/** Three real agents with QEMU guests. Each guest counts, so its own output shows what has happened to it. */
+@Journey
+@Needs({Tool.QEMU, Tool.SAMBA, Tool.ROOT})
+class QemuIT implements QemuAdministrationSteps, QemuRefusalSteps, QemuMigrationSteps, QemuMaintenanceSteps {
+    private QemuCluster cluster;
+
+    @BeforeAll
+    void start(Clusters clusters) throws IOException {
+        cluster = new QemuCluster(clusters);
+    }
+
+    @BeforeEach
+    void restore() {
+        cluster.restore();
+    }
+
+    @Override
+    public QemuCluster cluster() {
+        return cluster;
+    }
+}
