@@ -39,7 +39,9 @@ final class BadPatchIsContained extends Invariant {
     private boolean canMigrate(NodeId host) {
         SimWindowsCluster windows = cluster.world().windows();
         boolean hasRoles = windows.contains(host)
-                && cluster.ledger().accounts().keySet().stream().anyMatch(windows.roles()::contains);
+                && windows.roles().all().stream()
+                        .map(windows.roles()::possibleOwners)
+                        .anyMatch(owners -> owners.contains(host) && owners.size() > 1);
         return hasRoles
                 || cluster.world().ensemble().truth(RecordKind.VMS).stream()
                         .anyMatch(vm -> canMigrate(vm.spec(), host));
