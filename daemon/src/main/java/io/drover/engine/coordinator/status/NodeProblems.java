@@ -68,8 +68,17 @@ final class NodeProblems {
         boolean isAway = (state == NodeState.DOWN || state == NodeState.ISOLATED)
                 && (isDrained || view.clusterStop().isPresent())
                 && view.vms().on(node.id()).stream()
-                        .allMatch(vm -> vm.isParked() || vm.spec().isRole());
+                        .allMatch(vm -> vm.isParked() || vm.spec().isRole())
+                && !hasTakenRoleDown(node, view);
         return isAway ? Optional.of(FaultCatalog.nodeAway(node, isDrained)) : Optional.empty();
+    }
+
+    /** Returns whether a role that ran on a node went down with it, and is still down. A drain may leave a pinned role running. */
+    static boolean hasTakenRoleDown(NodeRecord node, ClusterView view) {
+        return node.windows().loss().stream()
+                .flatMap(loss -> loss.down().stream())
+                .map(WindowsNotes.NotedRole::vm)
+                .anyMatch(role -> WindowsProblems.idleRoles(node.id(), view).contains(role));
     }
 
     private static Optional<Fault> trouble(NodeView node, NodeState state, ClusterView view) {

@@ -89,7 +89,7 @@ final class PlannedFaults {
         boolean isOfHost = fault.subject().equals(host.id().value());
         boolean isOnHost = fault.nodes().equals(List.of(host.id()));
         return switch (fault.kind()) {
-            case NODE_AWAY, NODE_DOWN -> isOfHost && isBooting();
+            case NODE_AWAY, NODE_DOWN -> isOfHost && isBooting() && !NodeProblems.hasTakenRoleDown(host.record(), view);
             case NODE_UNHEALTHY -> isOfHost && fault.cause() != Cause.HARDWARE_FAULT && isBooting();
             case WINDOWS_CLUSTER -> isOfHost && isRebooting;
             case WINDOWS_CLUSTER_DEGRADED ->
