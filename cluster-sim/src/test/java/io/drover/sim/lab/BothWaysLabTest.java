@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Holds the simulator against real agents on emulated Hyper-V hosts. */
 @WithClusters
-@Tag("release")
+@Tag("campaign")
 @Isolated("its scenarios have short leases")
 class BothWaysLabTest {
     static List<Path> scenarios() throws IOException {

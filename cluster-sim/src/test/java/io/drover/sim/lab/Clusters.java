@@ -164,12 +164,7 @@ final class Clusters implements AutoCloseable {
         }
     }
 
-    /** Starts two emulated Hyper-V hosts and a witness, on a Samba share of 256 MiB. Skips the test unless it runs as root. */
-    HypervCluster hypervOnSamba(boolean hasLeases, Duration lease) throws IOException {
-        return hypervOnSamba(hasLeases, lease, Map.of());
-    }
-
-    /** Also takes environment variables for all processes, and further options of {@code drover local up}. */
+    /** Starts two emulated Hyper-V hosts and a witness, on a Samba share of 256 MiB. */
     HypervCluster hypervOnSamba(boolean hasLeases, Duration lease, Map<String, String> variables, String... options)
             throws IOException {
         HypervCluster cluster = configureOnSamba(hasLeases, 256, variables);

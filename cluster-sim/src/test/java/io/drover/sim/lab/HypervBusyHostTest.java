@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code -Ddrover.busy.seconds} sets for how long the host must keep its lease, and {@code -Ddrover.busy.loops} the load.
  */
 @WithClusters
-@Tag("release")
+@Tag("campaign")
 @Isolated("it keeps all processors busy")
 class HypervBusyHostTest {
     private static final int VMS = 100;

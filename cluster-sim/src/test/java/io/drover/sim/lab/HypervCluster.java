@@ -94,9 +94,9 @@ final class HypervCluster implements AutoCloseable {
 
     /**
      * Lets {@code drover local up} configure three nodes and start their hosts, but kills it and its agents before they
-     * form a cluster. From then on, {@link #startAgent} uses the built jar and the shipped launcher, with its JVM flags.
+     * form a cluster.
      */
-    void install(String... more) throws IOException {
+    void configure(String... more) throws IOException {
         try (Command up =
                 Command.start(home, environment, cluster.upArguments(NODES.size(), HYPERVISOR, 0, List.of(more)))) {
             await().atMost(LIMIT).untilAsserted(() -> assertThat(up.errSoFar()).contains("node3: agent started"));
@@ -108,6 +108,11 @@ final class HypervCluster implements AutoCloseable {
         }
         environment.put(
                 "DROVER_CLIENT_CONFIG", directory.resolve("cluster.yaml").toString());
+    }
+
+    /** Like {@link #configure}. From then on, {@link #startAgent} uses the built jar and the shipped launcher. */
+    void install(String... more) throws IOException {
+        configure(more);
         usesLauncher = true;
         // Ctrl-C does not reach other sessions.
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Two hosts with a witness fail in turn, in every way, and nobody gives a command. */
 @WithClusters
-@Tag("release")
+@Tag("campaign")
 @Isolated("it measures time")
 class HypervFailoverAgainTest {
     private static final List<String> VMS = List.of("plain", "tpm", "backed-up");

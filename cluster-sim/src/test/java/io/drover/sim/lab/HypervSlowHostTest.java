@@ -17,6 +17,7 @@ import java.util.NoSuchElementException;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * stalls.
  */
 @WithClusters
+@Tag("campaign")
 @Isolated("it measures time")
 class HypervSlowHostTest {
     private static final int VMS = 30;

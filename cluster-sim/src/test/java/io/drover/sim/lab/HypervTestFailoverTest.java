@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code drover host test-failover} with whole agents on emulated hosts. */
 @WithClusters
+@Tag("campaign")
 class HypervTestFailoverTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** By their own disks, all guests of a full Hyper-V host stand still before other hosts may start them. */
 @WithClusters
+@Tag("campaign")
 @Isolated("it measures time")
 class ManyGuestsLabTest {
     /** A running guest writes to its disk several times within this time. */
@@ -42,7 +43,6 @@ class ManyGuestsLabTest {
 
     @ParameterizedTest
     @ValueSource(ints = {100, 200})
-    @Tag("release")
     void whenTheAgentOfALargeHostHangs(int guests) throws IOException, InterruptedException {
         freezeAgent(fill(guests));
     }
@@ -53,7 +53,6 @@ class ManyGuestsLabTest {
     }
 
     @Test
-    @Tag("release")
     void whenALargeHostIsCutOff() throws IOException, InterruptedException {
         cutOff(fill(100));
     }

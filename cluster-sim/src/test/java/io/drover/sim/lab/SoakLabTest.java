@@ -38,8 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @WithClusters
 @Tag("samba")
-@Tag("release")
-@Tag("soak")
+@Tag("campaign")
 @Isolated("it uses the default lease")
 class SoakLabTest {
     private static final Duration DURATION = DurationText.parse(System.getProperty("drover.soak.duration", "6m"));
