@@ -1,13 +1,15 @@
-# Uses the module as an administrator would, on the cluster of MonitoringLabTest: vm1 and vm2 run on node1.
-param([string] $Folder, [string] $Pages)
+# Uses the module as an administrator would, on the cluster of SecuredClusterIT: dc01 and files run on node1.
+param([string] $Folder, [string] $Pages, [string] $Webhook, [string] $MailServer)
 $ErrorActionPreference = 'Stop'
 Set-StrictMode -Version 3.0
+$hasFailed = $false
 
 function Assert-Like {
     param([string] $What, [object] $Actual, [string] $Pattern)
 
     if ("$Actual" -notlike $Pattern) {
-        throw "${What}: '$Actual' (expected: $Pattern)"
+        "${What}: '$Actual' (expected: $Pattern)"
+        $script:hasFailed = $true
     }
 }
 
@@ -34,65 +36,64 @@ $own = [System.Security.Cryptography.X509Certificates.X509Certificate2]::CreateF
 $distrust = Get-Failure { Connect-DroverCluster $agents[0] -Certificate $own -AuthorityFile "$Folder/stranger.pem" }
 Assert-Like 'server of another authority' $distrust 'DroverUnreachable*rejected*'
 $null = Connect-DroverCluster $agents -Certificate $own -AuthorityFile "$Folder/viewer.pem"
-Assert-Like 'viewer' (Get-Failure { Stop-DroverVM vm1 }) '*operator*'
+Assert-Like 'viewer' (Get-Failure { Stop-DroverVM dc01 }) '*operator*'
 # Plain HTTP to a TLS port stands for an agent that does not answer.
 $cluster = Connect-DroverCluster "http://$($agents[0])", $agents[1] -CredentialFile "$Folder/operator.pem"
-Assert-Like 'second agent' ($cluster | Out-String) '*Name*: lab*Coordinator*: node?*'
+Assert-Like 'second agent' ($cluster | Out-String) '*Name*: local*Coordinator*: node?*'
 
 # Reading.
 Assert-Like 'nodes' (Get-DroverNode | Out-String -Width 200) '*Name*State*Free(GB)*node1 Up*node3 Up*'
-Assert-Like 'VMs of a node' (Get-DroverNode NODE1 | Get-DroverVM vm*).Name 'vm1 vm2'
+Assert-Like 'VMs of a node' (Get-DroverNode NODE1 | Get-DroverVM d*, f*).Name 'dc01 files'
 Assert-Like 'VMs of an empty node' @(Get-DroverVM -Node node2).Count '0'
-Assert-Like 'VM table' (Get-DroverVM vm1 | Out-String -Width 200) '*Memory(M)*vm1*Running*node1*16*'
+Assert-Like 'VM table' (Get-DroverVM dc01 | Out-String -Width 200) '*Memory(M)*dc01*Running*node1*1024*'
 Assert-Like 'unknown name' (Get-Failure { Get-DroverVM vm9 }) "DroverUsage*'vm9' was not found*"
 
 # A drain.
 Assert-Like 'no -Drain' (Get-Failure { Suspend-DroverNode node1 }) '*Add -Drain*'
-Assert-Like 'dry run' (Suspend-DroverNode node1 -Drain -WhatIf | Out-String -Width 200) '*From*vm1*Live*node1*vm2*'
+Assert-Like 'dry run' (Suspend-DroverNode node1 -Drain -WhatIf | Out-String -Width 200) '*From*dc01*Live*node1*files*'
 Assert-Like 'options' (Suspend-DroverNode node1 -Drain -Immovable shutdown -Deadline 00:10:00 -WhatIf).Count '2'
 Assert-Like 'after the dry run' (Get-DroverNode node1).State 'Up'
 $drain = Get-DroverNode node1 | Suspend-DroverNode -Drain -Wait -Reason "f$([char] 0xfc)r Updates"
 Assert-Like 'drain' "$($drain.State) $($drain.Actor) $($drain.Reason)" "Completed operator f$([char] 0xfc)r Updates"
 Assert-Like 'drained' @(Get-DroverVM -Node node1).Count '0'
-Assert-Like 'refusal' (Get-Failure { Move-DroverVM vm1 node1 }) 'DroverRefused*node1*'
+Assert-Like 'refusal' (Get-Failure { Move-DroverVM dc01 node1 }) 'DroverRefused*node1*'
 Assert-Like 'resume' (Resume-DroverNode node1 -Failback immediate | Get-DroverOperation -Wait).State 'Completed'
 Assert-Like 'failback' (Get-DroverVM).Node 'node1 node1'
 
 # VMs. One bad name does not stop the pipeline.
-$moves = 'vm9', 'vm1' | Move-DroverVM -Node node2 -ErrorAction SilentlyContinue -ErrorVariable refused
-Assert-Like 'move' "$($moves.State) $((Get-DroverVM vm1).Node) $refused" 'Completed node2 *vm9*'
-$null = Stop-DroverVM vm2 -TurnOff -WhatIf
-Assert-Like 'after the dry run' (Get-DroverVM vm2).Desired 'Running'
-# The test guest ignores a shutdown request, so a real restart would wait for shutdownTimeout.
-$null = Restart-DroverVM vm2 -WhatIf
-Assert-Like 'dry run of a restart' (Get-DroverVM vm2).State 'Running'
-Assert-Like 'stop' (Get-DroverVM vm2 | Stop-DroverVM -TurnOff).State 'Completed'
-Assert-Like 'start' (Get-DroverVM | Where-Object Desired -eq Off | Start-DroverVM).Vm 'vm2'
+$moves = 'vm9', 'dc01' | Move-DroverVM -Node node2 -ErrorAction SilentlyContinue -ErrorVariable refused
+Assert-Like 'move' "$($moves.State) $((Get-DroverVM dc01).Node) $refused" 'Completed node2 *vm9*'
+$null = Stop-DroverVM files -TurnOff -WhatIf
+Assert-Like 'after the dry run' (Get-DroverVM files).Desired 'Running'
+$null = Restart-DroverVM files -WhatIf
+Assert-Like 'dry run of a restart' (Get-DroverVM files).State 'Running'
+Assert-Like 'stop' (Get-DroverVM files | Stop-DroverVM -TurnOff).State 'Completed'
+Assert-Like 'start' (Get-DroverVM | Where-Object Desired -eq Off | Start-DroverVM).Vm 'files'
 
 # Adding, changing and removing VMs. The object has the properties of Get-VM's.
-$hyperV = [pscustomobject] @{ Name = 'vm2'; VMName = 'vm2'; ComputerName = 'NODE1'; Id = [guid]::NewGuid() }
-$null = Connect-DroverCluster $agents -CredentialFile "$Folder/admin.pem"
-Assert-Like 'VM of Get-VM' ($hyperV | Get-DroverVM).Name 'vm2'
+$hyperV = [pscustomobject] @{ Name = 'files'; VMName = 'files'; ComputerName = 'NODE1'; Id = [guid]::NewGuid() }
+$null = Connect-DroverCluster $agents -CredentialFile "$Folder/cluster/admin.pem"
+Assert-Like 'VM of Get-VM' ($hyperV | Get-DroverVM).Name 'files'
 Assert-Like 'setting' ($hyperV | Set-DroverVM -Setting @{ priority = 'high'; preferredOwners = 'node1', 'node3' }).Priority 'High'
-Assert-Like 'present value' (Get-DroverSetting preferredOwners -VM vm2).Value 'node1,node3'
-$hyperV.ComputerName = (Get-DroverVM vm2).Node.ToUpper()
+Assert-Like 'present value' (Get-DroverSetting preferredOwners -VM files).Value 'node1,node3'
+$hyperV.ComputerName = (Get-DroverVM files).Node.ToUpper()
 $hyperV | Remove-DroverVM
-Assert-Like 'outside' (Find-DroverVM | Where-Object Clustered -eq $false | Out-String -Width 200) '*BestCare*vm2*Running*False*'
-Assert-Like 'added' ($hyperV | Add-DroverVM -Care protected).Name 'vm2'
+Assert-Like 'outside' (Find-DroverVM | Where-Object Clustered -eq $false | Out-String -Width 200) '*BestCare*files*Running*False*'
+Assert-Like 'added' ($hyperV | Add-DroverVM -Care protected).Name 'files'
 
 # Rules, racks and settings. A dry run says what the cluster would do.
-Add-DroverRule pair separate vm1, vm2
-Assert-Like 'replacement' (Add-DroverRule pair Together vm1, vm2 -WhatIf 6>&1) '*in place of*'
-Assert-Like 'rules' (Get-DroverRule | Out-String -Width 200) '*pair*Separate*vm1, vm2*'
+Add-DroverRule pair separate dc01, files
+Assert-Like 'replacement' (Add-DroverRule pair Together dc01, files -WhatIf 6>&1) '*in place of*'
+Assert-Like 'rules' (Get-DroverRule | Out-String -Width 200) '*pair*Separate*dc01, files*'
 Get-DroverRule | Remove-DroverRule
 Set-DroverRack r1 node1, node2, node3 -Site north
 Assert-Like 'racks' (Get-DroverRack | Out-String -Width 200) '*r1*north*node1, node2*'
 Get-DroverRack | Remove-DroverRack
 
 # Integrations. A dry run of a notification target contacts nobody.
-$secret = [System.Net.NetworkCredential]::new('', 'https://127.0.0.1/hook').SecurePassword
+$secret = [System.Net.NetworkCredential]::new('', $Webhook).SecurePassword
 Assert-Like 'webhook' (Set-DroverIntegration Webhook chat @{ card = $false } -Secret @{ url = $secret } -WhatIf 6>&1) '*webhook chat is added*'
-$mail = @{ server = '127.0.0.1:25'; from = 'a@corp.example'; to = 'b@corp.example', 'c@corp.example' }
+$mail = @{ server = $MailServer; from = 'a@corp.example'; to = 'b@corp.example', 'c@corp.example' }
 Assert-Like 'email' (Set-DroverIntegration Email ops $mail -Credential ([pscredential]::new('a', $secret)) -WhatIf 6>&1) '*email ops is added*'
 Assert-Like 'no integrations' @(Get-DroverIntegration).Count '0'
 Assert-Like 'test of nothing' (Get-Failure { Test-DroverIntegration Email ops }) '*not set up*'
@@ -103,7 +104,7 @@ Assert-Like 'backup' (Backup-DroverCluster "$Folder/lab.backup" | Get-Content) '
 
 # The cluster as a whole.
 Disable-DroverFailover -For 0:30
-Assert-Like 'advice' (Get-DroverCluster).ToDo '*: Enable-DroverFailover'
+Assert-Like 'advice' (Get-DroverCluster).ToDo '*: Enable-DroverFailover*'
 Enable-DroverFailover
 Assert-Like 'capacity' (Get-DroverCapacity).ToleratedByQuorum '1'
 Assert-Like 'no incident' @(Get-DroverIncident -Before (Get-Date).AddDays(-1)).Count '0'
@@ -116,9 +117,9 @@ Assert-Like 'past text' (Get-Failure { Start-DroverMaintenance -At 'yesterday 2a
 Assert-Like 'overnight' (Get-Failure { Start-DroverMaintenance -At 10pm -Until 04:00 -Limit 2h }) '*no update command*'
 Assert-Like 'go on' (Get-Failure { Resume-DroverMaintenance }) '*no rolling update is in progress*'
 Assert-Like 'cancel' (Get-Failure { Stop-DroverMaintenance }) '*no rolling update*'
-Assert-Like 'keep' (Get-Failure { Select-DroverVMCopy vm1 -Node node1 }) '*no conflicting copy*'
+Assert-Like 'keep' (Get-Failure { Select-DroverVMCopy dc01 -Node node1 }) '*no conflicting copy*'
 Assert-Like 'dismiss' (Get-Failure { Clear-DroverMissedUpdate -Node nowhere }) '*no node*'
-Assert-Like 'evacuation' (Clear-DroverNode (Get-DroverVM vm1).Node -WhatIf).Vm '*vm1*'
+Assert-Like 'evacuation' (Clear-DroverNode (Get-DroverVM dc01).Node -WhatIf).Vm '*dc01*'
 $null = Optimize-DroverCluster -WhatIf
 foreach ($clear in 'Clear-DroverQuarantine', 'Clear-DroverFault') {
     Assert-Like $clear (Get-Failure { & $clear node9 }) '*node9*'
@@ -127,19 +128,20 @@ Assert-Like 'cancellation' (Get-Failure { Stop-DroverOperation 9-9 }) '*9-9*'
 
 # Hyper-V Replica, which these VMs do not use.
 Assert-Like 'no replicas' @(Get-DroverReplica).Count '0'
-Assert-Like 'replica preview' (Start-DroverReplicaFailover vm1 -WhatIf).Obstacles '*highly available*'
-Assert-Like 'replica test' (Get-Failure { Get-DroverVM | Test-DroverReplica }) 'DroverRefused*vm1*replica*vm2*'
-Assert-Like 'preparation' (Set-DroverVM vm1 @{ prepareReplica = $true }).Spec.prepareReplica 'True'
+Assert-Like 'replica preview' (Start-DroverReplicaFailover dc01 -WhatIf).Obstacles '*highly available*'
+Assert-Like 'replica test' (Get-Failure { Get-DroverVM | Test-DroverReplica }) 'DroverRefused*dc01*replica*files*'
+Assert-Like 'preparation' (Set-DroverVM dc01 @{ prepareReplica = $true }).Spec.prepareReplica 'True'
 
 # History.
-Assert-Like 'operations' (Get-DroverOperation | Out-String -Width 200) '*Start*vm2*Completed*Drain*node1*'
+Assert-Like 'operations' (Get-DroverOperation | Out-String -Width 200) '*Start*files*Completed*Drain*node1*'
 $events = Get-DroverEvent -Newest 200
 Assert-Like 'events' ($events | Out-String -Width 200) '*Time*Severity*operator*'
 Assert-Like 'times' $events[0].At.Kind 'Local'
-Assert-Like 'events of a VM' (Get-DroverEvent 1 -VM vm1 -After (Get-Date).AddHours(-1)).Subject 'vm1'
-Assert-Like 'search' @(Get-DroverEvent 1 -Search 'VM1').Count '1'
-Assert-Like 'search for all words' @(Get-DroverEvent -Search 'vm1 nowhere-written').Count '0'
-Assert-Like 'age' (Get-DroverEvent 1 -VM vm1 -After 2d).Subject 'vm1'
+Assert-Like 'events of a VM' (Get-DroverEvent 1 -VM dc01 -After (Get-Date).AddHours(-1)).Subject 'dc01'
+Assert-Like 'search' @(Get-DroverEvent 1 -Search 'DC01').Count '1'
+Assert-Like 'search for all words' @(Get-DroverEvent -Search 'dc01 nowhere-written').Count '0'
+Assert-Like 'age' (Get-DroverEvent 1 -VM dc01 -After 2d).Subject 'dc01'
 Assert-Like 'future events' @(Get-DroverEvent -After (Get-Date).AddHours(1)).Count '0'
 Assert-Like 'severity' @(Get-DroverEvent -Severity warning | Where-Object Severity -eq Info).Count '0'
+if ($hasFailed) { exit 1 }
 'all passed'

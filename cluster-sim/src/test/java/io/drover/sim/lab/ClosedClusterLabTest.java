@@ -125,7 +125,8 @@ class ClosedClusterLabTest {
                                         .servers())
                                 .hasSize(3));
         for (LabNode node : nodes) {
-            RecordRights.assertThatItWritesOnlyItsOwn(node, new VmId("vm1"), node == nodes.get(0) ? "node2" : "node1");
+            RecordRights.assertThatItWritesOnlyItsOwn(
+                    ConfigFile.read(node.config()), new VmId("vm1"), node == nodes.get(0) ? "node2" : "node1");
         }
         nodes.get(0).crash();
         awaitStatus(nodes.get(1), "(?s)coordinator +node[23].*vm1 +Running");

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.codec.RecordCodec;
 import io.drover.config.AgentConfig;
-import io.drover.config.ConfigFile;
 import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
@@ -38,9 +37,8 @@ final class RecordRights {
     }
 
     /** Needs a cluster at rest in which the VM runs after a migration, and which has another node of the given name. */
-    static void assertThatItWritesOnlyItsOwn(LabNode node, VmId vm, String other)
+    static void assertThatItWritesOnlyItsOwn(AgentConfig config, VmId vm, String other)
             throws IOException, InterruptedException, KeeperException {
-        AgentConfig config = ConfigFile.read(node.config());
         ZooKeeper client = LabZooKeeper.clientOf(config);
         try {
             await().atMost(Lab.LIMIT).until(() -> client.getState().isConnected());

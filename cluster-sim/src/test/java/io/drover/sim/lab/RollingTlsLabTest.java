@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Closes an open cluster as the manual says, one agent at a time, while a guest runs. */
 @WithClusters
-@Tag("release")
+@Tag("campaign")
 class RollingTlsLabTest {
     @Test
     void openClusterIsClosedWithoutRestartingAGuest(Clusters clusters) throws IOException {

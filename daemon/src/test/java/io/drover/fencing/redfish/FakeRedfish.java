@@ -102,6 +102,9 @@ public final class FakeRedfish implements AutoCloseable {
         final String uuid;
         public volatile String serial = "S1";
         public volatile String powerState = "On";
+        /** Runs on each order to turn off that is followed, before anybody can read that it is off. */
+        public volatile Runnable onPowerOff = () -> {};
+
         volatile String state = "Enabled";
         volatile boolean powered = true;
 
@@ -139,6 +142,7 @@ public final class FakeRedfish implements AutoCloseable {
                     powerState = "On";
                 }
                 case "ForceOff" -> {
+                    onPowerOff.run();
                     if (readingsUntilOff == 0) {
                         powered = false;
                         powerState = "Off";

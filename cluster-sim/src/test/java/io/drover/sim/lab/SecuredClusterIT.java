@@ -1,0 +1,37 @@
+package io.drover.sim.lab;
+
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestInfo;
+
+/**
+ * Three emulated Hyper-V hosts that require certificates, as their administrators, monitoring tools and strangers see
+ * them. The last steps lose a host.
+ */
+@Journey
+@Needs({Tool.CHROMIUM, Tool.POWERSHELL, Tool.PROMETHEUS})
+class SecuredClusterIT implements AccessSteps, AdviceSteps, IntegrationSteps, MonitoringSteps {
+    private SecuredCluster secured;
+    private boolean isBeyondRestoring;
+
+    @BeforeAll
+    void start(Clusters clusters) throws Exception {
+        secured = new SecuredCluster(clusters);
+    }
+
+    /** Each of the last steps takes the cluster as it is, whether or not the others have run. */
+    @BeforeEach
+    void restore(TestInfo step) throws IOException {
+        if (!isBeyondRestoring) {
+            secured.restore();
+        }
+        isBeyondRestoring |= step.getTestMethod().orElseThrow().isAnnotationPresent(Order.class);
+    }
+
+    @Override
+    public SecuredCluster secured() {
+        return secured;
+    }
+}
