@@ -2,7 +2,6 @@ package io.drover.sim.lab;
 
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -11,7 +10,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * Injects {@link Clusters}, and attaches their logs to failures. JUnit closes them with their scope: the class for a
  * parameter of a {@code @BeforeAll} method, otherwise the test.
  */
-final class ClusterExtension implements ParameterResolver, BeforeAllCallback, AfterEachCallback, AfterAllCallback {
+final class ClusterExtension implements ParameterResolver, AfterEachCallback, AfterAllCallback {
     private static final ExtensionContext.Namespace NAMESPACE =
             ExtensionContext.Namespace.create(ClusterExtension.class);
 
@@ -22,17 +21,7 @@ final class ClusterExtension implements ParameterResolver, BeforeAllCallback, Af
 
     @Override
     public Clusters resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        ClusterPool pool = pool(context);
-        return context.getStore(NAMESPACE)
-                .computeIfAbsent(context.getUniqueId(), id -> new Clusters(pool), Clusters.class);
-    }
-
-    @Override
-    public void beforeAll(ExtensionContext context) {
-        // An idle cluster would take processor time from this class.
-        if (!context.getRequiredTestClass().isAnnotationPresent(SharesCluster.class)) {
-            pool(context).close();
-        }
+        return context.getStore(NAMESPACE).computeIfAbsent(context.getUniqueId(), _ -> new Clusters(), Clusters.class);
     }
 
     @Override
@@ -51,9 +40,5 @@ final class ClusterExtension implements ParameterResolver, BeforeAllCallback, Af
             clusters.failed(failure);
         }
         scope.getParent().ifPresent(parent -> report(failure, parent));
-    }
-
-    private static ClusterPool pool(ExtensionContext context) {
-        return context.getRoot().getStore(NAMESPACE).computeIfAbsent(ClusterPool.class);
     }
 }

@@ -37,26 +37,21 @@ final class Clusters implements AutoCloseable {
 
     private static final int LOG_LINES = 40;
 
-    private final ClusterPool pool;
     private final Path folder;
     private final Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
-    private volatile Path logFolder;
-    private volatile boolean hasFailed;
 
-    Clusters(ClusterPool pool) {
-        this.pool = pool;
+    Clusters() {
         try {
             folder = Files.createTempDirectory("drover-lab");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        logFolder = folder;
         if (!Boolean.getBoolean("drover.lab.keep")) {
             resources.push(() -> LabRunCommand.remove(folder));
         }
     }
 
-    /** Returns the folder of the cluster, unless that is shared. */
+    /** Returns the folder of the cluster. */
     Path folder() {
         return folder;
     }
@@ -66,23 +61,6 @@ final class Clusters implements AutoCloseable {
     <T extends AutoCloseable> T closeLater(T resource) {
         resources.push(resource);
         return resource;
-    }
-
-    /**
-     * Borrows three QEMU nodes without VMs, each with 1 GiB, a probe and {@link Lab#LONG_LEASE}. Events and operations of
-     * earlier classes remain. See {@link SharesCluster}.
-     */
-    Lab shared() {
-        ClusterPool.Entry entry = pool.take();
-        logFolder = entry.lab().root();
-        closeLater(() -> {
-            if (hasFailed) {
-                entry.owner().close();
-            } else {
-                pool.giveBack(entry);
-            }
-        });
-        return entry.lab();
     }
 
     /**
@@ -204,12 +182,11 @@ final class Clusters implements AutoCloseable {
                 .isEmpty();
     }
 
-    /** Attaches the logs of agents, guards and emulator to a failure, and keeps the cluster from being reused. */
+    /** Attaches the logs of agents, guards and emulator to a failure. */
     void failed(Throwable failure) {
-        hasFailed = true;
         try {
             Throwable logs = new AssertionError(
-                    "the cluster's logs end with:" + logs(logFolder) + logs(logFolder.resolve(HypervCluster.FOLDER)));
+                    "the cluster's logs end with:" + logs(folder) + logs(folder.resolve(HypervCluster.FOLDER)));
             logs.setStackTrace(new StackTraceElement[0]);
             failure.addSuppressed(logs);
         } catch (IOException e) {

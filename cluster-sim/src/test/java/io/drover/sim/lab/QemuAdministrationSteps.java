@@ -55,6 +55,9 @@ interface QemuAdministrationSteps extends QemuSteps {
                 .isEqualTo(
                         "cluster settings: migrationsPerNode reset to its default, retryDelay reset to its default\n");
         assertThat(done("config", "get", "migrationsPerNode")).contains("value         2\n");
+        // The first one records that a person has chosen the value.
+        done("config", "set", "migrationsPerNode=2");
+        assertThat(done("config", "set", "migrationsPerNode=2")).isEqualTo("no change was needed\n");
     }
 
     @Test

@@ -7,7 +7,13 @@ import org.junit.jupiter.api.BeforeEach;
 /** Three real agents with QEMU guests. Each guest counts, so its own output shows what has happened to it. */
 @Journey
 @Needs({Tool.QEMU, Tool.SAMBA, Tool.ROOT})
-class QemuIT implements QemuAdministrationSteps, QemuRefusalSteps, QemuMigrationSteps, QemuMaintenanceSteps {
+class QemuIT
+        implements QemuAdministrationSteps,
+                QemuRefusalSteps,
+                QemuMigrationSteps,
+                QemuMaintenanceSteps,
+                QemuKeptLeaseSteps,
+                QemuLostLeaseSteps {
     private QemuCluster cluster;
 
     @BeforeAll

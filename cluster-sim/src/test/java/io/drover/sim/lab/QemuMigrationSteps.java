@@ -1,5 +1,6 @@
 package io.drover.sim.lab;
 
+import static io.drover.sim.lab.QemuCluster.VMS;
 import static io.drover.sim.lab.QemuCluster.vmOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +14,27 @@ import org.junit.jupiter.api.Test;
 interface QemuMigrationSteps extends QemuSteps {
     /** In MiB a second. A move then takes about ten seconds, which is enough to disturb it. */
     long SLOW = 2;
+
+    @Test
+    default void aDrainAndAResumeReportTheTrueBlackout() {
+        try (GuestWatch watch = lab().watchGuests()) {
+            done("node", "drain", "node2", "--wait", "--yes");
+            assertThat(Statuses.on(lab().status(), "node2")).isEmpty();
+            awaitDrain("node2", DrainStatus.DRAIN_STATUS_COMPLETED);
+
+            done("node", "resume", "node2", "--failback", "immediate", "--wait", "--yes");
+            assertThat(Statuses.on(lab().awaitAllUp(), "node2")).containsExactly("vm2");
+            Guests.assertCounting(lab(), VMS);
+
+            assertThat(ReportVerification.of(watch.finish(), cluster().operations(), Lab.TICK)
+                            .rows())
+                    .allSatisfy(row -> assertThat(row.faults()).as(row.vm()).isEmpty())
+                    .filteredOn(row -> row.vm().equals("vm2"))
+                    .extracting(ReportVerification.Row::moves)
+                    .containsExactly(2);
+        }
+        cluster().assertUnharmed();
+    }
 
     @Test
     default void aDrainOutlivesTheCoordinatorAndTheZooKeeperLeader() {
@@ -77,6 +99,19 @@ interface QemuMigrationSteps extends QemuSteps {
         await("the end of the half-arrived copy")
                 .atMost(Lab.LIMIT)
                 .until(() -> target.guest("vm1").isEmpty());
+        cluster().assertUnharmed();
+    }
+
+    @Test
+    default void aDrainThatPassesItsDeadlineSaysWhatIsLeft() {
+        lab().setBandwidth(1);
+
+        assertThat(exits(TIMED_OUT, "node", "drain", "node2", "--wait", "--deadline", "2s", "--yes")
+                        .all())
+                .contains("the deadline passed", "left");
+
+        awaitDrain("node2", DrainStatus.DRAIN_STATUS_FAILED);
+        assertThat(Statuses.on(lab().status(), "node2")).containsExactly("vm2");
         cluster().assertUnharmed();
     }
 
