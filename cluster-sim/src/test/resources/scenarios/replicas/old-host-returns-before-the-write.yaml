@@ -11,7 +11,7 @@ timeline:
     ambush:
       when: replica-requested
       then:
-        - {at: 0s, freezeBeforeWrite: [{node: node2, for: 3s}, {node: node3, for: 3s}]}
+        - {at: 0s, freezeBeforeWrite: [{node: node2, for: 1500ms}, {node: node3, for: 1500ms}]}
         - {at: 0s, network: {node: node1, up: true}}
   - {at: 110s, replicaFailover: {node: node1}}
 until: 240s

@@ -3,13 +3,10 @@ package io.drover.sim;
 import io.drover.cli.output.Format;
 import io.drover.sim.checks.Excuse;
 import io.drover.sim.checks.Tally;
-import io.drover.sim.fuzz.DefectHunt;
 import io.drover.sim.fuzz.Fuzz;
 import io.drover.sim.fuzz.Profile;
 import io.drover.sim.scenario.Scenario;
 import io.drover.sim.scenario.ScenarioWriter;
-import io.drover.sim.shell.Defect;
-import io.drover.sim.shell.Defects;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -35,7 +32,7 @@ import picocli.CommandLine.Option;
         name = "fuzz",
         description =
                 "Runs random histories in virtual time and looks for broken promises. Exit code 0: none; 1: one was"
-                        + " broken, or a defect was not found; 2: wrong usage.",
+                        + " broken; 2: wrong usage.",
         mixinStandardHelpOptions = true)
 public final class FuzzCommand implements Callable<Integer> {
     private static final double NANOS_PER_HOUR = 3.6e12;
@@ -43,15 +40,9 @@ public final class FuzzCommand implements Callable<Integer> {
     private static final int SHOWN = 60;
     private static final int TRIALS = 150;
     private static final int MOST_FAILURES = 10;
-    private static final String USUAL_SEEDS = "1..100";
-    private static final String DEFECT_SEEDS = "1..500";
-    private static final String DEFECT_ROW = "%-34s %-11s %5s %8s  %s%n";
 
-    @Option(
-            names = "--seeds",
-            paramLabel = "A..B",
-            description = "From A to B, both included; default 1..100, with --defect 1..500.")
-    private @Nullable String seeds;
+    @Option(names = "--seeds", paramLabel = "A..B", description = "From A to B, both included; default 1..100.")
+    private String seeds = "1..100";
 
     @Option(names = "--nodes", paramLabel = "N", description = "How many nodes, 1 to 50; default: 3 to 9, by seed.")
     private @Nullable Integer nodes;
@@ -59,24 +50,17 @@ public final class FuzzCommand implements Callable<Integer> {
     @Option(
             names = "--profile",
             paramLabel = "P",
-            description = "Which faults may occur: swarm (all but outsider and plans), crashes, partitions, freezes,"
-                    + " zookeeper, hosts, releases, fencing, leases, voters, disks, moves, handovers, belonging,"
-                    + " lengths, minority, versions, replacements, storage, harm, outsider, identities, memory,"
-                    + " plans, witness, shares, files, updates, power, silence, health, replicas, planned-failovers,"
-                    + " windows; all:"
-                    + " swarm for every fifth seed, and the others in turn; default swarm, with --defect the one"
-                    + " that meets it soonest. Each seed enables a random subset.")
+            description =
+                    "Which faults may occur: swarm (all but outsider and plans), crashes, partitions, freezes,"
+                            + " zookeeper, hosts, releases, fencing, leases, voters, disks, moves, handovers, belonging,"
+                            + " lengths, minority, versions, replacements, storage, harm, outsider, identities, memory,"
+                            + " plans, witness, shares, files, updates, power, silence, health, replicas, planned-failovers,"
+                            + " windows; all:"
+                            + " swarm for every fifth seed, and the others in turn; default swarm. Each seed enables a random subset.")
     private @Nullable String profile;
 
     @Option(names = "--minutes", paramLabel = "M", description = "Run from A for this many minutes, ignoring B.")
     private @Nullable Integer minutes;
-
-    @Option(
-            names = "--defect",
-            paramLabel = "NAME|all",
-            description = "Leave a safeguard out, and look for the first seed that finds it; all: one after the"
-                    + " other, as a table. Exit code 1 if one is not found.")
-    private @Nullable String defect;
 
     @Option(
             names = "--threads",
@@ -90,7 +74,7 @@ public final class FuzzCommand implements Callable<Integer> {
     @Option(
             names = "--save",
             paramLabel = "DIR",
-            description = "Write each history that fails to this folder as a scenario, also with --defect.")
+            description = "Write each history that fails to this folder as a scenario.")
     private @Nullable Path folder;
 
     @Option(
@@ -136,9 +120,7 @@ public final class FuzzCommand implements Callable<Integer> {
             throw usage("--threads: " + threads + " (expected: 1 to 256)");
         }
         OptionalInt count = nodes == null ? OptionalInt.empty() : OptionalInt.of(nodes);
-        return defect == null
-                ? search(seed -> new Fuzz(count, chosen.orElseGet(() -> profileOf(seed)), Defects.NONE), range)
-                : findDefects(count, chosen, range);
+        return search(seed -> new Fuzz(count, chosen.orElseGet(() -> profileOf(seed))), range);
     }
 
     private Profile profileOf(long seed) {
@@ -146,7 +128,6 @@ public final class FuzzCommand implements Callable<Integer> {
     }
 
     private Range range() {
-        String seeds = this.seeds != null ? this.seeds : defect == null ? USUAL_SEEDS : DEFECT_SEEDS;
         String[] ends = seeds.split("\\.\\.", -1);
         try {
             long first = Long.parseLong(ends[0]);
@@ -261,7 +242,7 @@ public final class FuzzCommand implements Callable<Integer> {
         }
         Scenario shrunk = smallest(fuzz, outcome.seed(), name);
         if (!noShrink) {
-            Fuzz.Outcome smallest = Fuzz.play(shrunk, Defects.NONE, SHOWN);
+            Fuzz.Outcome smallest = Fuzz.play(shrunk, SHOWN);
             out().println("  the smallest history found: " + smallest.failure().orElse(""));
             out().println("  as a scenario for 'drover-sim run':");
             ScenarioWriter.lines(shrunk).forEach(line -> out().println("    " + line));
@@ -302,68 +283,5 @@ public final class FuzzCommand implements Callable<Integer> {
         tree.put("text", outcome.failure().orElse(""));
         tree.put("repeat", fuzz.command(outcome.seed()));
         return tree;
-    }
-
-    private int findDefects(OptionalInt count, Optional<Profile> chosen, Range range) throws IOException {
-        boolean isAll = "all".equals(defect);
-        List<Defect> wanted = isAll
-                ? List.of(Defect.values())
-                : List.of(constant("--defect", String.valueOf(defect), Defect.values()));
-        List<Map<String, Object>> rows = new ArrayList<>();
-        int missed = 0;
-        if (output == Format.TABLE) {
-            out().printf(Locale.ROOT, DEFECT_ROW, "DEFECT", "PROFILE", "SEED", "SECONDS", "BROKEN");
-        }
-        for (Defect each : wanted) {
-            DefectHunt hunt = new DefectHunt(each, count, chosen);
-            long begun = System.nanoTime();
-            DefectHunt.Outcome came = find(hunt, range);
-            double seconds = (System.nanoTime() - begun) / 1e9;
-            missed += came.found().isEmpty() ? 1 : 0;
-            rows.add(row(each, hunt, came, seconds));
-            if (folder != null && came.found().isPresent()) {
-                smallest(hunt.fuzz(), came.found().get().seed(), word(each));
-            }
-            if (output == Format.TABLE) {
-                out().printf(
-                                Locale.ROOT,
-                                DEFECT_ROW,
-                                word(each),
-                                word(hunt.profile()),
-                                came.found()
-                                        .map(found -> String.valueOf(found.seed()))
-                                        .orElse("none"),
-                                String.format(Locale.ROOT, "%.1f", seconds),
-                                came.found()
-                                        .map(found -> isAll
-                                                ? found.invariant()
-                                                : found.failure().orElse(""))
-                                        .orElse("NOT FOUND within " + came.histories() + " histories"));
-                out().flush();
-            }
-        }
-        if (output == Format.TABLE) {
-            out().printf(Locale.ROOT, "%d of %d found%n", wanted.size() - missed, wanted.size());
-        } else {
-            out().println(output.text(Map.of("defects", rows, "missed", missed)));
-        }
-        out().flush();
-        return missed == 0 ? 0 : 1;
-    }
-
-    private DefectHunt.Outcome find(DefectHunt hunt, Range range) {
-        try (var outcomes = new ParallelSeeds<>(seed -> hunt.fuzz().run(seed, 0), range.first, range.last, threads)) {
-            return DefectHunt.firstFailure(outcomes);
-        }
-    }
-
-    private static Map<String, Object> row(Defect defect, DefectHunt hunt, DefectHunt.Outcome came, double seconds) {
-        Map<String, Object> row = new LinkedHashMap<>();
-        row.put("defect", word(defect));
-        row.put("profile", word(hunt.profile()));
-        row.put("histories", came.histories());
-        row.put("seconds", seconds);
-        came.found().ifPresent(found -> row.putAll(failure(hunt.fuzz(), found)));
-        return row;
     }
 }

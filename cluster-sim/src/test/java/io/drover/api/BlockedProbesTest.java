@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.sim.scenario.Play;
 import io.drover.sim.scenario.ScenarioReader;
-import io.drover.sim.shell.Defects;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +58,7 @@ class BlockedProbesTest {
             timeline:
             %s\
             """.formatted(isHyperv, seconds, timeline);
-        Play play = new Play(ScenarioReader.read(scenario, Path.of("probes.yaml")), Defects.NONE, 0);
+        Play play = new Play(ScenarioReader.read(scenario, Path.of("probes.yaml")), 0);
         List<String> changes = new ArrayList<>(List.of(""));
         for (int second = 2; second < seconds; second += 2) {
             play.cluster()

@@ -19,7 +19,6 @@ import io.drover.proto.v1.Incident;
 import io.drover.proto.v1.ListHostOutagesResponse;
 import io.drover.sim.scenario.Play;
 import io.drover.sim.scenario.ScenarioReader;
-import io.drover.sim.shell.Defects;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +74,7 @@ public final class Onlooker implements Function<String, Map<String, List<String>
     /** Takes the text of a scenario. */
     @Override
     public Map<String, List<String>> apply(String scenario) {
-        play = new Play(ScenarioReader.read(scenario, Path.of("history.yaml")), Defects.NONE, 0);
+        play = new Play(ScenarioReader.read(scenario, Path.of("history.yaml")), 0);
         play.cluster().onEvent(this::record);
         for (int poll = 1; poll <= LOOKS; poll++) {
             play.cluster().world().kernel().plan(LOOK_EVERY.toNanos() * poll, this::poll);

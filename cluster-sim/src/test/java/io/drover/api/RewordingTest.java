@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import io.drover.sim.fuzz.Fuzz;
 import io.drover.sim.fuzz.Profile;
 import io.drover.sim.scenario.ScenarioWriter;
-import io.drover.sim.shell.Defects;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,7 +63,7 @@ class RewordingTest {
     @ParameterizedTest
     @EnumSource(names = {"SWARM", "HEALTH", "OUTSIDER", "PLANS", "MOVES"})
     void randomHistoriesGoTheSameWayInAnyWords(Profile profile) throws Exception {
-        Fuzz fuzz = new Fuzz(OptionalInt.empty(), profile, Defects.NONE);
+        Fuzz fuzz = new Fuzz(OptionalInt.empty(), profile);
         for (long seed = 1; seed <= Integer.getInteger("drover.rewording.seeds", 4); seed++) {
             assertSameInOtherWords(String.join("\n", ScenarioWriter.lines(fuzz.history(seed))));
         }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.sim.fuzz.Fuzz;
 import io.drover.sim.fuzz.Profile;
-import io.drover.sim.shell.Defects;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +41,7 @@ class ParallelSeedsTest {
 
     @Test
     void historiesThatRunAtTheSameTimeDoNotAffectEachOther() {
-        Fuzz fuzz = new Fuzz(OptionalInt.of(3), Profile.CRASHES, Defects.NONE);
+        Fuzz fuzz = new Fuzz(OptionalInt.of(3), Profile.CRASHES);
 
         try (var outcomes = new ParallelSeeds<>(seed -> fuzz.run(seed, 0), 1, 2, 2)) {
             assertThat(List.of(outcomes.next(), outcomes.next())).containsExactly(fuzz.run(1, 0), fuzz.run(2, 0));

@@ -3,7 +3,6 @@ package io.drover.sim.bench;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.sim.fuzz.Fuzz;
 import io.drover.sim.fuzz.Profile;
-import io.drover.sim.shell.Defects;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -57,7 +56,7 @@ final class SimBench extends Bench {
         out().printf(
                         "%-8s %9s %9s %9s %9s %13s %7s%n",
                         "FAULTS", "HISTORIES", "HOURS", "CPU s", "WALL s", "HOURS/CPU-min", "BROKEN");
-        Fuzz often = new Fuzz(OptionalInt.of(nodes), Profile.SWARM, Defects.NONE);
+        Fuzz often = new Fuzz(OptionalInt.of(nodes), Profile.SWARM);
         play("dense", dense, seed -> often.run(seed, 0), figures);
         play(
                 "sparse",

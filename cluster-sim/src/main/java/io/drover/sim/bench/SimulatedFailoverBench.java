@@ -11,7 +11,6 @@ import io.drover.model.settings.LeaseTerms;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.shell.ClusterPlan;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -108,7 +107,7 @@ final class SimulatedFailoverBench extends Bench {
 
     /** Cuts the host off for this long, at several points between two renewals. */
     private boolean isUnnoticed(Duration outage) {
-        SimCluster cluster = new SimCluster(plan(false), 1, Defects.NONE, 0);
+        SimCluster cluster = new SimCluster(plan(false), 1, 0);
         BooleanSupplier isNoticed = () ->
                 names().anyMatch(vm -> cluster.ledger().account(vm).hosts().isEmpty());
         for (int cut = 1; cut <= CUTS && !isNoticed.getAsBoolean(); cut++) {
@@ -177,7 +176,7 @@ final class SimulatedFailoverBench extends Bench {
 
     /** Simulates one crash. Returns empty if the seed did not elect the requested coordinator. */
     private Optional<Moments> crash(long seed, boolean hasDevices, boolean ofCoordinator) throws IOException {
-        SimCluster cluster = new SimCluster(plan(hasDevices), seed, Defects.NONE, 0);
+        SimCluster cluster = new SimCluster(plan(hasDevices), seed, 0);
         Checks checks = Checks.of(cluster);
         // Spread the crashes across the renewal round.
         long at = SETTLED + seed * 7_919 % 1_000 * (SECOND / 1_000);

@@ -4,7 +4,6 @@ import io.drover.sim.checks.Tally;
 import io.drover.sim.checks.Violation;
 import io.drover.sim.scenario.Play;
 import io.drover.sim.scenario.Scenario;
-import io.drover.sim.shell.Defects;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +19,6 @@ public final class Fuzz {
 
     private final OptionalInt nodes;
     private final Profile profile;
-    private final Defects defects;
     private final double newClusters;
 
     /**
@@ -28,20 +26,19 @@ public final class Fuzz {
      *
      * @param nodes the node count, or empty to let each seed choose three to nine
      */
-    public Fuzz(OptionalInt nodes, Profile profile, Defects defects) {
-        this(nodes, profile, defects, 0.5);
+    public Fuzz(OptionalInt nodes, Profile profile) {
+        this(nodes, profile, 0.5);
     }
 
-    private Fuzz(OptionalInt nodes, Profile profile, Defects defects, double newClusters) {
+    private Fuzz(OptionalInt nodes, Profile profile, double newClusters) {
         this.nodes = nodes;
         this.profile = profile;
-        this.defects = defects;
         this.newClusters = newClusters;
     }
 
-    /** Creates a fuzzer that varies the settings of all histories. Short leases expire more often, so a planted defect shows sooner. */
-    public static Fuzz forPlantedDefects(OptionalInt nodes, Profile profile, Defects defects) {
-        return new Fuzz(nodes, profile, defects, 0);
+    /** Creates a fuzzer that varies the settings of all histories. Short leases expire more often, so a planted mistake shows sooner. */
+    public static Fuzz forPlantedMistakes(OptionalInt nodes, Profile profile) {
+        return new Fuzz(nodes, profile, 0);
     }
 
     /**
@@ -65,7 +62,7 @@ public final class Fuzz {
 
     /** Runs the history of a seed. */
     public Outcome run(long seed, int journalKept) {
-        return play(history(seed), defects, journalKept);
+        return play(history(seed), journalKept);
     }
 
     /** Returns the history of a seed. */
@@ -74,17 +71,17 @@ public final class Fuzz {
     }
 
     /**
-     * Runs a long history with occasional troubles and no defect.
+     * Runs a long history with occasional troubles.
      *
      * @param gap the mean time between troubles
      */
     public static Outcome sparse(long seed, int nodes, int vms, Duration length, Duration gap) {
-        return play(HistoryGenerator.sparse(seed, nodes, vms, length.toNanos(), gap.toNanos()), Defects.NONE, 0);
+        return play(HistoryGenerator.sparse(seed, nodes, vms, length.toNanos(), gap.toNanos()), 0);
     }
 
     /** Plays a history. An exception is reported like any other violation. */
-    public static Outcome play(Scenario history, Defects defects, int journalKept) {
-        Play play = new Play(history, defects, journalKept);
+    public static Outcome play(Scenario history, int journalKept) {
+        Play play = new Play(history, journalKept);
         Optional<Violation> first;
         try {
             first = play.run().stream().findFirst();
@@ -112,7 +109,7 @@ public final class Fuzz {
      * @param trials the maximum number of attempts
      */
     public Scenario shrink(long seed, int trials) {
-        return Shrinker.shrink(history(seed), defects, trials);
+        return Shrinker.shrink(history(seed), trials);
     }
 
     /** Returns the command that reproduces a seed. */

@@ -3,7 +3,6 @@ package io.drover.sim.fuzz;
 import io.drover.sim.scenario.Scenario;
 import io.drover.sim.scenario.ScenarioWriter;
 import io.drover.sim.shell.ClusterPlan;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.world.FaultRates;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,22 +10,21 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Removes the parts of a history that are not needed to violate the same invariant. */
-final class Shrinker {
-    private final Defects defects;
+public final class Shrinker {
     private final String invariant;
     private int trialsLeft;
     private Scenario best;
 
-    private Shrinker(Scenario history, Defects defects, String invariant, int trials) {
+    private Shrinker(Scenario history, String invariant, int trials) {
         this.best = history;
-        this.defects = defects;
         this.invariant = invariant;
         this.trialsLeft = trials;
     }
 
-    static Scenario shrink(Scenario history, Defects defects, int trials) {
-        Fuzz.Outcome first = Fuzz.play(history, defects, 0);
-        Shrinker shrinker = new Shrinker(history, defects, first.invariant(), trials);
+    /** Returns the smallest history that is found within this many attempts. */
+    public static Scenario shrink(Scenario history, int trials) {
+        Fuzz.Outcome first = Fuzz.play(history, 0);
+        Shrinker shrinker = new Shrinker(history, first.invariant(), trials);
         shrinker.cutTail(Duration.ofNanos(first.virtualNanos()));
         boolean isSmaller = true;
         while (isSmaller && shrinker.trialsLeft > 0) {
@@ -42,7 +40,7 @@ final class Shrinker {
             return false;
         }
         trialsLeft--;
-        boolean isBroken = Fuzz.play(smaller, defects, 0).invariant().equals(invariant);
+        boolean isBroken = Fuzz.play(smaller, 0).invariant().equals(invariant);
         if (isBroken) {
             best = smaller;
         }

@@ -61,12 +61,6 @@ public final class Clock {
         return ppm == 0 ? shown : shown - scaled(shown) + scaled(scaled(shown)) + 1;
     }
 
-    /** Records that the monotonic clock was stopped for this long. */
-    public void stoodStill(long nanos) {
-        offset -= nanos;
-        wallOffset += nanos;
-    }
-
     /** Records that the host was asleep for this long, while the monotonic clock went on. */
     public void sleptFor(long nanos) {
         slept += nanos;

@@ -23,7 +23,6 @@ import io.drover.sim.checks.Violation;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.kernel.Kernel;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.Ledger;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
@@ -35,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -59,14 +59,16 @@ public final class Play {
     /** When a record last changed. */
     private long storedAt;
 
+    private BooleanSupplier isOver = () -> false;
+
     /**
      * Sets up the cluster.
      *
      * @param journalKept how many of the newest lines of the journal to keep
      */
-    public Play(Scenario scenario, Defects defects, int journalKept) {
+    public Play(Scenario scenario, int journalKept) {
         this.scenario = scenario;
-        this.cluster = new SimCluster(scenario.plan(), scenario.seed(), defects, journalKept);
+        this.cluster = new SimCluster(scenario.plan(), scenario.seed(), journalKept);
         this.kernel = cluster.world().kernel();
         this.checks = Checks.of(cluster);
         checks.watch(Play::problems);
@@ -82,7 +84,14 @@ public final class Play {
 
     /** Plays a scenario, and compares its end with the expectations. */
     public static Result play(Scenario scenario, int journalKept) {
-        return new Play(scenario, Defects.NONE, journalKept).play();
+        return new Play(scenario, journalKept).play();
+    }
+
+    /** Plays a scenario only until an invariant breaks, and returns what has broken. That includes its expectations. */
+    public static List<String> untilBroken(Scenario scenario) {
+        Play play = new Play(scenario, 0);
+        play.isOver = play.checks::isBroken;
+        return play.play().broken();
     }
 
     Result play() {
@@ -130,9 +139,9 @@ public final class Play {
             Optional<Violation> failure = checks.isBroken() ? Optional.empty() : recovery.play();
             return checks.isBroken() ? checks.violations() : failure.stream().toList();
         }
-        cluster.runUntil(end);
+        cluster.runUntil(end, isOver);
         // The scenario may end during an election, which is no sign of any other problem.
-        while (cluster.coordinator().isEmpty() && kernel.now() < end + ELECTION) {
+        while (!isOver.getAsBoolean() && cluster.coordinator().isEmpty() && kernel.now() < end + ELECTION) {
             cluster.runUntil(kernel.now() + SECOND);
         }
         return checks.violations();

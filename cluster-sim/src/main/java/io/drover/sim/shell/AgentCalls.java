@@ -13,8 +13,6 @@ import io.drover.node.port.ReportLine;
 import io.drover.node.port.VoterCalls;
 import io.drover.sim.kernel.Program;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +32,6 @@ final class AgentCalls implements VoterCalls, ReportLine {
     private final SimCluster cluster;
     private final NodeId self;
     private final Program program;
-    private final Defects defects;
 
     private List<GuestReport> reported = List.of();
     private long reportedAt;
@@ -48,16 +45,10 @@ final class AgentCalls implements VoterCalls, ReportLine {
 
     private ReceivedReports received = new ReceivedReports();
 
-    // For defects only.
-    private final List<CompletableFuture<Renewed>> unanswered = new ArrayList<>();
-    private final List<CompletableFuture<Duration>> unrevoked = new ArrayList<>();
-    private final Map<String, Renewed> lastAnswers = new HashMap<>();
-
     AgentCalls(SimCluster cluster, NodeId self, Program program) {
         this.cluster = cluster;
         this.self = self;
         this.program = program;
-        this.defects = cluster.defects();
     }
 
     static String addressOf(NodeId node) {
@@ -67,16 +58,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
     /** A renewal on a broken way fails. One that is lost otherwise never completes, since the next one follows anyway. */
     @Override
     public CompletionStage<Renewed> renew(String address, Request request, Duration expected) {
-        long version = defects.has(Defect.COUNT_BY_OLD_VOTERS) ? Long.MAX_VALUE : request.votersVersion();
         long askedAt = cluster.world().kernel().now();
-        Request asked = new Request(
-                request.node(),
-                request.incarnation(),
-                version,
-                request.least(),
-                request.isEarlierOver(),
-                request.longest(),
-                request.note());
         CompletableFuture<Renewed> answer =
                 cluster.network().carriesRenewals(self, address) ? new CompletableFuture<>() : within(expected);
         cluster.network()
@@ -86,7 +68,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
                         address,
                         (other, reply) -> reply.accept(other.lease()
                                 .localVoter()
-                                .renew(asked)
+                                .renew(request)
                                 .toRenewed()
                                 .at(other.machine().clock().wallTime())
                                 .from(new Sender(
@@ -96,58 +78,13 @@ final class AgentCalls implements VoterCalls, ReportLine {
                                                         other.machine().id()),
                                         other.lease().keeper().furtherPaths()))),
                         (Renewed renewed) -> {
-                            Renewed taken = sabotaged(renewed);
-                            if (taken.granted()) {
+                            if (renewed.granted()) {
                                 cluster.network()
-                                        .granted(self, address, request.votersVersion(), askedAt, taken.promised());
+                                        .granted(self, address, request.votersVersion(), askedAt, renewed.promised());
                             }
-                            answer.complete(taken);
+                            answer.complete(renewed);
                         });
-        return defects.isEmpty() ? answer : sabotaged(address + request.incarnation(), answer);
-    }
-
-    private Renewed sabotaged(Renewed renewed) {
-        boolean isGranted = renewed.granted()
-                || (renewed.revoked() && defects.has(Defect.REVOCATION_IGNORED))
-                || (!renewed.revoked() && defects.has(Defect.COUNT_BY_OLD_VOTERS));
-        return isGranted == renewed.granted()
-                ? renewed
-                : new Renewed(true, renewed.promised(), false, VoterSet.NONE, "");
-    }
-
-    private CompletionStage<Renewed> sabotaged(String asked, CompletableFuture<Renewed> answer) {
-        if (defects.has(Defect.LEASE_BY_ONE_VOTER)) {
-            answerAllAtOnce(unanswered, answer, Renewed::granted);
-        }
-        boolean isAssumed = defects.has(Defect.LEASE_ASSUMED_AT_START) && !lastAnswers.containsKey(asked);
-        if (isAssumed) {
-            Renewed granted = new Renewed(true, cluster.terms().duration(), false, VoterSet.NONE, "");
-            lastAnswers.put(asked, granted);
-            return CompletableFuture.completedStage(granted);
-        }
-        if (!defects.has(Defect.COUNT_FROM_ANSWER)) {
-            return answer;
-        }
-        // Treat the answer to the previous request as the answer to this later one.
-        Renewed last = lastAnswers.remove(asked);
-        var _ = answer.thenAccept(found -> lastAnswers.put(asked, found));
-        return last == null ? answer : CompletableFuture.completedStage(last);
-    }
-
-    private interface Test<T> {
-        boolean isGood(T answer);
-    }
-
-    /** Uses one voter's answer for all voters. */
-    private static <T> void answerAllAtOnce(
-            List<CompletableFuture<T>> waiting, CompletableFuture<T> answer, Test<T> counts) {
-        waiting.removeIf(CompletableFuture::isDone);
-        waiting.add(answer);
-        var _ = answer.thenAccept(found -> {
-            if (counts.isGood(found)) {
-                List.copyOf(waiting).forEach(other -> other.complete(found));
-            }
-        });
+        return answer;
     }
 
     @Override
@@ -164,10 +101,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
                                     .revoke(node, incarnation, epoch)
                                     .thenAccept(reply);
                         },
-                        (Duration left) -> answer.complete(defects.has(Defect.PROMISES_DENIED) ? Duration.ZERO : left));
-        if (defects.has(Defect.PROOF_BY_ONE_VOTER)) {
-            answerAllAtOnce(unrevoked, answer, left -> true);
-        }
+                        answer::complete);
         return answer;
     }
 
@@ -175,7 +109,6 @@ final class AgentCalls implements VoterCalls, ReportLine {
     public CompletionStage<Announced> announce(
             String address, VoterSet voters, Map<NodeId, Long> revoked, long epoch, Duration deadline) {
         CompletableFuture<Announced> answer = within(deadline);
-        Map<NodeId, Long> told = defects.has(Defect.ADDED_VOTER_NOT_TOLD_REVOCATIONS) ? Map.of() : revoked;
         cluster.network()
                 .ask(
                         self,
@@ -183,7 +116,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
                         (other, reply) -> {
                             var _ = other.lease()
                                     .localVoter()
-                                    .announce(voters, told, epoch)
+                                    .announce(voters, revoked, epoch)
                                     .thenAccept(answered -> {
                                         cluster.announced(other.machine().id(), answered.version());
                                         reply.accept(answered);
@@ -206,21 +139,20 @@ final class AgentCalls implements VoterCalls, ReportLine {
     @Override
     public void send(String address, NodeReport report, Consumer<NodeOrders> orders) {
         failIfRestless(report);
-        NodeReport heard = new Misreadings(cluster).report(report);
         if (!address.equals(coordinator)) {
             coordinator = address;
             sent = new SentReports();
         }
         SentReports toThisCoordinator = sent;
-        PartialReport partial = sent.next(heard);
+        PartialReport partial = sent.next(report);
         cluster.network()
                 .ask(
                         self,
                         address,
-                        (other, reply) -> receive(other, partial, heard, reply),
+                        (other, reply) -> receive(other, partial, report, reply),
                         (Optional<NodeOrders> answer) -> answer.ifPresentOrElse(
                                 found -> {
-                                    toThisCoordinator.acknowledged(heard.incarnation(), heard.sequence());
+                                    toThisCoordinator.acknowledged(report.incarnation(), report.sequence());
                                     orders.accept(found);
                                 },
                                 toThisCoordinator::forget));

@@ -22,7 +22,6 @@ import io.drover.model.vm.BootValues;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestControl;
-import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.ProtectedGuests;
 import io.drover.model.vm.SavedState.Saver;
@@ -41,7 +40,6 @@ import io.drover.node.port.Management;
 import io.drover.node.port.Permit;
 import io.drover.node.port.PlannedFailoverCalls;
 import io.drover.node.port.ReplicaCalls;
-import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.SimHypervisor;
@@ -63,7 +61,6 @@ import java.util.function.Consumer;
 final class AgentGuests implements Guests, GuestMoves {
     private static final String PORT = ":49152";
     private static final long DISPATCH = 30_000L;
-    private static final long EARLY_LOOK = 20_000_000L;
     private static final long LISTING_OF_HANDLES = 20_000_000L;
 
     /** So long that a new agent reports before it knows its Windows cluster. */
@@ -103,7 +100,7 @@ final class AgentGuests implements Guests, GuestMoves {
         program.after(
                 DISPATCH,
                 () -> machine.check(() -> {
-                    if (!permit.holds() && !cluster.defects().has(Defect.START_WITHOUT_LEASE)) {
+                    if (!permit.holds()) {
                         ended.completeExceptionally(new Permit.GoneException());
                         return;
                     }
@@ -133,7 +130,7 @@ final class AgentGuests implements Guests, GuestMoves {
     public CompletionStage<List<GuestStatus>> poll() {
         CompletableFuture<List<GuestStatus>> found = new CompletableFuture<>();
         hypervisor.listings().poll(program, listing -> {
-            if (listing.isWhole() || cluster.defects().has(Defect.UNLISTED_IS_OFF)) {
+            if (listing.isWhole()) {
                 found.complete(listing.guests());
             } else {
                 found.completeExceptionally(new HypervisorException(
@@ -239,29 +236,7 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public ForcedStops forcedStops() {
-        ForcedStops stops = new SimRestraint(machine, machine::call);
-        return cluster.defects().has(Defect.TURN_OFF_UNREAD) ? new Unread(stops) : stops;
-    }
-
-    /** Says that every guest runs. */
-    private record Unread(ForcedStops stops) implements ForcedStops {
-        @Override
-        public CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests() {
-            return stops.guests().thenApply(found -> {
-                found.replaceAll((vm, runs) -> CompletableFuture.completedStage(true));
-                return found;
-            });
-        }
-
-        @Override
-        public CompletionStage<Boolean> endProcess(VmId vm, Permit permit) {
-            return stops.endProcess(vm, permit);
-        }
-
-        @Override
-        public CompletionStage<Boolean> turnOff(VmId vm, boolean evenIfPaused, Permit permit) {
-            return stops.turnOff(vm, evenIfPaused, permit);
-        }
+        return new SimRestraint(machine, machine::call);
     }
 
     @Override
@@ -465,9 +440,6 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<Incoming> receive(VmSpec vm, StoragePlan plan) {
-        if (cluster.defects().has(Defect.TARGET_RESUMES_BEFORE_HAND_OVER)) {
-            resumeOnArrival(vm.id());
-        }
         return call(done -> hypervisor.transfers().receive(program, vm.movedTo(plan), done))
                 .thenApply(ready -> new Incoming() {
                     @Override
@@ -487,21 +459,6 @@ final class AgentGuests implements Guests, GuestMoves {
                         return call(done -> hypervisor.transfers().discard(program, vm.id(), done));
                     }
                 });
-    }
-
-    private void resumeOnArrival(VmId vm) {
-        Kernel.Periodic[] looking = new Kernel.Periodic[1];
-        looking[0] = program.every(EARLY_LOOK, EARLY_LOOK, () -> {
-            if (hypervisor.state(vm).equals(Optional.of(GuestState.ARRIVED))) {
-                looking[0].cancel();
-                resumeNow(vm);
-            }
-        });
-    }
-
-    /** Resumes a guest without permission. */
-    void resumeNow(VmId vm) {
-        hypervisor.resume(program, vm, cluster.world().kernel().now(), failed -> {});
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.drover.sim.shell;
 
 import io.drover.model.NodeId;
-import io.drover.model.node.PowerState;
 import io.drover.node.port.Power;
 import io.drover.sim.kernel.Program;
 import java.util.Collection;
@@ -19,13 +18,10 @@ record AgentPower(SimCluster cluster, Program program, Collection<NodeId> nodes)
     public CompletionStage<Reading> read(NodeId node) {
         CompletableFuture<Reading> answer = new CompletableFuture<>();
         int life = program.life();
-        cluster.machine(node).baseboard().status(state -> program.run(life, () -> answer.complete(reading(state))));
+        cluster.machine(node)
+                .baseboard()
+                .status(state -> program.run(life, () -> answer.complete(new Reading(state, ""))));
         return answer;
-    }
-
-    private Reading reading(PowerState state) {
-        boolean isTrusted = state == PowerState.UNKNOWN && cluster.defects().has(Defect.SILENT_DEVICE_IS_OFF);
-        return new Reading(isTrusted ? PowerState.OFF : state, "");
     }
 
     @Override
@@ -42,8 +38,6 @@ record AgentPower(SimCluster cluster, Program program, Collection<NodeId> nodes)
         CompletableFuture<Boolean> taken = new CompletableFuture<>();
         int life = program.life();
         cluster.machine(node).baseboard().powerOff(isTaken -> program.run(life, () -> taken.complete(isTaken)));
-        return taken.thenCompose(isTaken -> isTaken && cluster.defects().has(Defect.TRUST_ACKNOWLEDGED_OFF)
-                ? CompletableFuture.completedStage(new Reading(PowerState.OFF, "it says so"))
-                : read(node));
+        return taken.thenCompose(_ -> read(node));
     }
 }

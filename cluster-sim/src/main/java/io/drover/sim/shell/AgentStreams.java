@@ -30,12 +30,10 @@ final class AgentStreams implements MoveStreams {
 
     private final SimCluster cluster;
     private final Machine machine;
-    private final AgentGuests guests;
 
-    AgentStreams(SimCluster cluster, Machine machine, AgentGuests guests) {
+    AgentStreams(SimCluster cluster, Machine machine) {
         this.cluster = cluster;
         this.machine = machine;
-        this.guests = guests;
     }
 
     @Override
@@ -61,12 +59,7 @@ final class AgentStreams implements MoveStreams {
         End source = new End(machine.agent(), wire.client());
         End back = new End(other.agent(), wire.server());
         back.hears(event -> heard.accept((MigrationEvent.ForSource) event));
-        wire.client().onBroken(why -> {
-            if (source.hasHandedOver && cluster.defects().has(Defect.SOURCE_RESUMES_BY_ITSELF)) {
-                guests.resumeNow(offer.spec().id());
-            }
-            heard.accept(new MigrationEvent.StreamBroken(why));
-        });
+        wire.client().onBroken(why -> heard.accept(new MigrationEvent.StreamBroken(why)));
         wire.client()
                 .send(() -> cluster.agent(target).ifPresent(agent -> {
                     Consumer<MigrationEvent.ForTarget> told =
@@ -82,7 +75,6 @@ final class AgentStreams implements MoveStreams {
         private final SimConnection.End wire;
         private final Kernel.Periodic probing;
         private Consumer<MigrationEvent> other = event -> {};
-        private boolean hasHandedOver;
 
         End(Program program, SimConnection.End wire) {
             this.wire = wire;
@@ -104,7 +96,6 @@ final class AgentStreams implements MoveStreams {
 
         @Override
         public void send(MigrationAction.Message message) {
-            hasHandedOver |= message instanceof MigrationAction.SendHandOver;
             MigrationEvent event = heard(message);
             wire.send(() -> other.accept(event));
         }

@@ -32,6 +32,6 @@ public final class HostTroubles {
 
     /** Wakes a suspended host. */
     public void wake(NodeId node) {
-        cluster.machine(node).wake(cluster.defects().has(Defect.CLOCK_STANDS_STILL_IN_SLEEP));
+        cluster.machine(node).wake();
     }
 }

@@ -59,8 +59,8 @@ public final class LargeCluster {
     public static SimCluster start(
             List<ClusterPlan.Node> nodes, List<ClusterPlan.Vm> vms, ClusterSettings settings, long seed) {
         int servers = ClusterPlan.usualServers(nodes.size());
-        SimCluster cluster = new SimCluster(
-                new ClusterPlan(nodes, vms, settings.upToDate(), servers, DRIFT_PPM, false), seed, Defects.NONE, 0);
+        SimCluster cluster =
+                new SimCluster(new ClusterPlan(nodes, vms, settings.upToDate(), servers, DRIFT_PPM, false), seed, 0);
         Ensemble ensemble = cluster.world().ensemble();
         ensemble.writes().groupsWrites();
         // Otherwise every agent would claim all its VMs again as it joins.

@@ -35,9 +35,7 @@ public final class Namesakes {
     public void start(NodeId node, NodeId on) {
         if (cluster.agent(on).isPresent()) {
             String folder = COPY + on;
-            NodeHome home = cluster.defects().has(Defect.NAMESAKE_PASSES_FOR_NODE)
-                    ? new NodeHome(folder, SimCluster.cards(node), AgentCalls.addressOf(node))
-                    : new NodeHome(folder, SimCluster.cards(on), "second agent on " + AgentCalls.addressOf(on));
+            NodeHome home = new NodeHome(folder, SimCluster.cards(on), "second agent on " + AgentCalls.addressOf(on));
             NodeRecord first = NodeRecordBuilder.builder(NodeRecord.unseen(node, cluster.votes(node)))
                     .home(home)
                     .build();

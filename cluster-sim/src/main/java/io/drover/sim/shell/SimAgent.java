@@ -23,6 +23,7 @@ import io.drover.node.watchdog.WatchdogCheck;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.JournalLog;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.SimDisk;
 import io.drover.sim.world.StoreClient;
 import io.drover.sim.world.VirtualLoop;
 import java.time.Duration;
@@ -30,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.LongSupplier;
 
 /** One life of an agent process: the production node, wired to simulated ports. */
 public final class SimAgent {
@@ -56,7 +56,7 @@ public final class SimAgent {
         Log log = new JournalLog(cluster.world().journal(), self.value(), reason -> cluster.record(self, reason));
         AgentGuests guests = new AgentGuests(cluster, machine);
         AgentCalls calls = new AgentCalls(cluster, self, program);
-        this.store = new AgentStore(cluster, machine, guests);
+        this.store = new AgentStore(cluster, machine);
         this.loop = new VirtualLoop(program);
         this.lease = lease(cluster, calls, log);
         TreeSet<NodeId> fenceable = new TreeSet<>(cluster.fenceable());
@@ -78,7 +78,7 @@ public final class SimAgent {
                         store,
                         guests,
                         guests,
-                        new AgentStreams(cluster, machine, guests),
+                        new AgentStreams(cluster, machine),
                         calls,
                         new AgentPower(cluster, program, fenceable),
                         new AgentHostProbes(cluster, machine),
@@ -99,12 +99,10 @@ public final class SimAgent {
                 cluster::decide,
                 this::probes,
                 why -> cluster.failed(self, why));
-        if (!cluster.isWitness(self) && !cluster.defects().has(Defect.NO_GUARD)) {
+        if (!cluster.isWitness(self)) {
             WatchdogCheck check = new WatchdogCheck(machine.page(), "sim", loop::nanos);
             node.closedFor(check::trouble);
-            if (!cluster.defects().has(Defect.GUARD_LEFT_ALONE)) {
-                new WatchdogProtectionLevel(machine, check).begin(program);
-            }
+            new WatchdogProtectionLevel(machine, check).begin(program);
         }
         this.server = cluster.plan()
                 .replaceAfter()
@@ -115,22 +113,10 @@ public final class SimAgent {
     }
 
     private LeaseParts lease(SimCluster cluster, AgentCalls calls, Log log) {
-        Defects defects = cluster.defects();
-        if (defects.has(Defect.HOLD_MARK_FORGOTTEN)) {
-            machine.page().setHeld(false);
-        }
         Loop loop = new VirtualLoop(machine.agent());
-        AgentDisk disk = new AgentDisk(machine.disk(), defects);
-        Disk.LeaseRecord kept = machine.disk().leaseAtStart();
-        // To skip its wait, the voter believes that it started long ago.
-        long early = defects.has(Defect.NO_WAIT_AFTER_VOTER_RESTART)
-                ? cluster.terms().duration().toNanos()
-                : 0;
-        boolean[] isStarted = new boolean[1];
-        LongSupplier clock = () -> loop.nanos() - (isStarted[0] ? 0 : early);
-        LocalVoter localVoter =
-                new LocalVoter(machine.id(), kept.terms(), new Misreadings(cluster).voter(disk.voter()), disk, clock);
-        isStarted[0] = true;
+        SimDisk disk = machine.disk();
+        Disk.LeaseRecord kept = disk.leaseAtStart();
+        LocalVoter localVoter = new LocalVoter(machine.id(), kept.terms(), disk.voterAtStart(), disk, loop::nanos);
         var _ = localVoter.open().thenRun(() -> isOpen = true);
         VoterAccess access = new VoterAccess(machine.id(), localVoter, calls, kept.addresses());
         LeaseKeeper keeper = new LeaseKeeper(

@@ -47,7 +47,6 @@ public final class SimCluster {
     private final ProbeAnswers probeAnswers = new ProbeAnswers();
     private final HostUpdates updates = new HostUpdates(this);
     private final ClusterPlan plan;
-    private final Defects defects;
     private final World world;
     private final List<BiConsumer<NodeId, Reason>> eventListeners = new ArrayList<>();
     private final Ledger ledger;
@@ -67,7 +66,6 @@ public final class SimCluster {
     private final AgentNetwork network = new AgentNetwork(this);
     private final Namesakes namesakes = new Namesakes(this);
     private final OperatorConsole console = new OperatorConsole(this);
-    private final Sabotage sabotage;
     private boolean isLeaping = true;
 
     private Runnable onDecision = () -> {};
@@ -81,11 +79,9 @@ public final class SimCluster {
      * @param seed the seed for all randomness
      * @param journalKept lines that the world's journal keeps
      */
-    public SimCluster(ClusterPlan plan, long seed, Defects defects, int journalKept) {
+    public SimCluster(ClusterPlan plan, long seed, int journalKept) {
         this.plan = plan;
         this.initialSettings = ClusterSettings.initial(plan.hasRegistrations(), Map.of());
-        this.defects = defects;
-        this.sabotage = new Sabotage(defects);
         Map<NodeId, Machine.Size> sizes = new LinkedHashMap<>();
         plan.nodes().forEach(node -> sizes.put(node.id(), new Machine.Size(node.memory(), node.cpus(), node.disk())));
         this.ledger = new Ledger();
@@ -126,9 +122,6 @@ public final class SimCluster {
             @Override
             public void booted() {
                 startAgent(machine);
-                if (defects.has(Defect.STARTED_BY_ITSELF_AFTER_BOOT)) {
-                    startWhatRan(machine);
-                }
             }
 
             @Override
@@ -139,22 +132,6 @@ public final class SimCluster {
         if (!node.isPowered()) {
             machine.powerOff("it is off at the beginning");
         }
-    }
-
-    /** Mimics a hypervisor that is set to auto-start, after a boot, the guests it ran before. */
-    private void startWhatRan(Machine machine) {
-        ledger.accounts().forEach((vm, account) -> {
-            if (account.last().filter(machine.id()::equals).isPresent()) {
-                world.ensemble()
-                        .truth(RecordKey.of(vm))
-                        .ifPresent(record -> machine.hypervisor()
-                                .start(
-                                        machine.agent(),
-                                        record.spec(),
-                                        world.kernel().now(),
-                                        failed -> {}));
-            }
-        });
     }
 
     private void startAgent(Machine machine) {
@@ -168,7 +145,7 @@ public final class SimCluster {
             return;
         }
         machine.agent().start();
-        if (!defects.has(Defect.NO_GUARD) && !isWitness(machine.id())) {
+        if (!isWitness(machine.id())) {
             machine.watchdog();
         }
         stopping.remove(machine.id());
@@ -272,10 +249,6 @@ public final class SimCluster {
         return network;
     }
 
-    Defects defects() {
-        return defects;
-    }
-
     public LeaseTerms terms() {
         return plan.settings().lease();
     }
@@ -347,10 +320,9 @@ public final class SimCluster {
         return agent.node().seat().epoch().map(Epoch::number).orElse(0L);
     }
 
-    /** Returns what the coordinator would decide, with the defects of this run. */
+    /** Returns what the coordinator would decide. */
     public List<Proposal> decide(ClusterView view) {
-        ClusterView seen = sabotage.view(view);
-        List<Proposal> decisions = sabotage.decisions(seen, Coordinator.decide(seen, initialSettings));
+        List<Proposal> decisions = Coordinator.decide(view, initialSettings);
         onDecision.run();
         return decisions;
     }

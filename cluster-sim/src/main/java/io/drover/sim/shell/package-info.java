@@ -1,4 +1,4 @@
-/** Runs the production node in the simulated world through adapters. Defects are injected in these adapters. */
+/** Runs the production node in the simulated world through adapters. */
 @NullMarked
 package io.drover.sim.shell;
 

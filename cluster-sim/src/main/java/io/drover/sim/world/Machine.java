@@ -298,22 +298,13 @@ public final class Machine {
         }
     }
 
-    /**
-     * Wakes the host if it is suspended.
-     *
-     * @param stoodStill whether its monotonic clock stopped during the suspend
-     */
-    public void wake(boolean stoodStill) {
+    /** Wakes the host if it is suspended. */
+    public void wake() {
         if (!sleep.isAsleep()) {
             return;
         }
         world.journal().note(id + " wakes up");
-        long slept = sleep.end();
-        if (stoodStill) {
-            clock.stoodStill(slept);
-        } else {
-            clock.sleptFor(slept);
-        }
+        clock.sleptFor(sleep.end());
         watchdog.wake();
         agent.wake();
     }

@@ -51,7 +51,6 @@ public final class StoreClient implements RecordStore {
     final StoreWatches watches;
     private final List<Lost> lost = new ArrayList<>();
     private final List<Deferred> deferred = new ArrayList<>();
-    private boolean isForgetful;
 
     /** When each commit was sent that has no outcome yet. */
     private final List<Long> openCommits = new ArrayList<>();
@@ -167,12 +166,7 @@ public final class StoreClient implements RecordStore {
 
     /** Returns how many times a record of this kind has been created or deleted. */
     CompletionStage<Long> changes(RecordKind<?> kind) {
-        return ask(at -> isForgetful ? 0 : link.ensemble().tree.changes(kind));
-    }
-
-    /** Injects a defect: the client reports that no record was ever created or deleted. */
-    public void forgetChanges() {
-        isForgetful = true;
+        return ask(at -> link.ensemble().tree.changes(kind));
     }
 
     private record Deferred(Runnable ask, CompletableFuture<?> answer, long since) {
@@ -222,16 +216,6 @@ public final class StoreClient implements RecordStore {
 
     @Override
     public CompletionStage<CommitOutcome> commit(Transaction transaction) {
-        return commit(transaction, transaction.epoch());
-    }
-
-    /**
-     * Commits a transaction.
-     *
-     * @param asCoordinator the epoch in which the writer believes it is coordinator, whether or not the transaction
-     *     checks it
-     */
-    public CompletionStage<CommitOutcome> commit(Transaction transaction, Optional<Long> asCoordinator) {
         List<Write> writes = StoreWrites.of(transaction);
         int checks = transaction.epoch().isPresent() ? 1 : 0;
         if (checks == 1 && epochSession != 0 && epochSession != link.session) {
@@ -239,7 +223,7 @@ public final class StoreClient implements RecordStore {
         }
         Long sentAt = kernel.now();
         openCommits.add(sentAt);
-        return write(asCoordinator, writes)
+        return write(transaction.epoch(), writes)
                 .whenComplete((result, failure) -> openCommits.remove(sentAt))
                 .thenCompose(result -> {
                     if (result instanceof WritePipeline.Result.Refused refused && refused.index() < checks) {
@@ -248,7 +232,7 @@ public final class StoreClient implements RecordStore {
                         RecordKey<?> key = writes.get(refused.index()).key();
                         return settled(new CommitOutcome.Conflict(key + " has changed since it was read"));
                     }
-                    return settled(asIfStored(transaction));
+                    return settled(new CommitOutcome.Committed(StoreWrites.written(transaction)));
                 })
                 .exceptionally(failure -> {
                     String why = String.valueOf(Failures.cause(failure).getMessage());
@@ -264,11 +248,6 @@ public final class StoreClient implements RecordStore {
     /** Notes that this node writes an epoch, which holds only in the current session. */
     void claimsEpoch() {
         epochSession = link.session;
-    }
-
-    /** Returns the outcome that a transaction would have if it were stored. */
-    public static CommitOutcome asIfStored(Transaction transaction) {
-        return new CommitOutcome.Committed(StoreWrites.written(transaction));
     }
 
     private static CompletionStage<CommitOutcome> settled(CommitOutcome outcome) {

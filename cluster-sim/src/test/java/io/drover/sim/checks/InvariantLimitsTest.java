@@ -12,7 +12,6 @@ import io.drover.model.node.VoterSet;
 import io.drover.node.port.Disk;
 import io.drover.sim.scenario.Play;
 import io.drover.sim.scenario.ScenarioReader;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.FaultRates;
@@ -106,7 +105,7 @@ class InvariantLimitsTest {
             vms: [{name: vm1, owner: node1}]
             timeline: [{at: 1s, slowMigration: {vm: vm1, takes: 10m}}, {at: 10s, migrate: {vm: vm1, to: node2}}]
             until: 20s
-            """, Path.of("limits.yaml")), Defects.NONE, 0);
+            """, Path.of("limits.yaml")), 0);
         assertThat(play.run()).isEmpty();
         SimCluster cluster = play.cluster();
         Invariant check =
@@ -146,7 +145,7 @@ class InvariantLimitsTest {
               - {name: vm3, owner: node3, memory: SIZE}
             until: 10s
             """.replace("SIZE", memory);
-        return new Seating(new Play(ScenarioReader.read(scenario, Path.of("limits.yaml")), Defects.NONE, 0).cluster());
+        return new Seating(new Play(ScenarioReader.read(scenario, Path.of("limits.yaml")), 0).cluster());
     }
 
     /** Only the check sees the single voter, so the cluster does not add the others again. */
@@ -176,7 +175,7 @@ class InvariantLimitsTest {
             vms: [{name: vm1, owner: node1, possibleOwners: [node1]}]
             until: 10s
             """;
-        Play play = new Play(ScenarioReader.read(cluster + timeline, Path.of("limits.yaml")), Defects.NONE, 0);
+        Play play = new Play(ScenarioReader.read(cluster + timeline, Path.of("limits.yaml")), 0);
         play.cluster().leaps(false);
         return play;
     }

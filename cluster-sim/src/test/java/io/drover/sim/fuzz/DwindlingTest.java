@@ -12,7 +12,6 @@ import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.LivenessCheck;
 import io.drover.sim.scenario.Stage;
 import io.drover.sim.shell.ClusterPlan;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +51,7 @@ class DwindlingTest {
                 .mapToObj(number -> new NodeId("node" + number))
                 .collect(Collectors.toCollection(ArrayList::new));
         ClusterPlan plan = replacesServers ? plan(nodes).replacingServersAfter(Duration.ofSeconds(10)) : plan(nodes);
-        SimCluster cluster = new SimCluster(plan, seed, Defects.NONE, 0);
+        SimCluster cluster = new SimCluster(plan, seed, 0);
         Checks checks = Checks.of(cluster);
         Stage stage = new Stage(cluster);
         Collections.shuffle(nodes, random);

@@ -10,16 +10,12 @@ import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;
 import io.drover.sim.scenario.ScenarioReader;
 import io.drover.sim.scenario.ScenarioWriter;
-import io.drover.sim.shell.Defect;
-import io.drover.sim.shell.Defects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -55,7 +51,7 @@ class FuzzTest {
                 "replicas/unprepared-copy-starts-later",
                 "bad-patches/one-failure-is-allowed")) {
             Path file = Path.of("src/test/resources/scenarios", rare + ".yaml");
-            tally.add(Fuzz.play(ScenarioReader.read(Files.readString(file), file), Defects.NONE, 0)
+            tally.add(Fuzz.play(ScenarioReader.read(Files.readString(file), file), 0)
                     .tally());
         }
 
@@ -68,7 +64,7 @@ class FuzzTest {
     }
 
     private static Tally play(Profile profile, long first, long seeds) {
-        Fuzz fuzz = new Fuzz(OptionalInt.empty(), profile, Defects.NONE);
+        Fuzz fuzz = new Fuzz(OptionalInt.empty(), profile);
         Tally tally = new Tally();
         LongStream.range(first, first + seeds).forEach(seed -> {
             Fuzz.Outcome outcome = fuzz.run(seed, 0);
@@ -83,7 +79,7 @@ class FuzzTest {
     @ParameterizedTest
     @EnumSource(Profile.class)
     void aboutHalfOfTheHistoriesBeginAsANewHypervCluster(Profile profile) {
-        Fuzz fuzz = new Fuzz(OptionalInt.empty(), profile, Defects.NONE);
+        Fuzz fuzz = new Fuzz(OptionalInt.empty(), profile);
         long count = LongStream.rangeClosed(1, 100)
                 .mapToObj(seed -> fuzz.history(seed).plan())
                 .filter(plan -> plan.hasRegistrations()
@@ -95,21 +91,21 @@ class FuzzTest {
 
     @Test
     void theSameSeedIsTheSameHistory() {
-        Fuzz fuzz = new Fuzz(OptionalInt.of(5), Profile.SWARM, Defects.NONE);
+        Fuzz fuzz = new Fuzz(OptionalInt.of(5), Profile.SWARM);
         assertThat(fuzz.run(11, 0).fingerprint()).isEqualTo(fuzz.run(11, 0).fingerprint());
         assertThat(fuzz.run(11, 0).fingerprint()).isNotEqualTo(fuzz.run(12, 0).fingerprint());
     }
 
     @Test
     void theFileCodeIsDeterministicToo() {
-        Fuzz fuzz = new Fuzz(OptionalInt.empty(), Profile.FILES, Defects.NONE);
+        Fuzz fuzz = new Fuzz(OptionalInt.empty(), Profile.FILES);
         assertThat(fuzz.run(3, 0).fingerprint()).isEqualTo(fuzz.run(3, 0).fingerprint());
     }
 
     @ParameterizedTest
     @EnumSource(Profile.class)
     void aHistoryIsWrittenWithoutLoss(Profile profile) {
-        Fuzz fuzz = new Fuzz(OptionalInt.empty(), profile, Defects.NONE);
+        Fuzz fuzz = new Fuzz(OptionalInt.empty(), profile);
         for (long seed = 1; seed <= 10; seed++) {
             Scenario history = fuzz.history(seed);
             Scenario read = reread(history);
@@ -121,23 +117,6 @@ class FuzzTest {
                     .isEqualTo(history.faults());
             assertThat(acts(read.timeline())).isEqualTo(acts(history.timeline()));
         }
-    }
-
-    @Test
-    @Tag("search")
-    void aShrunkHistoryBreaksTheSamePromiseFromItsFile() {
-        DefectHunt hunt = new DefectHunt(Defect.SUSPECTED_IS_FENCED, OptionalInt.of(3), Optional.empty());
-        Fuzz.Outcome found = hunt.search(1, 100).found().orElseThrow();
-        Defects defects = new Defects(Set.of(Defect.SUSPECTED_IS_FENCED));
-
-        Scenario shrunk = hunt.fuzz().shrink(found.seed(), 20);
-        Fuzz.Outcome fromFile = Fuzz.play(reread(shrunk), defects, 0);
-
-        assertThat(shrunk.timeline())
-                .hasSizeLessThan(hunt.fuzz().history(found.seed()).timeline().size());
-        assertThat(fromFile.invariant()).isEqualTo(found.invariant());
-        assertThat(fromFile.fingerprint())
-                .isEqualTo(Fuzz.play(shrunk, defects, 0).fingerprint());
     }
 
     private static Scenario reread(Scenario history) {

@@ -13,7 +13,6 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Machine;
 import java.nio.file.Path;
@@ -137,7 +136,7 @@ class ClockStepsTest {
     private ClusterView play(Duration step, Predicate<Machine> isSet, String history) {
         String text = "registrations: true\natomicSwitchOver: true\n"
                 + "vms: [{name: sql, owner: node1, share: vms, maxRestarts: 5}]\n" + history;
-        Play play = new Play(ScenarioReader.read(text, Path.of("clocks.yaml")), Defects.NONE, 0);
+        Play play = new Play(ScenarioReader.read(text, Path.of("clocks.yaml")), 0);
         cluster = play.cluster();
         cluster.world()
                 .kernel()

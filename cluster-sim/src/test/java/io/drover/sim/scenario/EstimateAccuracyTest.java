@@ -11,7 +11,6 @@ import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.shell.ClusterPlan;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +34,7 @@ class EstimateAccuracyTest {
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void eachVmRunsAgainWhenItWasEstimatedTo(boolean hasDevices, boolean coordinatorFails) {
-        SimCluster cluster = new SimCluster(plan(hasDevices), 1, Defects.NONE, 0);
+        SimCluster cluster = new SimCluster(plan(hasDevices), 1, 0);
         cluster.runUntil(MINUTE);
         ClusterView view = cluster.coordinator()
                 .flatMap(agent -> agent.node().seat().view())

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.world.ReplicaSide;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +54,7 @@ class LiveHostFailoverTest {
           vms: {db: {state: running}}
         """.formatted(++seed, failures, millis, trouble);
                 Path file = Files.writeString(folder.resolve("scenario.yaml"), text);
-                Play play = new Play(ScenarioFiles.read(file, warning -> {}), Defects.NONE, 0);
+                Play play = new Play(ScenarioFiles.read(file, warning -> {}), 0);
 
                 assertThat(play.run()).as(text).isEmpty();
                 assertThat(

@@ -7,7 +7,6 @@ import io.drover.coordination.RecordKind;
 import io.drover.model.VmId;
 import io.drover.model.operation.StepState;
 import io.drover.model.vm.PlannedFailover;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.world.Ensemble;
 import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,7 @@ class PlannedFailoverScenariosTest {
         """)
     void theRecordAndTheStepSayHowItEnded(String name, PlannedFailover.Stage stage, StepState state, String text) {
         Path file = Path.of("src/test/resources/scenarios/planned-failovers", name + ".yaml");
-        Play play = new Play(ScenarioFiles.read(file, warning -> {}), Defects.NONE, 0);
+        Play play = new Play(ScenarioFiles.read(file, warning -> {}), 0);
         assertThat(play.run()).isEmpty();
         Ensemble records = play.cluster().world().ensemble();
 

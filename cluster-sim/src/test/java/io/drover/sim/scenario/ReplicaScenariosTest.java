@@ -20,7 +20,6 @@ import io.drover.model.remedy.Action;
 import io.drover.model.remedy.ActionKind;
 import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.StartAction;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.ReplicaSide;
 import java.nio.file.Path;
@@ -148,7 +147,7 @@ class ReplicaScenariosTest {
 
     private static StartAction oldCopyBeforeTheFailover(String name) {
         Scenario scenario = read(name);
-        Play play = new Play(scenario.withUntil(Duration.ofSeconds(290)), Defects.NONE, 0);
+        Play play = new Play(scenario.withUntil(Duration.ofSeconds(290)), 0);
         var _ = play.run();
         ClusterView view = view(play.cluster());
         return OldCopies.atBoot(view, view.vm(DB).orElseThrow());
@@ -196,7 +195,7 @@ class ReplicaScenariosTest {
     }
 
     private static SimCluster play(Scenario scenario) {
-        Play play = new Play(scenario, Defects.NONE, 0);
+        Play play = new Play(scenario, 0);
         assertThat(play.run()).isEmpty();
         return play.cluster();
     }

@@ -6,7 +6,6 @@ import io.drover.api.RequestCodec;
 import io.drover.config.ConfigException;
 import io.drover.model.VmId;
 import io.drover.proto.v1.RequestContext;
-import io.drover.sim.shell.Defects;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +68,7 @@ class ScenariosTest {
     @Tag("search")
     void noInvariantBreaksWithTheSettingsOfANewCluster(Path file) {
         Scenario scenario = ScenarioFiles.read(file, warning -> {});
-        Play play = new Play(scenario.withPlan(scenario.plan().asNewHypervCluster()), Defects.NONE, 0);
+        Play play = new Play(scenario.withPlan(scenario.plan().asNewHypervCluster()), 0);
 
         assertThat(play.run()).isEmpty();
     }

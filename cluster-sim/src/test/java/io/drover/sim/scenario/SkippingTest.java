@@ -2,7 +2,6 @@ package io.drover.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.sim.shell.Defects;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,7 +64,7 @@ class SkippingTest {
     }
 
     private static Result playWithoutSkips(Scenario scenario) {
-        Play play = new Play(scenario, Defects.NONE, 0);
+        Play play = new Play(scenario, 0);
         play.cluster().leaps(false);
         return play.play();
     }

@@ -13,7 +13,6 @@ import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.operation.Purpose;
 import io.drover.model.vm.VmState;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +43,7 @@ class SlowGuestsTest {
     }
 
     private SimCluster play(String scenario) {
-        Play play = new Play(ScenarioReader.read(scenario, Path.of("slow.yaml")), Defects.NONE, 0);
+        Play play = new Play(ScenarioReader.read(scenario, Path.of("slow.yaml")), 0);
         play.cluster().onEvent((node, event) -> events.add(event));
         assertThat(play.run()).isEmpty();
         return play.cluster();

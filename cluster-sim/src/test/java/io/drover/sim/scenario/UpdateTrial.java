@@ -14,7 +14,6 @@ import io.drover.model.vm.Phase;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.shell.ClusterPlan;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Machine;
 import java.nio.file.Path;
@@ -71,8 +70,8 @@ final class UpdateTrial {
         vms: [{name: vm1, owner: node1}, {name: vm2, owner: node2}%s]
         until: 1h
         """.formatted(hosts == 2, hosts == 2 ? "" : ", {name: vm3, owner: node3}");
-        cluster = new SimCluster(
-                ScenarioReader.read(text, Path.of("update.yaml")).plan(), seed, Defects.NONE, JOURNAL_LINES);
+        cluster =
+                new SimCluster(ScenarioReader.read(text, Path.of("update.yaml")).plan(), seed, JOURNAL_LINES);
         kernel = cluster.world().kernel();
         checks = Checks.of(cluster);
         stage = new Stage(cluster);

@@ -7,7 +7,6 @@ import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.update.RollingUpdateTask;
 import io.drover.sim.kernel.Journal;
-import io.drover.sim.shell.Defects;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -106,12 +105,6 @@ public final class WindowsRuleTrial {
         return wrong;
     }
 
-    /** Plays one of the scenario files about Windows clusters. */
-    public static List<String> ofFile(String name) {
-        Path file = Path.of("src/test/resources/scenarios/windows", name + ".yaml");
-        return Play.play(ScenarioFiles.read(file, warning -> {}), 0).broken();
-    }
-
     private Play play(String timeline) {
         String text = """
                 nodes: [{name: node1}, {name: node2}, {name: node3, witness: %b}]
@@ -122,6 +115,6 @@ public final class WindowsRuleTrial {
                   roles: [{name: sql, owner: node1, monitored: true}, {name: web, owner: node2}]
                 timeline:
                 """.formatted(rule.hosts() == 2, rule.storage()) + timeline;
-        return new Play(ScenarioReader.read(text, Path.of(rule + ".yaml")), Defects.NONE, 0);
+        return new Play(ScenarioReader.read(text, Path.of(rule + ".yaml")), 0);
     }
 }

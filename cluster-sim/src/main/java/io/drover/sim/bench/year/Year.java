@@ -16,7 +16,6 @@ import io.drover.sim.kernel.Kernel;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Stage;
 import io.drover.sim.shell.ClusterPlan;
-import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
@@ -74,7 +73,7 @@ public final class Year {
     /** Sets up so many hosts. Two get a witness. */
     public Year(int hostCount, long seed, int journalKept) {
         this.dice = new Dice(seed).of("year of " + hostCount);
-        this.cluster = new SimCluster(plan(hostCount), seed, Defects.NONE, journalKept);
+        this.cluster = new SimCluster(plan(hostCount), seed, journalKept);
         this.kernel = cluster.world().kernel();
         this.checks = Checks.of(cluster);
         this.stage = new Stage(cluster);
