@@ -76,6 +76,11 @@ final class Inbox implements AutoCloseable {
         return all;
     }
 
+    /** Returns the messages that have arrived until now. */
+    List<String> messages() {
+        return List.copyOf(messages);
+    }
+
     void clear() {
         messages.clear();
     }

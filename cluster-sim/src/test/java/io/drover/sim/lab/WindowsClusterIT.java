@@ -1,0 +1,39 @@
+package io.drover.sim.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+
+/** Drover on the two nodes of a Windows failover cluster, through good and bad patch nights. */
+@Journey
+class WindowsClusterIT implements WindowsRoleSteps, WindowsPatchSteps {
+    private TwoWindowsNodes nodes;
+
+    @BeforeAll
+    void start(Clusters clusters) throws Exception {
+        nodes = new TwoWindowsNodes(clusters);
+    }
+
+    @BeforeEach
+    void makeSound() throws Exception {
+        nodes.makeSound();
+    }
+
+    @AfterEach
+    void droverHasTouchedNoRoleAndNothingIsLost() throws Exception {
+        assertThat(cluster().report("touches")).noneMatch(line -> line.contains("CALLER_OF_ROLE"));
+        assertThat(cluster().report("truth")).noneMatch(line -> line.startsWith("LOST"));
+    }
+
+    @Override
+    public TwoWindowsNodes nodes() {
+        return nodes;
+    }
+
+    @Override
+    public HypervCluster cluster() {
+        return nodes.cluster();
+    }
+}
