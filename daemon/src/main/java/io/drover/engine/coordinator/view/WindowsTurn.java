@@ -8,6 +8,7 @@ import io.drover.model.settings.Signal;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.PartState;
 import io.drover.model.windows.Ruling;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,17 @@ public final class WindowsTurn {
     }
 
     private Optional<String> refusal() {
-        return host.absence().or(() -> whyNotDown(Grade.NO));
+        return host.absence().or(() -> whyNotDown(Grade.NO)).or(this::unexplainedDisks);
+    }
+
+    /** Before 2022 a drain takes no disks out, and Windows does not say whose are. Only the host's own command can explain them. */
+    private Optional<String> unexplainedDisks() {
+        return picture.filter(_ -> stage.equals(Optional.of(RollingUpdate.Stage.DRAINING)))
+                .filter(known ->
+                        known.has(PartState.SPACES_DIRECT_BEFORE_2022) && known.has(PartState.POOL_DISK_IN_MAINTENANCE))
+                .map(
+                        _ ->
+                                "pool disks are in maintenance mode before its command has run, and may be those of another node");
     }
 
     private Optional<String> awaitedReading() {
