@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What deploy/test says at its end, mostly from Maven's reports.
 
-forget_reports() { rm -rf {daemon,cluster-sim}/target/surefire-reports; }
+forget_reports() { rm -rf {daemon,cluster-sim}/target/surefire-reports cluster-sim/target/mistakes; }
 
 has_run_a_test() { grep -qs '<testcase ' {daemon,cluster-sim}/target/surefire-reports/TEST-*.xml; }
 
@@ -66,6 +66,12 @@ print_failures() {
         /<testcase / { test = repeated() }
         /^ *<(failure|error)[ >\/]/ { print "  " test }' | uniq)
     [[ -z $failed ]] || printf '\ndeploy/test: these failed; each command repeats one alone:\n%s\n' "$failed"
+}
+
+print_new_histories() {
+    local found
+    found=$(find cluster-sim/target/mistakes -type f 2>/dev/null | sed 's/^/  /')
+    [[ -z $found ]] || printf '\ndeploy/test: planted mistakes needed a search; save these histories:\n%s\n' "$found"
 }
 
 print_skipped() {
