@@ -212,7 +212,10 @@ class ArchitectureTest {
         assertThat(new ClassFileImporter().importPackages("io.drover.sim.lab"))
                 .filteredOn(each -> each.getSimpleName().endsWith("Test"))
                 .isNotEmpty()
-                .allSatisfy(each -> assertThat(findRepeatableAnnotations(each.reflect(), Tag.class))
+                .allSatisfy(each -> assertThat(Stream.concat(
+                                        Stream.of(each.reflect()),
+                                        Stream.of(each.reflect().getDeclaredMethods()))
+                                .flatMap(part -> findRepeatableAnnotations(part, Tag.class).stream()))
                         .as("tags of " + each.getName())
                         .extracting(Tag::value)
                         .contains("laboratory"));

@@ -1,7 +1,6 @@
 package io.drover.api;
 
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
-import io.drover.engine.coordinator.status.UpdateSnapshots;
 import io.drover.engine.coordinator.status.WindowsProblems;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.WindowsClusters;
@@ -10,7 +9,6 @@ import io.drover.engine.coordinator.view.WindowsTurn;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.windows.WindowsCluster;
-import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.NodeWindowsStatus;
@@ -58,9 +56,7 @@ final class WindowsResponses {
                 .setUpdateHoldup(turn.holdup().orElse(""))
                 .setUpdateAwaitsReading(turn.awaitsReading())
                 .setAwaitedRepair(turn.awaitedRepair().orElse(""))
-                .setDrainFutility(turn.futility()
-                        .map(pinned -> UpdateSnapshots.futility(pinned, RemedyText::command))
-                        .orElse(""))
+                .setDrainFutility(turn.futility().map(UpdateWording::futility).orElse(""))
                 .setRefusal(WindowsDrains.refusal(host.view(), host.host().id()).orElse(""));
         host.windows().of(host.host()).ifPresent(cluster -> {
             place.setCluster(cluster.name())

@@ -13,7 +13,6 @@ import io.drover.node.port.Loop;
 import io.drover.node.update.HostAnswers;
 import io.drover.node.update.HostTasks;
 import io.drover.node.update.RollingUpdateLeader;
-import io.drover.platform.messages.RemedyText;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +63,7 @@ final class AgentUpdates implements RollingUpdateLeader.Ports, HostTasks.Command
             lastProgress = progress;
             cluster.disturb();
         }
-        return UpdateSnapshots.of(view, RemedyText::command);
+        return UpdateSnapshots.of(view, pinned -> "role " + pinned.role().name() + " would stay");
     }
 
     @Override

@@ -37,6 +37,7 @@ class LabRunTest {
     }
 
     @Test
+    @Tag("laboratory")
     @Tag("campaign")
     void vmOfAHostThatDiesStartsElsewhereOnce() {
         Run run = run(
@@ -53,6 +54,7 @@ class LabRunTest {
     }
 
     @Test
+    @Tag("laboratory")
     @Tag("campaign")
     void shortCutRestartsNobodyAndALongOneMovesTheVmOnce() {
         Clusters.assumeNamespaces();

@@ -2,7 +2,6 @@ package io.drover.cli.update;
 
 import io.drover.cli.command.WriteCommand;
 import io.drover.client.ClusterClient;
-import io.drover.engine.update.StepResult;
 import io.drover.model.NodeId;
 import io.drover.model.update.DrainPolicy;
 import io.drover.model.update.RollingUpdate;
@@ -69,10 +68,11 @@ record RollingUpdateCalls(WriteCommand command, ClusterClient client) {
                 .getEffectsList();
     }
 
-    StepResult.Tried tryDrain(NodeId node, DrainPolicy policy, Duration limit) {
-        return new StepResult.Tried(tryOut(node, policy, limit).getPlan().getBlockedList().stream()
-                .map(blocked -> new StepResult.Staying(blocked.getVm(), blocked.getReason()))
-                .toList());
+    /** Returns the VMs that a drain would leave, in sentences. */
+    List<String> staying(NodeId node, DrainPolicy policy, Duration limit) {
+        return tryOut(node, policy, limit).getPlan().getBlockedList().stream()
+                .map(blocked -> node + ": " + blocked.getVm() + " would stay: " + blocked.getReason())
+                .toList();
     }
 
     /** Returns what a drain would do besides live migrations, in sentences. */

@@ -70,9 +70,8 @@ final class RollingUpdateRunner {
                         && !node.getWindows().getUpdateHoldup().isEmpty())
                 .map(node -> node.getName() + ": its update would wait, because "
                         + node.getWindows().getUpdateHoldup());
-        Stream<String> stays = hosts.stream()
-                .flatMap(node -> calls.tryDrain(node, terms.policy(), terms.limit()).staying().stream()
-                        .map(staying -> node + ": " + staying.vm() + " would stay: " + staying.why()));
+        Stream<String> stays =
+                hosts.stream().flatMap(node -> calls.staying(node, terms.policy(), terms.limit()).stream());
         return Stream.concat(waits, stays).toList();
     }
 

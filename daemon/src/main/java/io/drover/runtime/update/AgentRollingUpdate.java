@@ -2,8 +2,8 @@ package io.drover.runtime.update;
 
 import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
+import io.drover.api.UpdateWording;
 import io.drover.config.AgentConfig;
-import io.drover.engine.coordinator.status.UpdateSnapshots;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.update.ClusterSnapshot;
 import io.drover.engine.update.RollingUpdateStep;
@@ -16,7 +16,6 @@ import io.drover.node.port.Loop;
 import io.drover.node.update.HostAnswers;
 import io.drover.node.update.HostTasks;
 import io.drover.node.update.RollingUpdateLeader;
-import io.drover.platform.messages.RemedyText;
 import io.drover.proto.v1.ChoreServiceGrpc;
 import io.drover.proto.v1.RunChoreRequest;
 import io.drover.proto.v1.RunChoreResponse;
@@ -103,7 +102,7 @@ public final class AgentRollingUpdate extends ChoreServiceGrpc.ChoreServiceImplB
 
     @Override
     public ClusterSnapshot snapshot(ClusterView view) {
-        return UpdateSnapshots.of(view, RemedyText::command);
+        return UpdateWording.snapshot(view);
     }
 
     @Override

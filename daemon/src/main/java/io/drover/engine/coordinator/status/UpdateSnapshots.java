@@ -31,8 +31,6 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.ObstacleKind;
-import io.drover.model.problem.RoleObstacles;
-import io.drover.model.remedy.Action;
 import io.drover.model.report.NodeReport;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.update.Shortfall;
@@ -52,24 +50,17 @@ import java.util.stream.Stream;
 public final class UpdateSnapshots {
     private final ClusterView view;
     private final RollingUpdate run;
-    private final Function<Action, String> commands;
+    private final Function<RoleFit, String> futility;
 
-    private UpdateSnapshots(ClusterView view, Function<Action, String> commands) {
+    private UpdateSnapshots(ClusterView view, Function<RoleFit, String> futility) {
         this.view = view;
         this.run = new RollingUpdateState(view).run();
-        this.commands = commands;
+        this.futility = futility;
     }
 
-    /** Returns the snapshot. {@code commands} words an action as people type it. */
-    public static ClusterSnapshot of(ClusterView view, Function<Action, String> commands) {
-        return new UpdateSnapshots(view, commands).snapshot();
-    }
-
-    /** Says why a role makes a drain futile. The command comes first, because an update stores only the beginning. */
-    public static String futility(RoleFit pinned, Function<Action, String> commands) {
-        return "role " + pinned.role().name() + " would stay; for --immovable to stop it, run: "
-                + commands.apply(RoleObstacles.permitStop(pinned.role().vm()))
-                + pinned.concern().map(concern -> " (" + concern.why() + ")").orElse("");
+    /** Returns the snapshot. {@code futility} says why a role makes a drain futile, with the command that helps. */
+    public static ClusterSnapshot of(ClusterView view, Function<RoleFit, String> futility) {
+        return new UpdateSnapshots(view, futility).snapshot();
     }
 
     private ClusterSnapshot snapshot() {
@@ -160,7 +151,7 @@ public final class UpdateSnapshots {
         return new ClusterSnapshot.InWindows(
                 turn.holdup()
                         .map(why -> new Holdup(turn.awaitsReading() ? Holdup.Kind.READING : Holdup.Kind.QUORUM, why)),
-                turn.futility().map(pinned -> futility(pinned, commands)),
+                turn.futility().map(futility),
                 WindowsDrains.refusal(view, host.host().id()),
                 turn.awaitedRepair(),
                 host.windows().rolesOn(host.host()).stream()
@@ -184,7 +175,7 @@ public final class UpdateSnapshots {
                         drain.map(known -> known.policy().immovable()),
                         drain.map(known -> known.policy().defersPlannedFailovers())
                                 .orElse(false),
-                        drain.map(Operation::message).orElse("see: drover op show " + id),
+                        drain.map(Operation::message).orElse("its drain is no longer on record"),
                         node.actor(),
                         node.reason()));
     }

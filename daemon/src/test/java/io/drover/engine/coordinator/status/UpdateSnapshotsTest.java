@@ -6,7 +6,6 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.update.ClusterSnapshot;
 import io.drover.model.problem.Cause;
-import io.drover.platform.messages.RemedyText;
 import org.junit.jupiter.api.Test;
 
 class UpdateSnapshotsTest {
@@ -19,7 +18,7 @@ class UpdateSnapshotsTest {
         cluster.begin(Requests.drain("hv1"));
         cluster.ticks(2);
 
-        ClusterSnapshot seen = UpdateSnapshots.of(cluster.view(), RemedyText::command);
+        ClusterSnapshot seen = UpdateSnapshots.of(cluster.view(), _ -> "");
 
         assertThat(seen.vms()).extracting(ClusterSnapshot.Vm::cause).containsExactly(Cause.NO_CAPACITY, Cause.NONE);
     }
