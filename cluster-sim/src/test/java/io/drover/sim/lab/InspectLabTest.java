@@ -2,19 +2,13 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.drover.sim.hyperv.EmulatedHosts;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Ddrover.inspect.seeds} says how many there are, and {@code -Ddrover.inspect.seed} which is the first.
  */
 @WithClusters
+@Tag("campaign")
 class InspectLabTest {
     private static final int FIRST = Integer.getInteger("drover.inspect.seed", 1);
     private static final int SEEDS = Integer.getInteger("drover.inspect.seeds", 8);
@@ -61,12 +56,9 @@ class InspectLabTest {
                 cluster.control(request);
             }
             cluster.run("config set health.ignoredSignals=");
-            String what = "seed " + seed + ": " + changes;
-            cluster.until(() -> {
-                Map<String, String> ofAgents = ofAgents();
-                assertThat(ofInspect()).as(what).isEqualTo(ofAgents);
-                ofAgents.forEach((question, answer) -> answers.add(question.split(" ", 2)[0] + " " + answer));
-            });
+            new InspectVerdicts(cluster, folder)
+                    .awaitAgreement("seed " + seed + ": " + changes)
+                    .forEach((question, answer) -> answers.add(question.split(" ", 2)[0] + " " + answer));
         }
 
         assertThat(answers).contains("drain yes", "drain no", "reboot yes", "reboot no", "loss yes", "loss no");
@@ -113,75 +105,5 @@ class InspectLabTest {
 
     private static String mostly(SplittableRandom random, String usual, String... others) {
         return random.nextInt(5) > 0 ? usual : others[random.nextInt(others.length)];
-    }
-
-    private JsonNode json(String line) throws IOException {
-        return new ObjectMapper().readTree(cluster.tryRun(line + " -o json").out());
-    }
-
-    private Map<String, String> ofAgents() throws IOException {
-        Map<String, String> verdicts = new TreeMap<>();
-        JsonNode status = json("status");
-        for (JsonNode node : status.get("nodes")) {
-            String host = node.get("name").asText().replace("node", "hv");
-            JsonNode drain = node.get("drain");
-            String answer = drain.path("possible").asBoolean() ? "yes" : "no";
-            verdicts.put("drain " + host, drain.path("notChecked").asBoolean() ? "not checked" : answer);
-            verdicts.put("reboot " + host, node.at("/windows/mayGoDown/answer").asText());
-        }
-        json("capacity")
-                .get("windowsLosses")
-                .forEach(loss -> verdicts.put(
-                        "loss " + loss.get("node").asText(),
-                        loss.at("/failOver/answer").asText()));
-        for (int i = 0; i < status.get("problems").size(); i++) {
-            JsonNode problem = status.get("problemDetails").get(i);
-            if (problem.get("kind").asText().equals("windows_cluster_degraded")) {
-                verdicts.put(
-                        "problem " + problem.get("cause").asText(),
-                        status.get("problems").get(i).asText());
-            }
-        }
-        status.get("vms")
-                .findValues("findings")
-                .forEach(findings -> findings.forEach(finding ->
-                        verdicts.put("replication " + finding.get("kind").asText(), "found")));
-        return withRoles(verdicts, status);
-    }
-
-    private Map<String, String> ofInspect() throws IOException {
-        Path password = Files.writeString(folder.resolve("password"), EmulatedHosts.USER);
-        List<String> hosts = new ArrayList<>();
-        cluster.addresses().get("hosts").forEach(address -> hosts.add(address.asText()));
-        JsonNode inspection = json("inspect --user drover --password-file " + password + " " + String.join(" ", hosts));
-        Map<String, String> verdicts = new TreeMap<>();
-        for (JsonNode host : inspection.get("hosts")) {
-            String name = host.get("name").asText();
-            verdicts.put("drain " + name, host.at("/drain/answer").asText());
-            verdicts.put("reboot " + name, host.at("/mayGoDown/answer").asText());
-            verdicts.put("loss " + name, host.at("/failOver/answer").asText());
-        }
-        for (String list : List.of("problems", "advice")) {
-            for (JsonNode finding : inspection.get(list)) {
-                String kind = finding.get("kind").asText();
-                if (finding.get("subject").asText().equals("files")) {
-                    verdicts.put("replication " + kind, "found");
-                } else if (list.equals("problems")
-                        && !Set.of("not_an_owner", "no_memory", "not_clustered", "node_paused")
-                                .contains(kind)) {
-                    // The status has those four among the reasons of its answers, and not as problems.
-                    verdicts.put("problem " + kind, finding.get("text").asText());
-                }
-            }
-        }
-        return withRoles(verdicts, inspection);
-    }
-
-    private static Map<String, String> withRoles(Map<String, String> verdicts, JsonNode report) {
-        report.at("/windowsClusters/0/roles")
-                .forEach(role -> verdicts.put(
-                        "role " + role.get("name").asText(),
-                        role.at("/failOver/answer").asText()));
-        return verdicts;
     }
 }

@@ -30,9 +30,10 @@ final class TwoWindowsNodes {
     private final HypervCluster cluster;
     private final Inbox inbox;
     private final MockWindowsUpdate updates;
+    private final Path folder;
 
     TwoWindowsNodes(Clusters clusters) throws IOException, InterruptedException {
-        Path folder = clusters.folder();
+        folder = clusters.folder();
         updates = new MockWindowsUpdate(Files.createDirectory(folder.resolve("updates")));
         cluster = clusters.hyperv(
                 0,
@@ -55,6 +56,14 @@ final class TwoWindowsNodes {
 
     MockWindowsUpdate updates() {
         return updates;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    Browser browser() {
+        return Browser.of(cluster, "windows-cluster.test.js");
     }
 
     /** Takes further parameters of the emulator's request, such as {@code &priority=3000}. */

@@ -6,9 +6,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Drover on the two nodes of a Windows failover cluster, through good and bad patch nights. */
+/** Drover on the two nodes of a Windows failover cluster, from the first drain over four patch nights to a dead node. */
 @Journey
-class WindowsClusterIT implements WindowsRoleSteps, WindowsPatchSteps {
+@Needs(Tool.CHROMIUM)
+class WindowsClusterIT implements WindowsRoleSteps, WindowsPatchSteps, WindowsFaultSteps {
     private TwoWindowsNodes nodes;
 
     @BeforeAll

@@ -54,6 +54,17 @@ interface WindowsPatchSteps {
     }
 
     @Test
+    @Order(11)
+    default void aPatchThatBreaksMigrationsReachesOneHostAndSendsOneMessage() throws Exception {
+        String cause = "no VM could migrate back";
+
+        whileBroken(Misbehaviour.INCOMING_MIGRATION_FAILS, cause, () -> {
+            nodes().inbox().awaitMessageWith("node1", cause);
+            assertThat(nodes().inbox().messages()).hasSize(1);
+        });
+    }
+
+    @Test
     @Order(12)
     default void aPatchThatBreaksStartsReachesOneHost() throws Exception {
         whileBroken(
@@ -97,7 +108,9 @@ interface WindowsPatchSteps {
     }
 
     private void awaitRebootCommand(String node) throws Exception {
-        cluster().until(LIMIT, () -> assertThat(nodes().updates().commands()).contains("reboot " + node));
+        cluster()
+                .until(LIMIT,
+                        () -> assertThat(nodes().updates().commands()).contains("reboot " + node));
         assertThat(nodes().rolesOn(node)).as("the roles of a host that reboots").isEmpty();
     }
 

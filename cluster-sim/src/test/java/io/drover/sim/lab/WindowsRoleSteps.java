@@ -2,10 +2,13 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Drover shows the roles of a sound Windows cluster, and leaves them to Windows. */
+/** Drover shows the roles of a sound Windows cluster, has Windows move them, and takes one over only if asked. */
 interface WindowsRoleSteps {
     TwoWindowsNodes nodes();
 
@@ -24,5 +27,57 @@ interface WindowsRoleSteps {
         assertThat(cluster().run("vm add --all"))
                 .containsPattern("SQL01 +LeftOut")
                 .doesNotContain("Added");
+    }
+
+    @Test
+    @Order(2)
+    default void theWebUiShowsTheRolesAndHasWindowsMigrateOne() throws Exception {
+        nodes().browser()
+                .passes(
+                        "a sound Windows cluster is green, and its roles are on their hosts",
+                        "the other views and a drain's preview leave the roles to Windows",
+                        "all roles are monitored, and one that is added is still shown once",
+                        "a monitored role has no button that starts or stops it",
+                        "a role is live migrated, and the operation lists it");
+    }
+
+    @Test
+    @Order(20)
+    default void theManualsFirstDrainMovesTheRolesLiveAndBack() throws Exception {
+        Map<String, Long> restarts = nodes().restarts();
+        List<Integer> rolesOnNode1 = new ArrayList<>();
+
+        for (String command : TwoWindowsNodes.commandsOf("Set up")) {
+            cluster().run(command);
+            rolesOnNode1.add(nodes().rolesOn("node1").size());
+        }
+
+        assertThat(rolesOnNode1).as("after each command").endsWith(0, 2);
+        assertThat(cluster().report("cluster/state")).contains("node HV1 UP");
+        assertThat(nodes().restarts()).isEqualTo(restarts);
+    }
+
+    /** It leaves a further role. */
+    @Test
+    @Order(Journey.LAST)
+    default void aRoleIsTakenOverWithItsPoliciesAndHandedBackWhileItRuns() throws Exception {
+        nodes().addRole("Files", "node1", "&priority=3000&preferred=hv2,hv1");
+        cluster().awaitRunning("Files", "node1");
+
+        // Without a witness, Drover could not fail it over.
+        cluster().until(() -> cluster().run("vm add Files --adopt --protection migration-only"));
+
+        assertThat(cluster().report("roles")).noneMatch(line -> line.contains("Files"));
+        assertThat(cluster().run("vm show Files"))
+                .containsPattern("priority +High")
+                .contains("preferredOwners=node2,node1");
+        cluster().until(() -> cluster().run("vm migrate Files --to node2 --wait"));
+
+        cluster().control("cluster/role?vm=Files");
+        cluster().awaitField("Files", "care", "Watched");
+        cluster().run("vm remove Files");
+
+        cluster().awaitStatus("role +Files +online");
+        assertThat(cluster().truth("Files")).isEqualTo("restarts 0 hosts HV1>HV2");
     }
 }
