@@ -21,28 +21,31 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Upgrades a cluster of an earlier release. From the previous release, that goes one agent at a time while a guest is
- * moving, and back. From an older release, all agents are stopped.
+ * moving, and back. From an older release, all agents are stopped. {@link Release} says how to choose one.
  */
-@WithClusters
-@EnabledIfSystemProperty(named = "drover.released", matches = ".+", disabledReason = "run by deploy/check-upgrade")
-class UpgradeLabTest {
-    private static final Map<String, String> OLD = Map.of("CLASSPATH", System.getProperty("drover.released", ""));
+@Journey
+@Needs(Tool.QEMU)
+class UpgradeIT {
     private static final Map<String, String> NEW = Map.of();
     private static final List<String> VMS = List.of("vm1", "vm2", "vm3", "moving");
 
+    private Release release;
+    private Map<String, String> old;
     private Lab lab;
 
-    @BeforeEach
-    void startOldCluster(Clusters clusters) {
+    @BeforeAll
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void startOldCluster(Clusters clusters) throws IOException, InterruptedException {
+        release = Release.chosen(clusters.folder());
+        old = release.environment();
         // Old releases do not know the initial settings that a short lease needs.
-        lab = clusters.lab(OLD, LabNode::setUsualLease, 512, 512, 512);
+        lab = clusters.lab(old, LabNode::setUsualLease, 512, 512, 512);
         lab.awaitVoters();
         // The first release announces no planned stop, so the lease must outlast a restart.
         lab.setLease(Duration.ofMinutes(1));
@@ -50,9 +53,9 @@ class UpgradeLabTest {
             lab.addGuest(VMS.get(i), "node" + (i % 3 + 1), 32, 4);
         }
         lab.awaitAllUp();
-        succeeds(OLD, "config", "set", "failover.quarantineAfter=0", "migrationBandwidth=2MiB");
-        succeeds(OLD, "rules", "add", "apart", "separate", "vm1", "vm2");
-        succeeds(OLD, "vm", "add", "spare", "--memory", "32MiB", "--state", "off");
+        oldSucceeds("config", "set", "failover.quarantineAfter=0", "migrationBandwidth=2MiB");
+        oldSucceeds("rules", "add", "apart", "separate", "vm1", "vm2");
+        oldSucceeds("vm", "add", "spare", "--memory", "32MiB", "--state", "off");
     }
 
     @Test
@@ -60,7 +63,9 @@ class UpgradeLabTest {
     void noGuestRestartsAndNothingIsLost() throws IOException {
         Backup stored = backup();
         int level = Math.max(FeatureLevel.FIRST, lab.status().getSettings().getFeatureLevel());
-        assertThat(level).as("the level of the release").isEqualTo(Integer.getInteger("drover.released.level", level));
+        assertThat(level)
+                .as("the level of the release")
+                .isEqualTo(release.level().orElse(level));
 
         if (level == FeatureLevel.NEWEST
                 && !OlderAgents.isTooOld(lab.status().getNodes(0).getVersion())) {
@@ -74,31 +79,44 @@ class UpgradeLabTest {
         assertThat(backup().getSettingsMap())
                 .containsEntry("failover.closeHandles", "true")
                 .containsEntry("health.emptyOnFault", "true");
-        succeeds(NEW, "upgrade", "commit");
-        succeeds(NEW, "vm", "migrate", "moving", "--wait");
+        lab.succeeds("upgrade", "commit");
+        lab.succeeds("vm", "migrate", "moving", "--wait");
         Guests.assertCounting(lab, VMS);
         Guests.assertUnharmed(lab, VMS);
     }
 
     private void upgradeAndDowngrade(Backup stored) throws IOException {
-        restartAll(NEW);
+        restartInTurn(NEW);
         assertNothingIsLost(stored);
         List<OperationRecord> operations = lab.operations();
-        restartAll(OLD);
+        restartInTurn(old);
         assertNothingIsLost(stored);
         assertThat(lab.operations()).containsAll(operations);
-        restartAll(NEW);
+
+        // Every mix of the two versions has run by now. This only shows that what the downgrade wrote opens too.
+        GetStatusResponse before = lab.status();
+        restartAtOnce();
+        lab.awaitStatus(
+                "all are back",
+                status -> isAtRest(status)
+                        && lab.nodes().stream()
+                                .allMatch(node -> incarnation(status, node) > incarnation(before, node)));
+    }
+
+    private void restartAtOnce() {
+        lab.nodes().forEach(LabNode::stopAgent);
+        lab.nodes().forEach(node -> node.startAgent(NEW));
     }
 
     private void upgradeWithAllStopped() {
         LabNode first = lab.nodes().get(0);
         first.stopAgent();
         first.startAgent(NEW);
-        await().untilAsserted(() -> assertThat(Files.readString(first.log()))
-                .contains("does not join", "install release 0.8", "stop all agents"));
+        await().atMost(Lab.LIMIT)
+                .untilAsserted(() -> assertThat(Files.readString(first.log()))
+                        .contains("does not join", "install release 0.8", "stop all agents"));
 
-        lab.nodes().forEach(LabNode::stopAgent);
-        lab.nodes().forEach(node -> node.startAgent(NEW));
+        restartAtOnce();
 
         lab.awaitStatus(
                 "the cluster is upgraded",
@@ -132,23 +150,23 @@ class UpgradeLabTest {
         return backup.getRulesList().stream().map(PolicyCodec::fromProto).toList();
     }
 
-    private void restartAll(Map<String, String> version) {
+    private void restartInTurn(Map<String, String> version) {
         List<ProcessHandle> watchdogs =
                 lab.nodes().stream().map(node -> node.watchdog().orElseThrow()).toList();
         lab.nodes().forEach(node -> restart(node, version));
         assertThat(watchdogs).as("the other version's watchdog processes").noneMatch(ProcessHandle::isAlive);
+        oldSucceeds("status", "-o", "json");
     }
 
     /** Restarts an agent during a migration. Then both versions of the command must work against it. */
     private void restart(LabNode node, Map<String, String> version) {
         long incarnation = incarnation(lab.status(), node);
-        succeeds(NEW, "vm", "migrate", "moving");
+        lab.succeeds("vm", "migrate", "moving");
         node.stopAgent();
         node.startAgent(version);
         lab.awaitStatus(node + " is back", status -> incarnation(status, node) > incarnation && isAtRest(status));
-        succeeds(OLD, "--agents", node.address(), "vm", "migrate", "moving", "--wait");
-        succeeds(OLD, "--agents", node.address(), "status", "-o", "json");
-        succeeds(NEW, "--agents", node.address(), "events");
+        oldSucceeds("--agents", node.address(), "vm", "migrate", "moving", "--wait");
+        lab.succeeds("--agents", node.address(), "events");
     }
 
     private static long incarnation(GetStatusResponse status, LabNode node) {
@@ -160,12 +178,12 @@ class UpgradeLabTest {
 
     private Backup backup() throws IOException {
         Path file = lab.root().resolve("cluster.backup");
-        succeeds(NEW, "backup", file.toString());
+        lab.succeeds("backup", file.toString());
         return BackupFile.read(file);
     }
 
-    private void succeeds(Map<String, String> version, String... arguments) {
-        Map<String, String> environment = new HashMap<>(version);
+    private void oldSucceeds(String... arguments) {
+        Map<String, String> environment = new HashMap<>(old);
         environment.put("DROVER_CLIENT_CONFIG", lab.clientFile().toString());
         try (Command command = Command.start(lab.root(), environment, List.of(arguments))) {
             Command.Result result = command.result();
