@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.ConfigFile;
-import io.drover.config.ZooKeeperConfig.EmbeddedServer;
-import io.drover.tls.AccessRole;
-import io.drover.tls.TlsFolder;
-import io.drover.tls.TlsKeys;
 import io.drover.zookeeper.ServerList;
 import io.drover.zookeeper.ensemble.TestPorts;
 import java.io.File;
@@ -15,23 +11,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Closed clusters whose hosts come and go, by the commands that people type. */
+/** What {@link ZooKeeperIT} has too few hosts or too little time for: five servers, a reserve, and the hourly backup. */
 @WithClusters
+@Tag("campaign")
 @Isolated("up to six nodes with short leases need both processors")
 class ChangingHostsLabTest {
     private final List<LabNode> nodes = new ArrayList<>();
@@ -49,7 +43,6 @@ class ChangingHostsLabTest {
     }
 
     @Test
-    @Tag("release")
     void nodeInReserveTakesOverAndTheReplacedFounderReturnsHarmlessly() throws IOException {
         grow(5, "5s");
         add("5s", "node", "join", admin("node", "token", "node6"));
@@ -70,7 +63,6 @@ class ChangingHostsLabTest {
     }
 
     @Test
-    @Tag("release")
     void fiveHostsEndOneAfterAnotherAndReturnInAnotherOrder() throws IOException {
         grow(5, "5s");
         asked = 5;
@@ -94,138 +86,6 @@ class ChangingHostsLabTest {
     }
 
     @Test
-    void fiveHostsCrashDownToOneThatIsForcedToGoOn() throws IOException {
-        grow(5, "15m");
-        asked = 5;
-        admin("vm", "add", "vm1", "--memory", "32MiB", "--node", "node3");
-        awaitStatus("vm1 +Running +node3");
-        assertThat(run("quorum", "force", "--yes", "--reason", "too early").all())
-                .contains("exit code 3", "a majority of the voters answers");
-        for (int crashed : List.of(1, 2)) {
-            node(crashed).crash();
-            awaitStatus("node" + crashed + " +Down");
-        }
-        awaitStatus("3 of 3 answer");
-
-        // The voters have shrunk, so only ZooKeeper loses its majority.
-        node(3).crash();
-        force();
-        awaitStatus("quorum is forced.*vm1 +Running +node[45]");
-        awaitMembers(4, 5);
-
-        node(4).crash();
-        force();
-        awaitStatus("quorum is forced.*vm1 +Running +node5");
-        assertThat(admin("events", "--limit", "200"))
-                .contains("is forced to continue without", "the quorum was forced by");
-
-        Stream.of(2, 1, 3, 4).map(this::node).forEach(LabNode::startAgent);
-        asked = 1;
-        awaitMembers(1, 2, 3, 4, 5);
-        awaitStatus("Healthy.*5 of 5 answer.*vm1 +Running +node5");
-    }
-
-    private void force() {
-        // ZooKeeper serves for a moment after the crash. A dry run that begins then waits for a coordinator.
-        await().atMost(Lab.LIMIT)
-                .untilAsserted(() -> assertThat(
-                                run(forcing("--dry-run", "--timeout=10s")).all())
-                        .contains("exit code 0", "ZooKeeper to continue without"));
-        assertThat(run(forcing()).all()).contains("exit code 2", "needs confirmation");
-        admin(forcing("--yes", "--timeout=2m"));
-    }
-
-    private static String[] forcing(String... options) {
-        return Stream.concat(Stream.of("quorum", "force", "--reason", "pulled the plug"), Stream.of(options))
-                .toArray(String[]::new);
-    }
-
-    @Test
-    void deadHostIsReplacedAndTheOthersLeaveForGood() throws IOException {
-        grow(3, "15m");
-        asked = 2;
-        node(1).crash();
-        awaitStatus("node1 +Down");
-        admin("node", "replace", "node1", "--with", "node4", "--dry-run");
-        assertThat(run("node", "replace", "node9").err()).contains("there is no node 'node9'");
-        awaitMembers(1, 2, 3);
-
-        admin("node", "replace", "node1", "--with", "node4");
-        add("15m", "node", "join", admin("node", "replace", "node1", "--with", "node4"));
-        awaitMembers(2, 3, 4);
-        asked = 4;
-        admin("vm", "add", "vm1", "--memory", "32MiB", "--node", "node2");
-        awaitStatus("3 of 3 answer.*vm1 +Running");
-
-        assertThat(leave(2, "--dry-run").err()).contains("drain node2", "nothing was changed");
-        Command interrupted = Command.start(
-                root,
-                Map.of(),
-                List.of(
-                        "node",
-                        "leave",
-                        "--for-good",
-                        "--config",
-                        node(2).config().toString()));
-        try {
-            await().atMost(Lab.LIMIT).until(() -> Files.exists(root.resolve("node2/leaving")));
-        } finally {
-            interrupted.close();
-        }
-        await().atMost(Lab.LIMIT).until(() -> !node(2).agentRuns());
-        for (int leaving : List.of(2, 2, 3)) {
-            assertThat(leave(leaving, "--limit=1m").all()).contains("exit code 0", "was evicted; uninstall");
-        }
-
-        awaitMembers(4);
-        awaitStatus("1 of 1 answer.*vm1 +Running +node4");
-        assertThat(leave(4, "--yes").err()).contains("no other host");
-        assertThat(admin("certs", "list").lines().filter(line -> line.matches(".*node[123].*")))
-                .hasSize(6)
-                .allSatisfy(line -> assertThat(line).endsWith("yes"));
-        node(2).startAgent();
-        assertThat(node(2).agent().onExit().join().exitValue()).isEqualTo(3);
-    }
-
-    @Test
-    @Tag("release")
-    void revokedNodeLosesItsLeaseAndItsServerWithinAMinute() throws IOException {
-        grow(3, "15m");
-        EmbeddedServer own =
-                ConfigFile.read(node(3).config()).zookeeper().embedded().orElseThrow();
-        SSLContext agent = TlsKeys.ofNode(new TlsFolder(root.resolve("node1/tls")), InstantSource.system())
-                .context(AccessRole.AGENT);
-        Callable<String> mode = () -> ClosedClusterLabTest.answer(
-                agent.getSocketFactory(), own.address().clientPort());
-        await().atMost(Lab.LIMIT).until(mode, answer -> answer.contains("Mode: "));
-
-        admin("certs", "revoke", "node3", "--force");
-
-        await().atMost(Duration.ofMinutes(1))
-                .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> {
-                    assertThat(mode.call()).contains("not currently serving");
-                    assertThat(run("status").out()).containsPattern("node3 +Down");
-                });
-    }
-
-    @Test
-    @Tag("release")
-    void hungServerOfALivingNodeIsShownUntilItServesAgain() throws IOException {
-        grow(3, "15m");
-        ProcessHandle server = node(3).zookeeper().orElseThrow();
-
-        Signals.send("STOP", List.of(server));
-        awaitStatus("node3.*its ZooKeeper server is not serving requests");
-
-        Signals.send("CONT", List.of(server));
-        await().atMost(Lab.LIMIT)
-                .untilAsserted(() ->
-                        assertThat(admin("status")).contains("Healthy").doesNotContain("is not serving requests"));
-    }
-
-    @Test
-    @Tag("release")
     void voterTakesABackupByItselfThatRestoresARemovedVm() throws IOException {
         grow(1, "15m");
         admin("vm", "add", "vm1", "--memory", "32MiB", "--state", "off");
@@ -239,27 +99,6 @@ class ChangingHostsLabTest {
         admin("restore", taken[0].toString(), "--yes");
 
         awaitStatus("vm1 +Off");
-    }
-
-    @Test
-    @Tag("release")
-    void ensembleFormsAndChangesAgainAfterAllItsDataIsLost() throws IOException {
-        grow(3, "15m");
-        for (LabNode node : nodes) {
-            node.crash();
-            Files.move(root.resolve(node.name() + "/zookeeper"), root.resolve(node.name() + ".lost"));
-        }
-        nodes.forEach(LabNode::startAgent);
-        awaitStatus("safe mode");
-
-        add("15m", "node", "join", admin("node", "token", "node4"));
-
-        awaitMembers(1, 2, 3, 4);
-    }
-
-    private Command.Result leave(int number, String option) {
-        return run(
-                "node", "leave", "--for-good", "--config", node(number).config().toString(), option);
     }
 
     private void grow(int size, String replaceAfter) throws IOException {

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** One ZooKeeper server fails on a node that is otherwise well. */
+/** One ZooKeeper server fails on a node that is otherwise well. These steps pass the time of the long lease before. */
 interface FailingServerSteps extends OnJoinedHosts {
     @Test
     @Order(3)

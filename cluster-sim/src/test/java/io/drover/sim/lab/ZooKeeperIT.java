@@ -7,9 +7,16 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A secured cluster on emulated Hyper-V whose ZooKeeper servers are damaged and replaced. */
+/** A secured cluster on emulated Hyper-V whose ZooKeeper servers and records are damaged, lost, shrunk and moved. */
 @Journey
-class ZooKeeperIT implements FailingServerSteps, ExistingVmsSteps, ReplacedHostSteps {
+class ZooKeeperIT
+        implements LostRecordsSteps,
+                FailingServerSteps,
+                ExistingVmsSteps,
+                ReplacedHostSteps,
+                LostMajoritySteps,
+                DepartureSteps,
+                ExternalEnsembleSteps {
     private JoinedHosts hosts;
 
     @Override
