@@ -116,6 +116,12 @@ final class CopyWatch implements AutoCloseable {
         return silence.getOrDefault(vm, Duration.ZERO);
     }
 
+    /** Returns for how long a guest has now said nothing; zero if it has not spoken during this watch. */
+    synchronized Duration silence(String vm) {
+        long now = System.nanoTime();
+        return Duration.ofNanos(now - spokeAt.getOrDefault(vm, now));
+    }
+
     @Override
     public void close() {
         stop.countDown();

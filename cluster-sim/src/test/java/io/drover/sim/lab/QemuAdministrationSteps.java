@@ -1,12 +1,17 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.drover.proto.v1.VmPriority;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import io.drover.proto.v1.NodeState;
 
 /** What an administrator decides with the command, and the agents carry out. */
 interface QemuAdministrationSteps extends QemuSteps {
@@ -124,5 +129,24 @@ interface QemuAdministrationSteps extends QemuSteps {
         lab().awaitVoters();
         assertThat(done("node", "show", voter)).contains("vote          yes\n", "lease         Held\n");
         cluster().assertUnharmed();
+    }
+
+    /** It goes last, because the cluster would miss the witness until its lease had ended. */
+    @Test
+    @Order(Journey.LAST + 3)
+    default void aWitnessIsShownAsOneAndIsGivenNothing() throws IOException {
+        Path config = QemuStranger.witness(lab(), "witness");
+        try (Command _ = lab().begin("witness", "--config", config.toString())) {
+            lab().awaitStatus("the witness is up", status -> Statuses.node(status, "witness").getState() == NodeState.NODE_STATE_UP);
+
+            assertThat(done("node", "show", "witness")).contains("as a witness that runs no VMs");
+            assertThat(lab().drover("status").out()).containsPattern("witness +Up .*witness");
+            assertThat(QemuStranger.dataFolder(config).resolve("guard/server.pid"))
+                    .doesNotExist();
+            assertThat(refusal(REFUSED, "node", "drain", "witness", "--yes"))
+                    .contains("it is a witness, which runs no VMs");
+            assertThat(refusal(REFUSED, "vm", "migrate", "vm1", "--to", "witness", "--yes"))
+                    .contains("witness: is a witness");
+        }
     }
 }

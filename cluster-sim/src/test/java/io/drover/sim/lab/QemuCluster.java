@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster of {@link QemuIT}. In its sound state it is healthy, and each node runs the VM with its number.
@@ -48,6 +49,7 @@ final class QemuCluster {
 
     private Beginning beginning;
     private boolean isBroken;
+    private @Nullable QemuHostLoss loss;
 
     /** The cluster as the current step found it. */
     private record Beginning(
@@ -113,8 +115,11 @@ final class QemuCluster {
         return lab.nodesBut(coordinator().name());
     }
 
-    /** Brings the sound state back. */
+    /** Brings the sound state back. A lost host stays lost, because the last steps all look at that one loss. */
     void restore() {
+        if (loss != null) {
+            return;
+        }
         // Each further step would wait for the same thing again.
         assertThat(isBroken).as("an earlier step has left the cluster broken").isFalse();
         isBroken = true;
@@ -275,5 +280,14 @@ final class QemuCluster {
                         .isEqualTo(before.breaks());
             }
         }
+    }
+
+    /** Returns the loss of the coordinator's host, which happens at the first call. */
+    QemuHostLoss loss() {
+        if (loss == null) {
+            isBroken = true;
+            loss = QemuHostLoss.of(this);
+        }
+        return loss;
     }
 }

@@ -13,7 +13,8 @@ class QemuIT
                 QemuMigrationSteps,
                 QemuMaintenanceSteps,
                 QemuKeptLeaseSteps,
-                QemuLostLeaseSteps {
+                QemuLostLeaseSteps,
+                QemuHostLossSteps {
     private QemuCluster cluster;
 
     @BeforeAll

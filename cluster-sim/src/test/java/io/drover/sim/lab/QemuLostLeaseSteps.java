@@ -3,7 +3,9 @@ package io.drover.sim.lab;
 import static io.drover.sim.lab.QemuCluster.VMS;
 import static io.drover.sim.lab.QemuCluster.vmOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.drover.proto.v1.Event;
 import io.drover.proto.v1.VmState;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -12,6 +14,46 @@ import org.junit.jupiter.api.Test;
 interface QemuLostLeaseSteps extends QemuSteps {
     String PAUSED_BY_AGENT = "is paused because the lease";
     String PAUSED_BY_WATCHDOG = "is paused, because the node's lease";
+
+    /** One agent is dead, one hangs, and the third has thus lost its voters. */
+    @Test
+    default void guestsArePausedWithoutALeaseAndGoOnWhenItReturns() {
+        LabNode dead = cluster().others().getFirst();
+        LabNode hung = cluster().others().getLast();
+        done("config", "set", "lease.keepPaused=2m");
+        // Otherwise the node that is back last would be fenced.
+        done("disarm", "--reason", "a test of leases");
+        // The nodes have the setting by then.
+        cluster().awaitRenewals(Duration.ofSeconds(1));
+
+        try (CopyWatch watch = new CopyWatch(lab(), VMS)) {
+            dead.killAgent();
+            dead.forbidStandIn();
+            hung.freezeAgent();
+            hung.forbidStandIn();
+
+            await("all guests stand still")
+                    .atMost(Lab.LIMIT)
+                    .pollInterval(Duration.ofMillis(250))
+                    .until(() -> VMS.stream().allMatch(vm -> watch.silence(vm).toSeconds() >= 2)
+                            && lab().nodes().stream()
+                                    .allMatch(node -> node.leaseLeft().isZero()));
+
+            dead.startAgent();
+            hung.thawAgent();
+            cluster().awaitRestartedAgents();
+            lab().awaitAllUp();
+            cluster().assertUnharmed();
+            assertThat(watch.faults()).isEmpty();
+        } finally {
+            lab().reviveNodes();
+            done("arm", "--yes");
+        }
+        await().atMost(Lab.LIMIT)
+                .untilAsserted(() -> assertThat(cluster().events())
+                        .extracting(Event::getText)
+                        .anyMatch(text -> text.contains(PAUSED_BY_WATCHDOG)));
+    }
 
     @Test
     default void theGuestOfAHungAgentIsPausedByTheWatchdogProcessAndRestartsElsewhere() {
