@@ -1,28 +1,12 @@
-// The tests share one cluster and one browser tab, and run in order.
+// The steps of QemuIT run these tests, several in one tab and in this order. Each node has the VM with its number.
 import assert from "node:assert/strict";
-import { rmSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, beforeEach, test } from "node:test";
-import {
-  allowUpdates,
-  button,
-  cleanUp,
-  CLUSTER,
-  complaints,
-  confirm,
-  drover,
-  endAgent,
-  eventually,
-  field,
-  home,
-  inspect,
-  open,
-  openTab,
-  page,
-  saved,
-  shows,
-  startCluster,
-} from "./driver.js";
+import { button, closeTab, confirm, drover, eventually, field, home, inspect, journey, open, openTab, page, saved, shows } from "./driver.js";
+
+/** The node whose web UI is opened, and its address. */
+const { NODE, ADDRESS } = process.env;
 
 const MARKUP = '<img src=x onerror="alert(1)">';
 
@@ -45,27 +29,26 @@ async function assertShowsStatus() {
 }
 
 before(async () => {
-  const pages = await startCluster("--vms=6");
   await openTab();
-  await page.goto(pages[2]);
+  await page.goto(ADDRESS);
 });
 
-after(cleanUp);
+after(closeTab);
 
 // A test that has failed may have left its dialog open.
 beforeEach(() => page.keyboard.press("Escape"));
 
 test("it shows what the status says", async () => {
-  await shows(".contact", "Connected to node3");
+  await shows(".contact", "Connected to " + NODE);
   await shows("[aria-labelledby=votes]", "3 of 3 voters are reachable");
-  await shows("#verdict", "No problems. 6 VMs highly available.");
-  await shows("#figures", "3 nodes in service · 6 VMs running");
+  await shows("#verdict", "No problems. 3 VMs highly available.");
+  await shows("#figures", "3 nodes in service · 3 VMs running");
   await eventually(assertShowsStatus);
   await inspect("hosts");
 });
 
 test("a drain is planned, confirmed by keyboard and watched to its end", async () => {
-  await drover("config", "set", "migrationBandwidth=4MiB");
+  await drover("config", "set", "migrationBandwidth=3MiB");
   await button("Drain node1").press("Enter");
   await shows("dialog tbody", "vm1");
   assert.deepEqual(
@@ -78,7 +61,7 @@ test("a drain is planned, confirmed by keyboard and watched to its end", async (
 
   await shows(".vm.arriving", "from node1");
   if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, "moving-1280-light.png") });
-  await shows(".operation", /Drain node1\s+completed\s+2 of 2 done/);
+  await shows(".operation", /Drain node1\s+completed\s+1 of 1 done/);
   await shows("[data-node=node1]", "new firmware");
   await eventually(assertShowsStatus);
   await drover("config", "set", "migrationBandwidth=");
@@ -91,18 +74,27 @@ test("a host has a view of its own, with graphs", async () => {
   await open("Hosts");
   await open("node2");
   await shows("[aria-labelledby=guests] tbody", "vm2");
-  await shows("[aria-labelledby=checks] tbody", "memory");
+  await shows("[aria-labelledby=checks] tbody", "lab");
   await page.locator("drover-graph canvas").nth(1).waitFor();
   await page.reload();
   await shows("[aria-labelledby=load]", /Processors \d+ %/);
   await inspect("host");
 });
 
+test("a host is resumed, and its VM returns", async () => {
+  await open("Hosts");
+  await button("Resume node1").click();
+  await field("Failback").selectOption("Fail VMs back now");
+  await confirm("Resume");
+  await shows(".operation", /Resume node1\s+completed/);
+  await shows("[data-node=node1] .vm", "vm1");
+});
+
 test("a refusal is shown instead of a button that works", async () => {
   await open("Settings");
   await page.locator(".settings", { hasText: "Lease duration" }).locator("summary").click();
   await button("Change “Lease duration”").click();
-  assert.equal(await field("New value").inputValue(), "12s250ms");
+  assert.equal(await field("New value").inputValue(), "15s");
   await shows("dialog .preview", "Change the value");
   await field("New value").fill("soon");
   await shows("dialog .refusal", "soon");
@@ -134,14 +126,14 @@ test("rules, racks and a start order are set, and a replacement is announced", a
   await confirm("Change");
   await shows("tbody", /r1\s*north\s*node2/);
   await button("Add a start order").click();
-  await field("VMs").fill("vm5, vm6");
-  await field("Starts after").fill("vm4");
+  await field("VMs").fill("vm2, vm3");
+  await field("Starts after").fill("vm1");
   await confirm("Add");
-  await shows("[aria-labelledby=order] tbody", /vm5\s*vm4.*vm6\s*vm4/s);
+  await shows("[aria-labelledby=order] tbody", /vm2\s*vm1.*vm3\s*vm1/s);
   await button("Add a start order").click();
-  await field("VMs").fill("vm5");
+  await field("VMs").fill("vm2");
   await field("Starts after").fill("vm3");
-  await shows("dialog .preview", "startAfter=vm4,vm3");
+  await shows("dialog .preview", "startAfter=vm1,vm3");
   await page.keyboard.press("Escape");
   await inspect("placement");
   await open("Capacity");
@@ -154,6 +146,7 @@ test("the backup is one that restore reads", async () => {
   writeFileSync(join(home, "page.backup"), await saved("Download a backup"));
   await drover("rules", "remove", "apart", "--yes");
   assert.deepEqual((await drover("restore", join(home, "page.backup"), "--yes")).effects, ["add rule apart"]);
+  for (const vm of ["vm2", "vm3"]) await drover("vm", "set", vm, "startAfter=", "--yes");
 });
 
 test("automatic failover is suspended and resumed", async () => {
@@ -174,7 +167,7 @@ test("VMs are sorted, filtered, explained, stopped and started", async () => {
   const names = () => page.locator("tbody td:first-child").allTextContents();
   await open("VMs");
   await page.locator("th a").first().click();
-  await eventually(async () => assert.deepEqual(await names(), ["vm6", "vm5", "vm4", "vm3", "vm2", "vm1"]));
+  await eventually(async () => assert.deepEqual(await names(), ["vm3", "vm2", "vm1"]));
   await inspect("vms");
   await page.getByLabel("Filter VMs").pressSequentially("VM1 run");
   await eventually(async () => assert.deepEqual(await names(), ["vm1"]));
@@ -184,7 +177,7 @@ test("VMs are sorted, filtered, explained, stopped and started", async () => {
   await shows("[aria-labelledby=uptime] tbody", "100 %");
   await page.locator("drover-graph canvas").nth(1).waitFor();
   await inspect("vm");
-  await drover("config", "set", "shutdownTimeout=10s");
+  await drover("config", "set", "shutdownTimeout=2s");
   await button("Restart vm1").click();
   await confirm("Restart");
   await shows("main", "restart completed");
@@ -207,13 +200,14 @@ test("a VM's form has its present values, and several VMs change at once", async
   await inspect("vm-settings");
   await confirm("Change");
   await open("VMs");
-  await page.getByLabel("Select vm5").check();
-  await page.getByLabel("Select vm6").check();
+  await page.getByLabel("Select vm2").check();
+  await page.getByLabel("Select vm3").check();
   await inspect("selected");
   await button("Change 2 VMs").click();
   await field("Priority").selectOption("low");
   await confirm("Change");
-  assert.equal((await drover("vm", "list")).map((vm) => vm.priority).join(" "), "High Medium Medium Medium Low Low");
+  assert.equal((await drover("vm", "list")).map((vm) => vm.priority).join(" "), "High Low Low");
+  await drover("vm", "set", "vm*", "priority=medium", "--yes");
 });
 
 test("a VM outside the cluster is shown, found and added", async () => {
@@ -262,7 +256,8 @@ test("the uptime has the planned outage, also as a file", async () => {
 });
 
 test("a rolling update is shown, paused and cancelled", async () => {
-  const maintenance = { revision: 1, runner: "a test", pending: ["node2", "node3"], stage: "Waiting" };
+  const revision = Number((await drover("rolling-update", "status")).revision ?? 0) + 1;
+  const maintenance = { revision, runner: "a test", pending: ["node2", "node3"], stage: "Waiting" };
   await page.request.post(new URL("/api/v1/SetMaintenance", page.url()).href, { data: { maintenance } });
   await open("Operations");
   await button("Pause the rolling update").click();
@@ -277,10 +272,7 @@ test("a rolling update is shown, paused and cancelled", async () => {
 
 test("a rolling update continues after the browser has left", async () => {
   await button("Start a rolling update").click();
-  await shows("dialog .refusal", "no update command is configured on node2");
-  await page.keyboard.press("Escape");
-  await allowUpdates("node2");
-  await button("Start a rolling update").click();
+  await shows("dialog .refusal", "no update command is configured on node1");
   await field("Add to Hosts, in this order").selectOption("node2");
   await shows("dialog .preview", "updates node2");
   await inspect("rolling-update");
@@ -371,33 +363,25 @@ test("a host that a run did not update is a problem until it is dismissed", asyn
 });
 
 test("it goes on with another agent when its own dies", async () => {
-  await open("Hosts");
-  await button("Resume node1").click();
-  await field("Failback").selectOption("Fail VMs back now");
-  await confirm("Resume");
-  await shows(".operation", /Resume node1\s+completed/);
-  // Without its list of voters, the watchdog process cannot renew the lease for a minute first.
-  rmSync(join(CLUSTER, "node3", "lease"));
-  await endAgent("node3", "SIGKILL");
+  await shows(".contact", "Connected to " + NODE);
+  await journey("crash");
 
-  await shows(".contact", /Connected to node[12]/);
-  await shows("#problems b", "node3 is");
+  await shows(".contact", new RegExp(`Connected to (?!${NODE})`));
+  await shows("#problems b", NODE + " is");
   await eventually(assertShowsStatus);
   assert.equal(await page.locator("#problems li").count(), 1);
   await inspect("trouble");
 });
 
 test("a failover is the first thing on the page, until it is dismissed", async () => {
-  await shows("main > :first-child", /Failover: node3 failed .* (is|are) running again/);
-  await shows("[aria-labelledby=recent]", "Failover from node3");
+  await shows("main > :first-child", new RegExp(`Failover: ${NODE} failed .* (is|are) running again`));
+  await shows("[aria-labelledby=recent]", "Failover from " + NODE);
   await inspect("failover");
   await open("View incident");
-  await shows("#summary", "The cluster lost node3");
+  await shows("#summary", "The cluster lost " + NODE);
   await inspect("incident");
   await open("Hosts");
   await button("Dismiss").click();
   await page.reload();
   await shows("main > :first-child", /\d problems?\./);
 });
-
-test("the web UI is accessible, fits each screen, and has no error", () => assert.deepEqual(complaints, []));

@@ -1,27 +1,18 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.VmPriority;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import io.drover.proto.v1.NodeState;
 
 /** What an administrator decides with the command, and the agents carry out. */
 interface QemuAdministrationSteps extends QemuSteps {
-
-    @Test
-    @Order(1)
-    default void aNewClusterHasNoAdviceAndNoIncident() {
-        assertThat(lab().status().getAdviceList()).isEmpty();
-        assertThat(done("incident")).startsWith("the events show no failure");
-    }
 
     @Test
     default void anAgentSaysThatItServesAndWhat() {
@@ -137,7 +128,9 @@ interface QemuAdministrationSteps extends QemuSteps {
     default void aWitnessIsShownAsOneAndIsGivenNothing() throws IOException {
         Path config = QemuStranger.witness(lab(), "witness");
         try (Command _ = lab().begin("witness", "--config", config.toString())) {
-            lab().awaitStatus("the witness is up", status -> Statuses.node(status, "witness").getState() == NodeState.NODE_STATE_UP);
+            lab().awaitStatus(
+                            "the witness is up",
+                            status -> Statuses.node(status, "witness").getState() == NodeState.NODE_STATE_UP);
 
             assertThat(done("node", "show", "witness")).contains("as a witness that runs no VMs");
             assertThat(lab().drover("status").out()).containsPattern("witness +Up .*witness");

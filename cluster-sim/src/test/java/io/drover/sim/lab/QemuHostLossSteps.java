@@ -17,6 +17,17 @@ import org.junit.jupiter.api.Test;
 /** The coordinator's host loses its power, once, and the operator asks what has happened. */
 interface QemuHostLossSteps extends QemuSteps {
 
+    /** It is the first of these steps, because the browser must be connected to the host before the loss. */
+    @Test
+    @Order(Journey.LAST)
+    default void theWebUiOutlivesItsHostAndShowsTheFailover() throws Exception {
+        browser(cluster().coordinator())
+                .on("crash", _ -> cluster().loss())
+                .passes(
+                        "it goes on with another agent when its own dies",
+                        "a failover is the first thing on the page, until it is dismissed");
+    }
+
     @Test
     @Order(Journey.LAST + 1)
     default void theGuestOfALostHostRestartsOnceAndTheOthersDoNotNotice() {

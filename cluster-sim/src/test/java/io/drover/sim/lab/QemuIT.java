@@ -6,9 +6,10 @@ import org.junit.jupiter.api.BeforeEach;
 
 /** Three real agents with QEMU guests. Each guest counts, so its own output shows what has happened to it. */
 @Journey
-@Needs({Tool.QEMU, Tool.SAMBA, Tool.ROOT})
+@Needs({Tool.QEMU, Tool.CHROMIUM, Tool.SAMBA, Tool.ROOT})
 class QemuIT
-        implements QemuAdministrationSteps,
+        implements QemuWebUiSteps,
+                QemuAdministrationSteps,
                 QemuRefusalSteps,
                 QemuMigrationSteps,
                 QemuMaintenanceSteps,

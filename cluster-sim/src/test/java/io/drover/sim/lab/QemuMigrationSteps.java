@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.proto.v1.DrainStatus;
-import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.OperationState;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -130,6 +129,8 @@ interface QemuMigrationSteps extends QemuSteps {
 
     /** The node's record is written a moment after the operation's. */
     private void awaitDrain(String node, DrainStatus outcome) {
-        lab().awaitStatus(node + ": " + outcome, status -> Statuses.node(status, node).getDrainStatus() == outcome);
+        lab().awaitStatus(
+                        node + ": " + outcome,
+                        status -> Statuses.node(status, node).getDrainStatus() == outcome);
     }
 }

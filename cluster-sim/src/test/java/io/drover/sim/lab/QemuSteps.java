@@ -16,6 +16,13 @@ interface QemuSteps {
         return cluster().lab();
     }
 
+    /** Returns a browser that opens the web UI of this node. */
+    default Browser browser(LabNode node) {
+        return Browser.of(lab(), "page.test.js")
+                .with("NODE", node.name())
+                .with("ADDRESS", "http://" + node.pageAddress());
+    }
+
     /** Runs a command that must exit with 0, and returns its output. */
     @CanIgnoreReturnValue
     default String done(String... arguments) {
