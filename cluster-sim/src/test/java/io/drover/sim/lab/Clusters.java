@@ -142,18 +142,6 @@ final class Clusters implements AutoCloseable {
         }
     }
 
-    /** Starts two emulated Hyper-V hosts and a witness, on a Samba share of 256 MiB. */
-    HypervCluster hypervOnSamba(boolean hasLeases, Duration lease, Map<String, String> variables, String... options)
-            throws IOException {
-        HypervCluster cluster = configureOnSamba(hasLeases, 256, variables);
-        synchronized (STARTING) {
-            cluster.up(
-                    0, Stream.concat(Stream.of("--witness"), Stream.of(options)).toArray(String[]::new));
-            cluster.setLease(lease);
-        }
-        return cluster;
-    }
-
     /** Returns a cluster on a Samba share without starting it. Skips the test unless it runs as root. */
     HypervCluster configureOnSamba(boolean hasLeases, long shareMiB, Map<String, String> variables) throws IOException {
         SambaAssumptions.assumeSamba();

@@ -3,12 +3,22 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.sim.hyperv.EmulatedHosts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Hosts are isolated while no domain controller answers. */
+/** Hosts are isolated or boot while no domain controller answers. */
 interface KerberosSteps {
+    String NO_KDC = "no domain controller answers";
+
     SambaSite site();
 
     HypervCluster cluster();
@@ -34,10 +44,79 @@ interface KerberosSteps {
         assertThat(site().history("isolated")).isEqualTo("restarts 0 hosts HV1");
     }
 
+    @Test
+    @Order(Journey.LAST)
+    default void aColdStartWaitsForALateKdc() throws Exception {
+        site().add("cold", "node1", "");
+        site().kdc().stop();
+        try {
+            for (String node : HypervCluster.NODES) {
+                cluster().crash(node);
+            }
+            for (String node : HypervCluster.NODES) {
+                cluster().revive(node);
+            }
+            cluster()
+                    .until(
+                            SambaSite.START_LIMIT,
+                            () -> assertThat(cluster().status())
+                                    .containsPattern("cannot join until its hypervisor answers.*" + NO_KDC));
+            assertThat(cluster().status()).doesNotContain("quorum force", "drover config set");
+            assertThat(site().registrations("cold")).containsExactly("HV1 OFF");
+        } finally {
+            site().kdc().run();
+        }
+        assertThat(site().history("cold")).startsWith("restarts 1 ");
+    }
+
+    /** Without a ticket the watchdog process can only end the worker process, and a new one has never seen the guest. */
+    @Test
+    @Order(Journey.LAST + 1)
+    default void anIsolatedHostWithoutTicketsEndsTheWorkerProcess() throws Exception {
+        site().domain().issueTicketsFor(Duration.ofSeconds(15));
+        ProcessHandle agent = cluster().agent("node1");
+        cluster().killAgent("node1");
+        cluster().until(() -> assertThat(LabNode.hasExited(agent)).isTrue());
+        cluster().startAgent("node1");
+        site().add("unticketed", "node1", "");
+        Process worker = startWorker("unticketed");
+        site().repairBy(worker::destroyForcibly);
+        CompletableFuture<Instant> workerEnd = worker.onExit().thenApply(_ -> Instant.now());
+
+        site().silenceKdc();
+        restartWatchdogWithoutATicket("node1");
+        site().awaitProblem("node1.*" + NO_KDC);
+        assertThat(site().history("unticketed")).isEqualTo("restarts 0 hosts HV1");
+        assertThat(workerEnd).as("expired tickets alone stop no VM").isNotDone();
+
+        site().silence("node2", "node3");
+        assertThat(workerEnd).succeedsWithin(Lab.LIMIT);
+        Instant leaseEnd = cluster().leaseEnd("node1");
+        assertThat(workerEnd.join()).isBetween(leaseEnd, leaseEnd.plus(SambaSite.KILL_TIME));
+    }
+
     /** Asks no agent, because they may be frozen. */
     private void awaitRegistration(String vm, String registration) {
         await().atMost(Lab.LIMIT)
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> assertThat(site().registrations(vm)).containsExactly(registration));
+    }
+
+    /** Emulated guests have no process, so this one stands in for a VM's worker. It ends with its input. */
+    private Process startWorker(String vm) throws IOException {
+        String id = EmulatedHosts.spec(vm).id();
+        Path program = Files.copy(Path.of("/bin/sh"), site().file("vmwp.exe"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.writeString(site().file(id), "read line");
+        return new ProcessBuilder(program.toString(), id)
+                .directory(program.getParent().toFile())
+                .start();
+    }
+
+    private void restartWatchdogWithoutATicket(String node) throws IOException {
+        Path log = cluster().dataFolder(node).resolve("guard").resolve("server.log");
+        int logged = Files.readString(log).length();
+        cluster().service(node, "guard").orElseThrow().destroyForcibly();
+        cluster()
+                .until(() -> assertThat(Files.readString(log).substring(logged)).contains(NO_KDC));
     }
 }
