@@ -2,11 +2,12 @@ package io.drover.sim.lab;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInfo;
 
 /** The journey of a {@link SambaSite}. Each step begins with three healthy nodes, and makes the VMs that it needs. */
 @Journey
-@Needs({Tool.ROOT, Tool.SAMBA, Tool.KDC})
-class SambaIT implements HypervMoveSteps, HypervChangeSteps, SilentHostSteps, KerberosSteps {
+@Needs({Tool.ROOT, Tool.SAMBA, Tool.KDC, Tool.CHROMIUM})
+class SambaIT implements SituationSteps, HypervMoveSteps, HypervChangeSteps, SilentHostSteps, KerberosSteps {
     private SambaSite site;
 
     @BeforeAll
@@ -15,9 +16,12 @@ class SambaIT implements HypervMoveSteps, HypervChangeSteps, SilentHostSteps, Ke
     }
 
     @BeforeEach
-    void restoreTheSoundState() throws Exception {
+    void restoreTheSoundState(TestInfo step) throws Exception {
         site.repair();
-        site.removeVms();
+        // Those steps come first, and share their many VMs.
+        if (step.getTestMethod().orElseThrow().getDeclaringClass() != SituationSteps.class) {
+            site.removeVms();
+        }
         site.awaitHealthy();
     }
 
