@@ -5,7 +5,8 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 
 export const DOMAIN = "corp.example";
-export const ADDRESS = "127.84.1.1";
+// The port of LDAP is fixed, so each run has its own address.
+export const ADDRESS = `127.85.${(process.pid >> 7) % 256}.${(process.pid % 128) + 1}`;
 export const PASSWORD = "Pässword-of-3-kinds";
 
 /** Creates the domain in a new folder. `groups` has the members of each group; those that are no group become users. */

@@ -1,11 +1,11 @@
-// A secured cluster of emulated Hyper-V hosts, which asks a Samba domain controller. The tests run in order.
+// Logins to the cluster of SecuredClusterIT, by links and by the accounts of a Samba domain controller. See LoginSteps.java.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { ADDRESS, DOMAIN, PASSWORD, startDomain } from "./domain.js";
-import { button, cleanUp, complaints, confirm, drover, eventually, home, inspect, open, openTab, page, shows } from "./driver.js";
+import { button, closeTab, confirm, drover, eventually, home, inspect, open, openTab, page, shows, visit } from "./driver.js";
 
 let domain, origin;
 
@@ -28,32 +28,35 @@ const post = (method, request) =>
     ["/api/v1/" + method, JSON.stringify(request)],
   );
 
-before(async () => {
+/** Starts the domain controller and tells the cluster of it, unless an earlier test has. */
+async function useDomain() {
+  if (domain) return;
   domain = startDomain(join(home, "domain"), {
     "Night Shift": ["anna"],
     "Hyper-V Admins": ["Night Shift"],
     Helpdesk: ["vera"],
     Sales: ["otto"],
   });
-  const options = "--tls --hypervisor hyperv-emulated --vms 10 --base-port 0 --start-timeout 4m --set lease.toleratedInterruption=30s";
-  const { pages } = await drover("local", "up", ...options.split(" "));
-  origin = new URL(pages[0]).origin;
-  await drover("vm", "remove", "*", "--yes");
   const settings = [`servers=${ADDRESS}`, `caFile=${domain.certificate}`, "administrators=Hyper-V Admins", "viewers=Helpdesk"];
   await eventually(async () => assert.ok((await drover("integration", "set", "domain", DOMAIN, ...settings)).effects));
-  await openTab();
   await eventually(async () => {
     await page.goto(origin + "/");
     assert.ok(await page.getByLabel("Domain account").isVisible());
   });
+}
+
+before(async () => {
+  origin = "https://" + (await drover("status")).nodes[0].httpAddress;
+  await openTab();
 });
 
 after(async () => {
   await domain?.stop();
-  await cleanUp();
+  await closeTab();
 });
 
 test("a stranger learns how to get in, and wrong credentials get nothing", async () => {
+  await useDomain();
   assert.equal((await page.goto(origin + "/")).status(), 401);
   await inspect("login");
   domain.tool("user", "create", "gone", PASSWORD);
@@ -73,17 +76,10 @@ test("a stranger learns how to get in, and wrong credentials get nothing", async
   await inspect("refused");
 });
 
-test("an administrator of the domain adds ten VMs at once, drains a host and logs out", async () => {
+test("an administrator of the domain drains a host and logs out", async () => {
+  await useDomain();
   await logIn("CORP\\Anna");
   await shows(".visitor", /anna@corp.example\s+administrator/);
-  await open("Discover");
-  await page.getByLabel("Select all").check();
-  await inspect("discover-ten");
-  await button("Add 10 VMs").click();
-  await page.locator("dialog tbody tr").nth(9).waitFor();
-  await inspect("add-ten");
-  await confirm("Add");
-  await shows("#verdict", "10 VMs highly available");
   await open("Hosts");
   await button("Drain node2").click();
   await confirm("Drain");
@@ -98,6 +94,7 @@ test("an administrator of the domain adds ten VMs at once, drains a host and log
 });
 
 test("a viewer can change nothing, and is thrown out on request", async () => {
+  await useDomain();
   await logIn("vera@corp.example");
   await shows(".visitor", "viewer");
   for (const [tab, content] of [
@@ -132,7 +129,7 @@ test("a link logs in once, and not after its time", async () => {
 });
 
 test("another site gets nothing from a browser that is logged in", async (context) => {
-  await logIn("anna");
+  await visit("node1");
   await shows(".visitor", "administrator");
   // Browsers send cookies to another port of the same host, so this is the closest that a foreign page can be.
   const site = createServer((request, response) => response.end("<title>Another site</title>")).listen(0, "127.0.0.1");
@@ -154,10 +151,9 @@ test("another site gets nothing from a browser that is logged in", async (contex
 });
 
 test("without a domain controller, the web UI says to use a link", async () => {
-  await logOut();
+  await useDomain();
+  await page.context().clearCookies();
   await domain.stop();
   await logIn("anna");
   await shows("#refusal", "no domain controller is reachable");
 });
-
-test("the web UI is accessible, fits each screen, and has no error", () => assert.deepEqual(complaints, []));

@@ -16,9 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** The cluster as PowerShell, Prometheus, a webhook and a syslog server see it. */
+/** The cluster as PowerShell, Prometheus, a webhook, a mail server and a syslog server see it. */
 interface MonitoringSteps extends SecuredSteps {
     @Test
     default void aTestMessageAndTheAuditArrive() {
@@ -85,5 +86,61 @@ interface MonitoringSteps extends SecuredSteps {
                 assertThat(queries).as("the queries without data").isEmpty();
             });
         }
+    }
+
+    @Test
+    @Order(QUORUM_IS_LOST)
+    default void anAgentWithoutZooKeeperReportsTheOutageAndRepeatsNothing() throws IOException {
+        List<String> nodes = secured()
+                .json("status")
+                .path("nodes")
+                .valueStream()
+                .map(node -> node.path("name").asText())
+                .toList();
+        secured().addEmail();
+        // A node sends without quorum only once it has enrolled as a sender, and has noted that in its data folder.
+        cluster()
+                .until(() -> assertThat(FileTexts.filesWith("node1", cluster().dataFolder("node1")))
+                        .anyMatch(file -> file.getFileName().toString().matches("notified\\..*ops")));
+        secured().webhook().clear();
+        long stored = storedNotifications();
+        cluster().run("failover suspend --reason test --yes");
+        awaitTold("+disarmed/");
+        // A sender that dies before it has stored what it sent causes a duplicate.
+        cluster()
+                .until(() -> assertThat(storedNotifications() - stored)
+                        .isGreaterThanOrEqualTo(
+                                secured().webhook().notifications().size()));
+
+        for (String node : nodes) {
+            secured().kill(node);
+        }
+        secured().mail().clear();
+        cluster().startAgent("node1");
+        awaitTold("+no_coordinator/");
+        cluster()
+                .until(() -> assertThat(secured().mail().mails())
+                        .extracting(MailServer::subjectOf)
+                        .anyMatch(subject -> subject.contains("CRITICAL")));
+
+        cluster().startAgent(nodes.get(1));
+        awaitTold("-no_coordinator/");
+        assertThat(secured().webhook().told()).containsOnlyOnce("+disarmed/").doesNotContain("-disarmed/");
+    }
+
+    private void awaitTold(String word) {
+        cluster().until(() -> assertThat(secured().webhook().told()).contains(word));
+    }
+
+    private long storedNotifications() throws IOException {
+        long count = 0;
+        for (String node : HypervCluster.NODES) {
+            count += cluster()
+                    .log(node)
+                    .lines()
+                    .filter(line -> line.contains("hook is notified"))
+                    .count();
+        }
+        return count;
     }
 }

@@ -147,6 +147,13 @@ final class SecuredCluster {
                 () -> assertThat(nodes).allMatch(node -> cluster.leaseEnd(node).isAfter(end)));
     }
 
+    /** Kills all processes of a node. Its host stays on. */
+    void kill(String node) throws IOException {
+        List<ProcessHandle> processes = cluster.processes(node);
+        processes.forEach(ProcessHandle::destroyForcibly);
+        cluster.until(() -> assertThat(processes).allMatch(LabNode::hasExited));
+    }
+
     /** Makes sure that a host is off, and that the cluster knows it. */
     void takeDown(String node) throws IOException, InterruptedException {
         if (isRunning(node)) {

@@ -8,11 +8,19 @@ import org.junit.jupiter.api.TestInfo;
 
 /**
  * Three emulated Hyper-V hosts that require certificates, as their administrators, monitoring tools and strangers see
- * them. The last steps lose a host.
+ * them. The last steps lose a host, replace the CA, replace a host, and lose the quorum.
  */
 @Journey
-@Needs({Tool.CHROMIUM, Tool.POWERSHELL, Tool.PROMETHEUS})
-class SecuredClusterIT implements AccessSteps, AdviceSteps, IntegrationSteps, MonitoringSteps {
+@Needs({Tool.ROOT, Tool.CHROMIUM, Tool.DOMAIN_CONTROLLER, Tool.POWERSHELL, Tool.PROMETHEUS})
+class SecuredClusterIT
+        implements AccessSteps,
+                AdviceSteps,
+                AuthoritySteps,
+                IntegrationSteps,
+                LoginSteps,
+                MonitoringSteps,
+                HostReplacementSteps,
+                SecretSteps {
     private SecuredCluster secured;
     private boolean isBeyondRestoring;
 
