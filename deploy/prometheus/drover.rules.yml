@@ -115,7 +115,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: 'Node {{ $labels.subject }} could not be drained'
+          summary: 'Node {{ $labels.subject }} cannot be drained'
           description: 'Run "drover validate" to see which VM would stay, and why.'
 
       - alert: DroverConflictingCopy

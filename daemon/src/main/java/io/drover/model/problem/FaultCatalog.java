@@ -355,7 +355,7 @@ public final class FaultCatalog {
         return Fault.of(
                         FaultKind.NODE_UNDRAINABLE,
                         host,
-                        "node " + host + " could not be drained: "
+                        "node " + host + " cannot be drained: "
                                 + Obstacles.vmsStay(host, staying).why())
                 .affecting(List.of(), vms)
                 .withToDo(staying.getFirst().remedy());

@@ -46,7 +46,7 @@ public final class FaultTitles {
             case DRAIN_FAILED ->
                 subject + (lead.cause() == Cause.HARDWARE_FAULT ? " has a hardware fault, and" : "")
                         + " still has VMs after its drain";
-            case NODE_UNDRAINABLE -> subject + " could not be drained";
+            case NODE_UNDRAINABLE -> subject + " cannot be drained";
             case NODE_UNHEALTHY -> subject + ailment(lead.cause());
             case NO_SPARE_ROOM -> "There is too little spare capacity";
             case RULE_BROKEN -> "The rule " + subject + " is violated";

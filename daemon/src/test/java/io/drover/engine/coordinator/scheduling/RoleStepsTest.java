@@ -126,7 +126,7 @@ class RoleStepsTest {
                 .extracting(Fault::key, Fault::text)
                 .containsExactly(tuple(
                         "node_undrainable/hv1",
-                        "node hv1 could not be drained: r1 would stay: HV1 is its only possible owner"));
+                        "node hv1 cannot be drained: r1 would stay: HV1 is its only possible owner"));
 
         windows.role("r1", "HV1", RoleState.OFFLINE);
         cluster.ticks(2);
