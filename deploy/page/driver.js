@@ -1,12 +1,10 @@
 // What the tests of the page share: a browser tab, and the cluster of the journey that runs them. See Browser.java.
 import assert from "node:assert/strict";
-import { execFile, spawn } from "node:child_process";
-import { appendFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import axe from "axe-core";
-import { launch, program } from "./browser.js";
+import { launch } from "./browser.js";
 
 const LIMIT_MILLIS = 90_000;
 
@@ -17,16 +15,13 @@ const WALL = { width: 1920, height: 1080 };
 
 const { JOURNEY, JOURNEY_HOME, JOURNEY_CLUSTER } = process.env;
 
-export const home = JOURNEY_HOME ?? mkdtempSync(join(tmpdir(), "drover-page-"));
-export const CLUSTER = JOURNEY_CLUSTER ?? join(home, "cluster");
-// Java ignores HOME. Without a home of its own, the test would end the local cluster of whoever runs it.
-const environment = { ...process.env, DROVER_JAVA_OPTS: `-Duser.home=${home}`, DROVER_AGENTS: undefined, DROVER_CREDENTIALS: undefined };
+export const home = JOURNEY_HOME;
+export const CLUSTER = JOURNEY_CLUSTER;
 
 /** Script errors, what the content policy has blocked, and what `inspect` has found. */
 export const complaints = [];
 export let page;
 let browser;
-const ownAgents = new Map();
 
 /** Has the journey carry out one of its actions, such as `journey("crash", "node2")`. */
 export async function journey(action, ...args) {
@@ -36,56 +31,11 @@ export async function journey(action, ...args) {
   return result;
 }
 
-const ownCommand = (...args) =>
-  new Promise((resolve) =>
-    execFile(program("drover"), args, { env: environment }, (failure, out, err) => resolve({ code: failure ? 1 : 0, out, err })),
-  );
-
 /** Returns what a command prints as JSON. A status exits with 1 while the cluster is degraded. */
 export async function drover(...args) {
-  const { code, out, err } = await (JOURNEY ? journey("drover", ...args, "-o", "json") : ownCommand(...args, "-o", "json"));
+  const { code, out, err } = await journey("drover", ...args, "-o", "json");
   if (code !== 0 && !out) throw new Error(`drover ${args.join(" ")}: ${err}`);
   return JSON.parse(out || "null");
-}
-
-/** Starts three hosts, unless an option says otherwise, and returns the addresses of their web UIs. */
-export async function startCluster(...options) {
-  const { pages } = await drover("local", "up", `--directory=${CLUSTER}`, "--base-port=0", "--start-timeout=4m", ...options);
-  await drover("config", "set", "lease.toleratedInterruption=10s", "failover.suspectAfter=10s");
-  return pages;
-}
-
-const configOf = (node) => join(CLUSTER, node + ".yaml");
-const pidOf = (node, server) => parseInt(readFileSync(join(CLUSTER, node, server, "server.pid"), "ascii"), 10);
-
-/** Ends an agent and waits until it is gone. */
-export async function endAgent(node, signal) {
-  const { pid } = ownAgents.get(node) ?? (await drover("local", "status")).find((agent) => agent.node === node);
-  process.kill(pid, signal);
-  await eventually(() => assert.throws(() => process.kill(pid, 0)));
-}
-
-/** Kills a node's agent and its watchdog process, which would renew the lease for another minute. */
-export async function killNode(node) {
-  const guard = pidOf(node, "guard");
-  process.kill(guard, "SIGSTOP");
-  await endAgent(node, "SIGKILL");
-  process.kill(guard, "SIGKILL");
-}
-
-/** Kills a node's ZooKeeper server, which outlives its agent. */
-export const killZooKeeper = (node) => process.kill(pidOf(node, "zookeeper"), "SIGKILL");
-
-export function startAgent(node) {
-  ownAgents.set(node, spawn(program("drover"), ["agent", "--config", configOf(node)], { env: environment, stdio: "ignore" }));
-}
-
-/** Restarts a node's agent with update commands that have nothing to do. */
-export async function allowUpdates(node) {
-  appendFileSync(configOf(node), "\nmaintenance: {update: [echo, nothing to install], reboot: [echo]}\n");
-  await endAgent(node, "SIGTERM");
-  startAgent(node);
-  await eventually(() => drover("rolling-update", "start", "--nodes", node, "--dry-run"));
 }
 
 export async function openTab() {
@@ -108,14 +58,6 @@ export async function visit(node, ...options) {
 export async function closeTab() {
   await browser?.close();
   assert.deepEqual(complaints, []);
-}
-
-export async function cleanUp() {
-  if (JOURNEY) return closeTab();
-  await browser?.close();
-  ownAgents.forEach((agent) => agent.kill("SIGKILL"));
-  await drover("local", "down", "--yes").catch(console.error);
-  rmSync(home, { recursive: true, force: true });
 }
 
 export async function eventually(check) {

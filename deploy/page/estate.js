@@ -16,14 +16,7 @@ const ESTATE = {
     { vm: "Win11 Empfang", with: "tpm" },
     { vm: "Template 2022", on: false },
   ],
-  hv2: [
-    "ERP, Test",
-    "web1",
-    "web2",
-    "web10",
-    "<b>bold",
-    { vm: "Lokal", folder: "D:\\VMs\\Lokal" },
-  ],
+  hv2: ["ERP, Test", "web1", "web2", "web10", { vm: "<b>bold", folder: "\\\\fs\\vms\\bold" }, { vm: "Lokal", folder: "D:\\VMs\\Lokal" }],
   hv3: [
     "DC02",
     "app & api",

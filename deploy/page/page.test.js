@@ -3,7 +3,22 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, beforeEach, test } from "node:test";
-import { button, closeTab, confirm, drover, eventually, field, home, inspect, journey, open, openTab, page, saved, shows } from "./driver.js";
+import {
+  button,
+  closeTab,
+  confirm,
+  drover,
+  eventually,
+  field,
+  home,
+  inspect,
+  journey,
+  open,
+  openTab,
+  page,
+  saved,
+  shows,
+} from "./driver.js";
 
 /** The node whose web UI is opened, and its address. */
 const { NODE, ADDRESS } = process.env;
@@ -378,7 +393,7 @@ test("a failover is the first thing on the page, until it is dismissed", async (
   await shows("[aria-labelledby=recent]", "Failover from " + NODE);
   await inspect("failover");
   await open("View incident");
-  await shows("#summary", "The cluster lost " + NODE);
+  await shows("#summary", new RegExp("The cluster lost [^;]*" + NODE));
   await inspect("incident");
   await open("Hosts");
   await button("Dismiss").click();

@@ -1,7 +1,7 @@
 // The web UI shows and tests Hyper-V replicas, and recovers VMs from them. ReplicaPairIT runs each test at its stage.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { button, closeTab, confirm, field, inspect, open, openTab, page, screenshot, shows } from "./driver.js";
+import { button, closeTab, confirm, eventually, field, inspect, journey, open, openTab, page, screenshot, shows } from "./driver.js";
 import { CHAIN, RECOVERY, logIn, previewOf } from "./pair.js";
 
 const offered = (name) => page.locator("#problems").getByRole("button", { name });
@@ -103,6 +103,9 @@ test("one script for each host reverses all VMs", async () => {
 });
 
 test("nothing can fail over until the power-off is confirmed, and then one click does it", async () => {
+  // The cluster takes nobody's word for a host that has just shown signs of life.
+  const preview = () => journey("drover", "node", "confirm-dead", "node2", "--reason", "a test", "--dry-run");
+  await eventually(async () => assert.equal((await preview()).code, 0));
   await logIn("administrator", "node1");
   await open("node2");
   await button("Fail over to replicas: node2").click();

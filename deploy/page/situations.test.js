@@ -48,6 +48,9 @@ async function assertReadable(name, view, atOnce) {
   assert.deepEqual(flaws, []);
 }
 
+/** No other host has the key of its TPM, which is a problem for as long as the VM is meant to migrate. */
+const pinTheVmWithATpm = () => drover("vm", "set", "Win11 Empfang", "liveMigratable=false", "--yes");
+
 /** Adds the estate to the cluster, unless the test of the quiet day has done so. */
 async function addEstate() {
   await eventually(async () => {
@@ -55,6 +58,7 @@ async function addEstate() {
     await drover("vm", "add", "--all", "--yes");
     assert.fail("not all VMs are in the cluster");
   });
+  await pinTheVmWithATpm();
   await shows("#verdict", "No problems. 14 VMs highly available");
 }
 
@@ -81,6 +85,8 @@ test("on a quiet day, it counts the VMs that are not highly available and warns 
   await page.getByLabel("Select all").check();
   await button("Add 20 VMs").click();
   await confirm("Add");
+  await shows(".verdict", "node1 cannot be drained");
+  await pinTheVmWithATpm();
   await shows("#figures", "19 of 20 VMs running");
   const verdict = said("No problems. 14 VMs highly available, 5 without failover, 1 off.");
   await assertReadable("quiet", "Hosts", [verdict]);

@@ -91,6 +91,7 @@ test("a monitored role has no button that starts or stops it", async () => {
 });
 
 test("a role is live migrated, and the operation lists it", async () => {
+  await open("VMs");
   await open("SQL01");
   await button("Migrate SQL01").click();
   await page.getByLabel("Destination").selectOption("node2");

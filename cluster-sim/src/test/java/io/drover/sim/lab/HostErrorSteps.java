@@ -55,9 +55,9 @@ interface HostErrorSteps extends ReplicaPairSteps {
 
     @Test
     @Order(WITH_MORE_VMS + 11)
-    default void aLostConfigurationFailsTheValidationUntilItIsBack() throws Exception {
+    default void aVmWhoseConfigurationIsLostIsNotRestartedUntilItIsBack() throws Exception {
         cluster().add("bare", "node1", "");
-        cluster().until(() -> cluster().run("validate bare"));
+        cluster().until(() -> cluster().run("vm restart bare --dry-run"));
         var host = (HypervisorConfig.Hyperv)
                 ConfigFile.read(cluster().configOf("node1")).hypervisor();
         Path file = new Mounts(host.mounts())
@@ -66,13 +66,15 @@ interface HostErrorSteps extends ReplicaPairSteps {
 
         Path backup = Files.move(file, file.resolveSibling("backup"));
         try {
-            cluster().until(() -> assertThat(pair().says("validate bare")).contains("exit code 1", ".vmcx is missing"));
+            cluster()
+                    .until(() ->
+                            assertThat(pair().says("vm restart bare --dry-run")).contains(".vmcx is missing"));
             assertThat(pair().says("vm restart bare --yes")).contains(".vmcx is missing", "backup");
         } finally {
             Files.move(backup, file);
         }
 
-        cluster().until(() -> cluster().run("validate bare"));
+        cluster().until(() -> cluster().run("vm restart bare --dry-run"));
     }
 
     /** Both hosts fail together, so that their health checks only warn, and no VM is evacuated. */
@@ -94,9 +96,7 @@ interface HostErrorSteps extends ReplicaPairSteps {
         }
         cluster().control("restart?host=hv1");
 
-        cluster()
-                .until(() ->
-                        assertThat(cluster().status()).contains("2: 2 Up").doesNotContain("health check hypervisor"));
+        cluster().until(() -> assertThat(cluster().status()).contains("2: 2 Up", "Healthy"));
         pair().assertRestartsSince(restarts, 0);
     }
 

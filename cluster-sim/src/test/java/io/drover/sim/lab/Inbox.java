@@ -46,7 +46,8 @@ final class Inbox implements AutoCloseable {
         Path url = Files.createTempFile(folder, "webhook", ".url");
         Files.writeString(url, "http://127.0.0.1:" + server.getAddress().getPort() + "/\n");
         cluster.until(() -> cluster.run("status"));
-        cluster.succeeds("integration", "set", "webhook", "inbox", "urlFile=" + url, "--yes");
+        // On a busy machine, an agent's first message can take longer than its test may.
+        cluster.until(() -> cluster.succeeds("integration", "set", "webhook", "inbox", "urlFile=" + url, "--yes"));
         assertThat(messages).as("the test message").isNotEmpty();
         messages.clear();
         for (String node : List.of("node1", "node2")) {

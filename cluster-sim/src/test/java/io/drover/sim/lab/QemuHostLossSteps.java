@@ -64,7 +64,7 @@ interface QemuHostLossSteps extends QemuSteps {
 
         await().atMost(Lab.LIMIT).untilAsserted(() -> {
             assertThat(done("incident"))
-                    .startsWith("the cluster lost " + host + "; 2 VMs stopped\n")
+                    .containsPattern(lost(host))
                     .containsPattern("proof .* " + host + ": is fenced")
                     .containsPattern(loss.vm() + " .* " + host + " .* " + loss.target());
             assertThat(exits(1, "status").out()).contains("critical: " + host + " is down", title, "now running on ");
@@ -85,7 +85,7 @@ interface QemuHostLossSteps extends QemuSteps {
                 lab().node(loss.target()).config().toString());
 
         try (FileSystem bundle = FileSystems.newFileSystem(zip)) {
-            assertThat(bundle.getPath("incident.txt")).content().contains("the cluster lost " + loss.host());
+            assertThat(bundle.getPath("incident.txt")).content().containsPattern(lost(loss.host()));
             assertThat(bundle.getPath("agent.json"))
                     .content()
                     .contains("\"probes\"")
@@ -117,7 +117,12 @@ interface QemuHostLossSteps extends QemuSteps {
             });
         });
         assertThat(done("uptime", loss.vm(), "--csv", "outages")).contains(",unplanned,host_lost," + loss.host());
-        assertThat(done("incident", "--list")).contains("the cluster lost " + loss.host());
+        assertThat(done("incident", "--list")).containsPattern(lost(loss.host()));
         cluster().assertUnharmedBut(loss.vm());
+    }
+
+    /** An incident takes in the losses of the minutes before it, such as those of earlier steps. */
+    private static String lost(LabNode host) {
+        return "the cluster lost [^;]*" + host;
     }
 }

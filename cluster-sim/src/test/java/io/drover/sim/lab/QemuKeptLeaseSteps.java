@@ -140,6 +140,6 @@ interface QemuKeptLeaseSteps extends QemuSteps {
         cluster().assertUnharmed();
         assertThat(cluster().events())
                 .noneMatch(event -> event.getText().contains(QemuLostLeaseSteps.PAUSED_BY_AGENT))
-                .noneMatch(event -> event.getText().contains(QemuLostLeaseSteps.PAUSED_BY_WATCHDOG));
+                .noneMatch(event -> event.getText().startsWith("is resumed on"));
     }
 }

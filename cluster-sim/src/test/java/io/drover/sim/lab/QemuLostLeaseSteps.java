@@ -5,7 +5,6 @@ import static io.drover.sim.lab.QemuCluster.vmOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.proto.v1.Event;
 import io.drover.proto.v1.VmState;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -20,6 +19,7 @@ interface QemuLostLeaseSteps extends QemuSteps {
     default void guestsArePausedWithoutALeaseAndGoOnWhenItReturns() {
         LabNode dead = cluster().others().getFirst();
         LabNode hung = cluster().others().getLast();
+        int logged = dead.watchdogLog().length();
         done("config", "set", "lease.keepPaused=2m");
         // Otherwise the node that is back last would be fenced.
         done("disarm", "--reason", "a test of leases");
@@ -49,10 +49,7 @@ interface QemuLostLeaseSteps extends QemuSteps {
             lab().reviveNodes();
             done("arm", "--yes");
         }
-        await().atMost(Lab.LIMIT)
-                .untilAsserted(() -> assertThat(cluster().events())
-                        .extracting(Event::getText)
-                        .anyMatch(text -> text.contains(PAUSED_BY_WATCHDOG)));
+        assertThat(dead.watchdogLog().substring(logged)).contains(PAUSED_BY_WATCHDOG);
     }
 
     @Test

@@ -108,9 +108,7 @@ interface WindowsPatchSteps {
     }
 
     private void awaitRebootCommand(String node) throws Exception {
-        cluster()
-                .until(LIMIT,
-                        () -> assertThat(nodes().updates().commands()).contains("reboot " + node));
+        cluster().until(LIMIT, () -> assertThat(nodes().updates().commands()).contains("reboot " + node));
         assertThat(nodes().rolesOn(node)).as("the roles of a host that reboots").isEmpty();
     }
 

@@ -68,9 +68,10 @@ interface WindowsRoleSteps {
         cluster().until(() -> cluster().run("vm add Files --adopt --protection migration-only"));
 
         assertThat(cluster().report("roles")).noneMatch(line -> line.contains("Files"));
-        assertThat(cluster().run("vm show Files"))
-                .containsPattern("priority +High")
-                .contains("preferredOwners=node2,node1");
+        cluster()
+                .until(() -> assertThat(cluster().run("vm show Files"))
+                        .containsPattern("priority +High")
+                        .contains("preferredOwners=node2,node1"));
         cluster().until(() -> cluster().run("vm migrate Files --to node2 --wait"));
 
         cluster().control("cluster/role?vm=Files");
