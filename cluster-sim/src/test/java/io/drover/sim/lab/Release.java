@@ -1,5 +1,7 @@
 package io.drover.sim.lab;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,8 +38,11 @@ record Release(Path jar, OptionalInt level) {
         try {
             var _ = call(folder, "find_commit", commit);
         } catch (IOException e) {
-            throw new IOException(
-                    "this clone has no commit " + commit + "; if it is shallow, run: git fetch --unshallow", e);
+            if (System.getProperty(PROPERTY) != null) {
+                throw new IOException("this clone has no commit " + commit, e);
+            }
+            // A copy of the sources without their history can pass all else. The report names the skipped test.
+            return abort("this clone has no commit " + commit + "; if it is shallow, run: git fetch --unshallow");
         }
         return new Release(
                 Path.of(call(folder, "build_release", commit).strip(), "daemon/target/drover-daemon.jar"),
