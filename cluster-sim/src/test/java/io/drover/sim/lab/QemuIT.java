@@ -3,9 +3,11 @@ package io.drover.sim.lab;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 
 /** Three real agents with QEMU guests. Each guest counts, so its own output shows what has happened to it. */
 @Journey
+@Order(6)
 @Needs({Tool.QEMU, Tool.CHROMIUM, Tool.SAMBA, Tool.ROOT})
 class QemuIT
         implements QemuWebUiSteps,

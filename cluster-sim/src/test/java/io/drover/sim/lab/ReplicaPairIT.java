@@ -2,6 +2,7 @@ package io.drover.sim.lab;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestInfo;
 
 /**
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.TestInfo;
  * recovered. The steps that leave further VMs behind follow, and the last one leaves a host off.
  */
 @Journey
+@Order(2)
 @Needs(Tool.CHROMIUM)
 class ReplicaPairIT
         implements ReplicationSteps, PlannedFailoverSteps, LostHostSteps, VmNameSteps, HostErrorSteps, SmokeTestSteps {

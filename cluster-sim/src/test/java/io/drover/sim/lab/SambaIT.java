@@ -2,10 +2,12 @@ package io.drover.sim.lab;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestInfo;
 
 /** The journey of a {@link SambaSite}. Each step begins with three healthy nodes, and makes the VMs that it needs. */
 @Journey
+@Order(1)
 @Needs({Tool.ROOT, Tool.SAMBA, Tool.KDC, Tool.CHROMIUM})
 class SambaIT implements SituationSteps, HypervMoveSteps, HypervChangeSteps, SilentHostSteps, KerberosSteps {
     private SambaSite site;

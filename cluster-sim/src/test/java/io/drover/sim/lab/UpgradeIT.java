@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
  * moving, and back. From an older release, all agents are stopped. {@link Release} says how to choose one.
  */
 @Journey
+@Order(7)
 @Needs(Tool.QEMU)
 class UpgradeIT {
     private static final Map<String, String> NEW = Map.of();

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 
 /** Drover on the two nodes of a Windows failover cluster, from the first drain over four patch nights to a dead node. */
 @Journey
+@Order(3)
 @Needs(Tool.CHROMIUM)
 class WindowsClusterIT implements WindowsRoleSteps, WindowsPatchSteps, WindowsFaultSteps {
     private TwoWindowsNodes nodes;

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 
 /** A secured cluster on emulated Hyper-V whose ZooKeeper servers and records are damaged, lost, shrunk and moved. */
 @Journey
+@Order(5)
 class ZooKeeperIT
         implements LostRecordsSteps,
                 FailingServerSteps,
