@@ -85,22 +85,22 @@ class ExampleConfigurationIT {
 
     @Test
     @Order(Journey.LAST)
-    void migrationsOutlastTheRenewalAndTheRevocationOfANodesCertificate() throws IOException {
+    void migrationsOutlastTheRenewalOfANodesCertificateAndGoOnOnceTheOldOneIsRevoked() throws IOException {
         Path identity = new TlsFolder(keysOf(nodes.getFirst())).identity();
         String serial = CertificateLedger.serialOf(CertifiedKey.read(identity).certificate());
 
-        CompletableFuture<Void> renewal = CompletableFuture.runAsync(
-                () -> {
-                    succeeds("certs renew");
-                    succeeds("certs revoke " + serial);
-                },
-                Thread::startVirtualThread);
+        CompletableFuture<Void> renewal =
+                CompletableFuture.runAsync(() -> succeeds("certs renew"), Thread::startVirtualThread);
         do {
             migrateAndReturn();
         } while (!renewal.isDone());
         renewal.join();
 
+        // A revocation ends the connections that were made with that certificate, also those of a command that waits.
+        drover(nodes.getFirst(), "certs revoke " + serial);
+        awaitAnswer(nodes.getFirst(), "certs list", serial + ".* yes");
         awaitAnswer(nodes.getFirst(), "status", "(?s)nodes +3: 3 Up.*vm1 +Running +node1");
+        migrateAndReturn();
     }
 
     private void migrateAndReturn() {
