@@ -109,8 +109,7 @@ test("a failed role is a problem, and stays on its host", async () => {
   assert.equal(await page.locator(".unplaced").count(), 0);
 });
 
-test("a repair is a problem with its progress, and no host can be emptied meanwhile", async () => {
-  await shows("#problems li", /lacks redundancy.*left.*Keep all nodes up/s);
+test("a repair is shown with its progress, and no host can be emptied meanwhile", async () => {
   await shows("[aria-label=Storage] li", /repair.*left of/s);
   await open("node1");
   await shows("dl", /Can be emptied\s*no.*lacks redundancy/s);

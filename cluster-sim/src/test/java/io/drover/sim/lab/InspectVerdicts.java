@@ -21,12 +21,17 @@ import java.util.TreeMap;
  */
 record InspectVerdicts(HypervCluster cluster, Path folder) {
 
-    /** Waits until both agree, and returns their answers by question, such as {@code yes} for {@code drain hv1}. */
-    Map<String, String> awaitAgreement(String what) {
+    /** Waits until both agree on all but {@code leftOut}, and returns their answers, such as {@code yes} for {@code drain hv1}. */
+    Map<String, String> awaitAgreement(String what, String... leftOut) {
         Map<String, String> agreed = new TreeMap<>();
         cluster.until(() -> {
             Map<String, String> ofAgents = ofAgents();
-            assertThat(ofInspect()).as(what).isEqualTo(ofAgents);
+            Map<String, String> ofInspect = ofInspect();
+            for (String question : leftOut) {
+                ofAgents.remove(question);
+                ofInspect.remove(question);
+            }
+            assertThat(ofInspect).as(what).isEqualTo(ofAgents);
             agreed.putAll(ofAgents);
         });
         return agreed;

@@ -3,6 +3,7 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.sim.hyperv.EmulatedHosts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +49,14 @@ interface KerberosSteps {
     @Order(Journey.LAST)
     default void aColdStartWaitsForALateKdc() throws Exception {
         site().add("cold", "node1", "");
+        // Until the agent has changed the VM's start action to 2, which means nothing, Hyper-V starts it at boot.
+        cluster()
+                .until(() -> assertThat(new ObjectMapper()
+                                .readTree(cluster().report("vms").getFirst())
+                                .path("HV1"))
+                        .filteredOn(vm -> vm.path("Name").asText().equals("cold"))
+                        .extracting(vm -> vm.path("AutomaticStartupAction").asText())
+                        .containsExactly("2"));
         site().kdc().stop();
         try {
             for (String node : HypervCluster.NODES) {

@@ -30,14 +30,16 @@ interface WindowsFaultSteps {
                 "cluster/role/fail?vm=SQL01");
         try {
             cluster().awaitStatus("witness of .* has failed");
-            assertThat(verdicts.awaitAgreement("a cluster with faults"))
+            // The agents have seen the drains of earlier steps, and for five minutes take a repair for their
+            // consequence.
+            assertThat(verdicts.awaitAgreement("a cluster with faults", "problem no_redundancy"))
                     .containsEntry("drain hv1", "no")
                     .containsEntry("reboot hv1", "no")
                     .containsEntry("loss hv1", "no");
             nodes().browser()
                     .passes(
                             "a failed role is a problem, and stays on its host",
-                            "a repair is a problem with its progress, and no host can be emptied meanwhile",
+                            "a repair is shown with its progress, and no host can be emptied meanwhile",
                             "the failed witness of two nodes is critical, and no role is called protected");
         } finally {
             change("cluster?repair=1&repairs=usual", "cluster/witness?state=online", "vm/state?vm=SQL01&to=running");
