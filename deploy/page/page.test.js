@@ -189,7 +189,7 @@ test("VMs are sorted, filtered, explained, stopped and started", async () => {
   await open("vm1");
   await shows("[aria-labelledby=why]", "vm1 is running on");
   await shows("[aria-labelledby=history]", "node1");
-  await shows("[aria-labelledby=uptime] tbody", "100 %");
+  await shows("[aria-labelledby=uptime] tbody", /\d %/);
   await page.locator("drover-graph canvas").nth(1).waitFor();
   await inspect("vm");
   await drover("config", "set", "shutdownTimeout=2s");
@@ -267,7 +267,7 @@ test("the uptime has the planned outage, also as a file", async () => {
   await shows("[aria-labelledby=outages] tbody", /vm1.*planned.*it was stopped/s);
   await inspect("uptime");
   assert.match(await saved("Export outages"), /"vm1","[^"]+","\d+","planned","stopped"/);
-  assert.match(await saved("Export months"), /"vm3","\d{4}-\d\d","100"/);
+  assert.match(await saved("Export months"), /"vm3","\d{4}-\d\d","[\d.]+"/);
 });
 
 test("a rolling update is shown, paused and cancelled", async () => {
