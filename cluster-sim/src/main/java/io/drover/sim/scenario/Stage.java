@@ -330,7 +330,9 @@ public final class Stage {
         long at = world.kernel().now();
         cluster.disturb();
         Optional<NodeId> drained = command instanceof Act.Drain drain ? Optional.of(drain.node()) : Optional.empty();
-        drained.ifPresent(cluster.manualPauses()::requested);
+        if (command instanceof Act.Drain drain) {
+            cluster.manualPauses().requested(drain.node(), drain.immovable());
+        }
         if (command instanceof Act.ForceQuorum force) {
             force.node().ifPresent(node -> QuorumRescue.forceOn(cluster, node));
         }

@@ -263,6 +263,12 @@ final class Unaided {
     /** A person's drain has kept it on its host, or a second agent has taken the name of that host. */
     private boolean isKeptByAPerson(VmRecord vm) {
         return vm.phase().nodes().stream().anyMatch(cluster.namesakes().ended()::contains)
+                || (vm.phase() instanceof Phase.Stopped
+                        && !vm.spec().leavesLive()
+                        && vm.phase()
+                                .node()
+                                .filter(cluster.manualPauses()::shutsDownOn)
+                                .isPresent())
                 || (vm.isParked()
                         && vm.phase()
                                 .node()

@@ -4,6 +4,7 @@ import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
 import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
+import io.drover.model.update.Immovable;
 import io.drover.sim.world.Ensemble;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.Set;
 public final class ManualPauses {
     private final Ensemble records;
     private final Set<NodeId> drained = new HashSet<>();
+    private final Set<NodeId> withShutdowns = new HashSet<>();
     private final List<NodeId> unanswered = new ArrayList<>();
 
     ManualPauses(Ensemble records) {
@@ -25,7 +27,10 @@ public final class ManualPauses {
     }
 
     /** Notes that a person asks for a drain. Call {@link #answered} when the request has ended. */
-    public void requested(NodeId host) {
+    public void requested(NodeId host, Immovable immovable) {
+        if (immovable == Immovable.SHUT_DOWN) {
+            withShutdowns.add(host);
+        }
         drained.add(host);
         unanswered.add(host);
     }
@@ -42,6 +47,11 @@ public final class ManualPauses {
                         .isPresent();
     }
 
+    /** Returns whether that person has also asked to shut down the VMs that cannot leave, until the resume. */
+    public boolean shutsDownOn(NodeId host) {
+        return contains(host) && withShutdowns.contains(host);
+    }
+
     private void forgetIfResumed(Ensemble.Changed change) {
         if (change.before() instanceof NodeRecord before
                 && before.mode() != NodeMode.ACTIVE
@@ -49,6 +59,7 @@ public final class ManualPauses {
                 && after.mode() == NodeMode.ACTIVE
                 && !unanswered.contains(after.id())) {
             drained.remove(after.id());
+            withShutdowns.remove(after.id());
         }
     }
 }
