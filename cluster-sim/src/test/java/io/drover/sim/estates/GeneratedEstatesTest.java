@@ -49,6 +49,12 @@ class GeneratedEstatesTest {
         assertThat(decisive).containsExactly(MoveCondition.values());
     }
 
+    /** One role suits only the host that is too small for the other. */
+    @Test
+    void aRoleIsNoRivalForAHostThatIsTooSmallForIt() throws IOException {
+        tryEstates(1081, 1);
+    }
+
     @RepeatedTest(2000 / BATCH)
     @Tag("search")
     void theAnswersHoldInTwoThousandEstates(RepetitionInfo batch) throws IOException {

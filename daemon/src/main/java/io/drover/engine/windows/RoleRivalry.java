@@ -68,7 +68,9 @@ final class RoleRivalry {
         return takers.computeIfAbsent(
                 role.getKey(),
                 _ -> hosts.stream()
-                        .filter(host -> MoveRule.refusal(role.getValue(), host).isEmpty())
+                        .filter(host -> host.memoryFree()
+                                        >= role.getValue().vm().memory()
+                                && MoveRule.refusal(role.getValue(), host).isEmpty())
                         .toList());
     }
 }
