@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
@@ -102,7 +103,7 @@ public final class RoleNotes {
         List<NotedRole> roles = answer.map(seen -> seen.roles().stream()
                         .filter(role -> !role.state().isAtRest())
                         .map(role -> new NotedRole(role.vm(), role.group()))
-                        .filter(role -> isRunningHere(role) || !isElsewhere(role)))
+                        .filter(role -> isRunningHere(role) || !(isElsewhere(role) || hasArrivedElsewhere(role))))
                 .orElseGet(() -> before.roles().stream().filter(role -> !isElsewhere(role)))
                 .sorted(Comparator.comparing(NotedRole::group))
                 .toList();
@@ -287,6 +288,12 @@ public final class RoleNotes {
                 && host.guest(role.vm())
                         .filter(guest -> guest.state() == GuestState.RUNNING)
                         .isPresent();
+    }
+
+    /** Hosts poll their guests more often than their Windows cluster, which may go on naming the old node for seconds. */
+    private boolean hasArrivedElsewhere(NotedRole role) {
+        return host.guest(role.vm()).isEmpty()
+                && Reports.runsOn(view, role.vm(), Optional.of(host.id())).isPresent();
     }
 
     private boolean isElsewhere(NotedRole noted) {
