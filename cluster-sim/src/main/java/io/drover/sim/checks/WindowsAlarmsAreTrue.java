@@ -4,6 +4,7 @@ import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.sim.checks.WindowsHazards.Hazard;
 import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.SimWindowsCluster;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,10 @@ final class WindowsAlarmsAreTrue extends Invariant {
         Stream.of(Hazard.values())
                 .filter(hazard -> hazards.holds(hazard) && !(hazard == Hazard.NO_REDUNDANCY && isPlanned))
                 .forEach(hazard -> hazard.causes().forEach(cause -> trueAt.put(cause, now)));
-        if (hazards.hasFailingQuery() || hazards.slowness() > 0) {
+        SimWindowsCluster windows = cluster.world().windows();
+        if (hazards.hasFailingQuery()
+                || hazards.slowness() > 0
+                || windows.nodes().stream().noneMatch(windows::answersOn)) {
             trueAt.put(Cause.SIGNAL_UNREADABLE, now);
         }
     }
