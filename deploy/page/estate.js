@@ -16,7 +16,7 @@ const ESTATE = {
     { vm: "Win11 Empfang", with: "tpm" },
     { vm: "Template 2022", on: false },
   ],
-  hv2: ["ERP, Test", "web1", "web2", "web10", { vm: "<b>bold", folder: "\\\\fs\\vms\\bold" }, { vm: "Lokal", folder: "D:\\VMs\\Lokal" }],
+  hv2: ["ERP, Test", "web1", "web2", "web10", "bold", { vm: "Lokal", folder: "D:\\VMs\\Lokal" }],
   hv3: [
     "DC02",
     "app & api",
@@ -57,4 +57,6 @@ export async function createEstate() {
   for (const [host, vms] of Object.entries(ESTATE)) {
     for (const vm of vms) await emulate("vm/create", { host, mib: 1024, ...(typeof vm === "string" ? { vm } : vm) });
   }
+  // A share takes no file with such a name, so the VM gets it afterwards.
+  await emulate("vm/rename", { vm: "bold", to: "<b>bold" });
 }
