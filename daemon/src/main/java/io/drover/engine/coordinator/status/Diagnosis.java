@@ -10,8 +10,6 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.RecordedFailover;
 import io.drover.model.problem.ReplicaFaults;
-import io.drover.model.remedy.Action;
-import io.drover.model.remedy.ActionKind;
 import io.drover.model.remedy.Remedy;
 import io.drover.model.update.RollingUpdate;
 import io.drover.model.vm.VmRecord;
@@ -25,10 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -120,30 +116,18 @@ public record Diagnosis(
         problems.addAll(WindowsProblems.ofMissingAgents(windows));
         news.addAll(FailoverNews.after(view.now().minus(RECENT), view, windows, conditions, failovers));
         view.settings().rollingUpdateRun().flatMap(run -> recentEnd(run, view)).ifPresent(news::add);
+        AwaitedHosts awaited = AwaitedHosts.of(problems);
         return new Diagnosis(
                 quorum,
                 Collections.unmodifiableMap(conditions),
-                PlannedFaults.marked(problems, view).stream().map(offers::of).toList(),
+                PlannedFaults.marked(problems, view).stream()
+                        .map(awaited::withoutDrain)
+                        .map(offers::of)
+                        .toList(),
                 news.stream().map(offers::of).toList(),
                 Collections.unmodifiableMap(vmRemedies),
                 Collections.unmodifiableMap(nodeRemedies),
-                advice.stream()
-                        .map(each -> withoutDrainsOfAwaitedHosts(each, problems))
-                        .toList());
-    }
-
-    /** A VM that is down until its host is resumed matters more than emptying that host. The advice's warning stays. */
-    private static Remedy withoutDrainsOfAwaitedHosts(Remedy advice, List<Fault> problems) {
-        Set<String> awaited = problems.stream()
-                .flatMap(problem -> problem.toDo().actions())
-                .filter(action -> action.kind() == ActionKind.RESUME_NODE)
-                .map(Action::subject)
-                .collect(Collectors.toSet());
-        return new Remedy(advice.steps().stream()
-                .filter(step -> step.action()
-                        .filter(action -> action.kind() == ActionKind.DRAIN_NODE && awaited.contains(action.subject()))
-                        .isEmpty())
-                .toList());
+                advice.stream().map(awaited::withoutDrain).toList());
     }
 
     /** Returns the condition of a VM of the view. */
