@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -418,5 +419,16 @@ final class HypervCluster implements AutoCloseable {
     @Override
     public void close() {
         cluster.kill();
+    }
+
+    /** Returns the automatic start action of each of these VMs on a host, as Hyper-V numbers it: 2 means nothing. */
+    List<String> startActions(String host, Collection<String> vms) throws IOException, InterruptedException {
+        return new ObjectMapper()
+                .readTree(report("vms").getFirst())
+                .path(host)
+                .valueStream()
+                .filter(vm -> vms.contains(vm.path("Name").asText()))
+                .map(vm -> vm.path("AutomaticStartupAction").asText())
+                .toList();
     }
 }

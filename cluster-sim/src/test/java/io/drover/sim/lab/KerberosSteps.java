@@ -3,7 +3,6 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.sim.hyperv.EmulatedHosts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,11 +50,7 @@ interface KerberosSteps {
         site().add("cold", "node1", "");
         // Until the agent has changed the VM's start action to 2, which means nothing, Hyper-V starts it at boot.
         cluster()
-                .until(() -> assertThat(new ObjectMapper()
-                                .readTree(cluster().report("vms").getFirst())
-                                .path("HV1"))
-                        .filteredOn(vm -> vm.path("Name").asText().equals("cold"))
-                        .extracting(vm -> vm.path("AutomaticStartupAction").asText())
+                .until(() -> assertThat(cluster().startActions("HV1", List.of("cold")))
                         .containsExactly("2"));
         site().kdc().stop();
         try {

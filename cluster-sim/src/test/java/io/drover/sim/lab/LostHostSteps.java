@@ -5,7 +5,6 @@ import static io.drover.sim.lab.ReplicaPair.copyOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.sim.lab.HostLoss.Stage;
 import java.time.Instant;
@@ -128,11 +127,7 @@ interface LostHostSteps extends ReplicaPairSteps {
                 .until(() -> assertThat(pair().says("status"))
                         .contains("has no replica", "for the steps: drover replica reversal"));
         cluster()
-                .until(() -> assertThat(new ObjectMapper()
-                                .readTree(cluster().report("vms").getFirst())
-                                .path("HV1"))
-                        .filteredOn(copy -> CHAIN.contains(copy.path("Name").asText()))
-                        .extracting(copy -> copy.path("AutomaticStartupAction").asText())
+                .until(() -> assertThat(cluster().startActions("HV1", CHAIN))
                         .as("the start actions of the old copies, where 2 means nothing")
                         .containsExactly("2", "2", "2"));
         JsonNode now = pair().counters();
