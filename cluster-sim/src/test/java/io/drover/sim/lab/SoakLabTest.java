@@ -52,8 +52,7 @@ class SoakLabTest {
     /** For a guest that is to notice nothing. A busy machine stalls the emulator too. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 
-    private final long seed = Long.getLong(
-            "drover.soak.seed", Long.getLong("fuzz.fresh", Instant.now().getEpochSecond()));
+    private final long seed = Long.getLong("drover.soak.seed", Instant.now().getEpochSecond());
     private final Random random = new Random(seed);
     private final Map<SoakStep, List<Duration>> silences = new TreeMap<>();
     /** The last tick of each VM that has been judged. */
@@ -72,7 +71,7 @@ class SoakLabTest {
     void guestsNoticeOnlyTheirOwnFaultsAndNothingKeepsGrowing(Clusters clusters) throws Exception {
         Files.deleteIfExists(OUTPUT);
         print(
-                "$ deploy/test soak -Ddrover.soak.seed=%d -Ddrover.soak.duration=%s",
+                "$ deploy/test SoakLabTest -Ddrover.soak.seed=%d -Ddrover.soak.duration=%s",
                 seed, DurationText.format(DURATION));
         soak = SoakCluster.start(clusters);
         String spared = anyOf(HypervCluster.NODES);
