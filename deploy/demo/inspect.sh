@@ -3,32 +3,94 @@
 # Windows cluster, and two a Replica pair.
 
 emulator=
+domain=
 start_bare_hosts() {
     mkdir "$cluster"
-    "$sim" hyperv-hosts --hosts 5 --vms 0 --named --storage "$cluster" -o json >"$cluster/hyperv-hosts.json" &
+    if ! command -v krb5kdc >/dev/null || ! command -v kadmin.local >/dev/null; then
+        echo "They use HTTPS, because port 5985 needs a Kerberos domain (Debian: krb5-kdc and krb5-admin-server)."
+        echo drover >"$work/password"
+        start_emulator || die "the emulated hosts did not start"
+        return
+    fi
+    start_domain >"$work/domain.log" 2>&1 || die "the Kerberos domain did not start: $(cat "$work/domain.log")"
+    start_emulator --http --keytab "$domain/hosts.keytab" --port 5985 2>"$work/emulator.log" ||
+        start_emulator --http --keytab "$domain/hosts.keytab" || die "the emulated hosts did not start"
+    echo "Like new servers, they listen only for HTTP, at $(address_of hv1.drover.test), and refuse bodies that are not encrypted."
+    [[ $(send_clear_body) == 401 ]] || fail "a host has not refused a clear body"
+}
+start_emulator() { # [OPTION...]
+    : >"$cluster/hyperv-hosts.json"
+    "$sim" hyperv-hosts --hosts 5 --vms 0 --named --storage "$cluster" -o json "$@" >"$cluster/hyperv-hosts.json" &
     emulator=$!
-    await have_hosts_started && kill -0 "$emulator" 2>/dev/null || die "the emulated hosts did not start"
-    echo drover >"$work/password"
+    await have_hosts_started && kill -0 "$emulator" 2>/dev/null
 }
 have_hosts_started() { grep -q '^}' "$cluster/hyperv-hosts.json" || ! kill -0 "$emulator" 2>/dev/null; }
 stop_bare_hosts() {
+    [[ -z $domain || ! -s $domain/pid ]] || kill "$(cat "$domain/pid")"
+    domain=
     [[ -n $emulator ]] || return 0
     kill "$emulator" && wait "$emulator"
     emulator=
     rm -rf "$cluster"
 }
 
-# Only the emulator knows the hosts' names and their CA, and it has no domain to log in to.
+# Starts MIT's KDC with a key for each host, and signs an administrator in.
+start_domain() {
+    local number port=$((20000 + RANDOM % 10000))
+    domain=$work/domain
+    mkdir "$domain"
+    export KRB5_CONFIG=$domain/krb5.conf KRB5_KDC_PROFILE=$domain/krb5.conf KRB5CCNAME=FILE:$domain/tickets
+    cat >"$KRB5_CONFIG" <<EOF
+[libdefaults]
+    default_realm = DROVER.TEST
+    dns_lookup_kdc = false
+[realms]
+    DROVER.TEST = {
+        kdc = 127.0.0.1:$port
+        kdc_listen = 127.0.0.1:$port
+        kdc_tcp_listen = 127.0.0.1:$port
+        database_name = $domain/principals
+        key_stash_file = $domain/stash
+    }
+EOF
+    kdb5_util create -s -P "$RANDOM$RANDOM" || return
+    {
+        printf 'addprinc -randkey admin\nktadd -k "%s" admin\n' "$domain/admin.keytab"
+        for number in 1 2 3 4 5; do
+            printf 'addprinc -randkey HTTP/%s\nktadd -k "%s" HTTP/%s\n' \
+                "hv$number.drover.test" "$domain/hosts.keytab" "hv$number.drover.test"
+        done
+    } | kadmin.local
+    krb5kdc -P "$domain/pid" && kinit -k -t "$domain/admin.keytab" admin
+}
+
+address_of() { grep -o "https\?://$1:[0-9]*" "$cluster/hyperv-hosts.json"; } # HOST
+
+# Prints the status with which the first host answers.
+send_clear_body() (
+    address=$(address_of hv1.drover.test)
+    exec 3<>"/dev/tcp/$(awk '/ hv1\./ { print $1 }' "$cluster/names")/${address##*:}" || exit 1
+    printf 'POST /wsman HTTP/1.0\r\nContent-Type: application/soap+xml\r\nContent-Length: 11\r\n\r\n<Envelope/>' >&3
+    read -r _ status _ <&3
+    echo "$status"
+)
+
+# Only the emulator knows the hosts' names, and their CA or their domain.
 inspect() { # EXIT_CODE HOST|--replay [ARGUMENT...]
-    local code=$1 address
+    local code=$1 address options="${DROVER_JAVA_OPTS:-} -Djdk.net.hosts.file=$cluster/names"
     shift
     echo "\$ drover inspect $*"
     if [[ $1 != --replay ]]; then
-        address=$(grep -o "$1:[0-9]*" "$cluster/hyperv-hosts.json")
-        set -- "$address" "${@:2}" --trusted-certificates "$cluster/tls/hosts.pem" --key-store "$cluster/tls/client.p12" \
-            --password-file "$work/password"
+        address=$(address_of "$1")
+        if [[ -z $domain ]]; then
+            set -- "$address" "${@:2}" --trusted-certificates "$cluster/tls/hosts.pem" --key-store "$cluster/tls/client.p12" \
+                --password-file "$work/password"
+        else
+            options+=" -Djava.security.krb5.conf=$KRB5_CONFIG"
+            [[ $address == *:5985 ]] || set -- "$address" "${@:2}"
+        fi
     fi
-    DROVER_JAVA_OPTS="${DROVER_JAVA_OPTS:-} -Djdk.net.hosts.file=$cluster/names" "$drover" inspect "$@" | tee "$work/report"
+    DROVER_JAVA_OPTS=$options "$drover" inspect "$@" | tee "$work/report"
     [[ ${PIPESTATUS[0]} -eq $code ]] || fail "drover inspect $1 did not exit with $code"
 }
 

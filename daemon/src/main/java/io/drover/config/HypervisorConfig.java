@@ -126,6 +126,18 @@ public sealed interface HypervisorConfig {
             /** Kerberos and, while that gives no ticket, a certificate that only the configured host accepts. */
             record KerberosOrCertificate(Login kerberos, Certificate local) implements Login {}
 
+            /**
+             * A password that a person has given to a command: Negotiate over HTTP, and Basic over HTTPS.
+             *
+             * @param isStored whether it comes from a file
+             */
+            record Account(String user, String password, boolean isStored) implements Login {
+                @Override
+                public String toString() {
+                    return user;
+                }
+            }
+
             /** User and password; for tests. */
             record Basic(String user, Path passwordFile) implements Login {}
         }

@@ -1,5 +1,6 @@
 package io.drover.cli;
 
+import io.drover.cli.command.HostLogin;
 import io.drover.cli.command.HostServices;
 import io.drover.cli.command.InspectionRequest;
 import io.drover.proto.v1.HostChange;
@@ -159,7 +160,7 @@ public final class FakeHosts implements HostServices {
     }
 
     @Override
-    public SmokeTestResult smokeTest(SmokeTestRequest request, Consumer<SmokeTestStep> progress) {
+    public SmokeTestResult smokeTest(SmokeTestRequest request, HostLogin login, Consumer<SmokeTestStep> progress) {
         List<SmokeTestStep> steps = List.of(
                 step("A", "Identify", true, "Microsoft Corporation, OS: 10.0.20348", 12),
                 step("C", "Msvm_ComputerSystem", true, "3 objects", 40),

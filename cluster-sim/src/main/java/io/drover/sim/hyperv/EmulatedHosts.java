@@ -23,6 +23,7 @@ import io.drover.sim.hyperv.wire.Authentication;
 import io.drover.sim.hyperv.wire.BasicAuthentication;
 import io.drover.sim.hyperv.wire.CallQueue;
 import io.drover.sim.hyperv.wire.CertificateAuthentication;
+import io.drover.sim.hyperv.wire.EncryptedSessions;
 import io.drover.sim.hyperv.wire.HttpEndpoint;
 import io.drover.sim.hyperv.wire.KerberosAuthentication;
 import io.drover.sim.hyperv.wire.ProviderMeter;
@@ -231,8 +232,17 @@ public final class EmulatedHosts implements AutoCloseable {
             authentications.add(new CertificateAuthentication());
             settings.keytab().ifPresent(each -> authentications.add(new KerberosAuthentication(each, misbehaviours)));
         }
+        Optional<EncryptedSessions> encrypted = settings.keytab()
+                .filter(_ -> settings.isHttp())
+                .map(each -> new EncryptedSessions(new KerberosAuthentication(each, misbehaviours)));
         return new HttpEndpoint(
-                place, certificates.map(Certificates::ofHosts), authentications, service, timeline, misbehaviours);
+                place,
+                certificates.map(Certificates::ofHosts),
+                authentications,
+                encrypted,
+                service,
+                timeline,
+                misbehaviours);
     }
 
     private WsmanService service(String name) {

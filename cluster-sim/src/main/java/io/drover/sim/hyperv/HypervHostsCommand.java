@@ -81,7 +81,9 @@ public final class HypervHostsCommand implements Callable<Integer> {
                             + " them by name with -Djdk.net.hosts.file and the printed file 'names'.")
     private boolean isNamed;
 
-    @Option(names = "--http", description = "Plain HTTP instead of HTTPS. Needs --basic, or nobody is let in.")
+    @Option(
+            names = "--http",
+            description = "HTTP instead of HTTPS. Needs --basic, or --keytab for callers that encrypt their messages.")
     private boolean isHttp;
 
     @Option(

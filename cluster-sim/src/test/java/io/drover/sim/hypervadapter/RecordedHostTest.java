@@ -3,6 +3,7 @@ package io.drover.sim.hypervadapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.cli.command.HostLogin;
 import io.drover.config.HypervisorConfig;
 import io.drover.config.MigrationSettings;
 import io.drover.hyperv.HypervHypervisor;
@@ -166,7 +167,9 @@ class RecordedHostTest {
                 .setAccess(HostAccess.newBuilder().setConfig(agent.toString()))
                 .setOutputFolder(into.toString())
                 .build();
-        assertThat(new DroverHostServices().smokeTest(request, step -> {}).getStepsList())
+        assertThat(new DroverHostServices()
+                        .smokeTest(request, HostLogin.OWN, step -> {})
+                        .getStepsList())
                 .filteredOn(step -> !step.getPassed())
                 .isEmpty();
     }

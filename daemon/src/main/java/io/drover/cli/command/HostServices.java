@@ -30,10 +30,12 @@ public interface HostServices {
     /**
      * Sends a host every query that an agent uses and records the answers.
      *
+     * @param login applies unless the request names a configuration
      * @param progress receives each finished step
      * @throws IOException if the records cannot be written
      */
-    SmokeTestResult smokeTest(SmokeTestRequest request, Consumer<SmokeTestStep> progress) throws IOException;
+    SmokeTestResult smokeTest(SmokeTestRequest request, HostLogin login, Consumer<SmokeTestStep> progress)
+            throws IOException;
 
     /**
      * Reads hosts, the other nodes of their Windows clusters and the partners of their replicas, and judges them.

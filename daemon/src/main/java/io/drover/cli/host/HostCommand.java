@@ -251,11 +251,15 @@ public final class HostCommand {
                 "Sends a host every query that an agent uses, and records the answers in anonymised form.",
                 "The test is read-only unless you specify --change-settings or --self-test."
                         + " docs/install.md describes the complete test and its script.",
+                "Without --config, it connects and logs in as 'drover inspect' does, also on port 5985.",
                 "Exit code 1: the host returned an answer that an agent cannot use."
             })
     static final class SmokeTest extends BaseCommand {
         @Mixin
         private HostOptions.Access access = new HostOptions.Access();
+
+        @Mixin
+        private LoginOptions login = new LoginOptions();
 
         @Option(
                 names = "--output-folder",
@@ -279,6 +283,13 @@ public final class HostCommand {
 
         @Override
         protected ExitCode run() {
+            if (login.isGiven() && !access.form().getConfig().isEmpty()) {
+                throw CommandException.of(
+                        ExitCode.USAGE,
+                        "--config has its own login, so give no other",
+                        "",
+                        "drover host smoke-test --help");
+            }
             return part == null ? smokeTest() : selfTest(part);
         }
 
@@ -317,13 +328,15 @@ public final class HostCommand {
             Printer printer = program().printer();
             SmokeTestResult result = HostOptions.checked(() -> test(request, printer));
             printer.print(() -> ProtoJson.tree(result), List::of);
-            program().note("records in " + result.getRecords());
+            if (!result.getRecords().isEmpty()) {
+                program().note("records in " + result.getRecords());
+            }
             return result.getStepsList().stream().allMatch(SmokeTestStep::getPassed) ? ExitCode.DONE : ExitCode.FAILED;
         }
 
         private SmokeTestResult test(SmokeTestRequest request, Printer printer) {
             try {
-                return RootCommand.hostServices().smokeTest(request, step -> {
+                return RootCommand.hostServices().smokeTest(request, login.read(), step -> {
                     if (printer.forPeople()) {
                         program().surroundings().out().println(HostTables.step(step, printer.colours()));
                     }

@@ -5,7 +5,6 @@ import io.drover.cli.command.InspectionRequest;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.output.InspectionPage;
 import io.drover.cli.output.InspectionView;
-import io.drover.config.HypervisorConfig.Hyperv.Login;
 import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.Inspection;
 import io.drover.shell.CommandException;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -38,7 +38,8 @@ public final class InspectCommand extends BaseCommand {
     @Parameters(
             paramLabel = "HOST",
             arity = "0..*",
-            description = "The fully qualified name of a host. Add :PORT if WinRM does not listen on port 5986.")
+            description =
+                    "The fully qualified name of a host, whose WinRM listens on port 5985 or 5986. For another port, write HOST:PORT with HTTPS, or http://HOST:PORT.")
     private List<String> hosts = List.of();
 
     @Option(names = "--html", paramLabel = "FILE", description = "Also save the report as one self-contained page.")
@@ -58,33 +59,8 @@ public final class InspectCommand extends BaseCommand {
                     + " Default: 1m.")
     private Duration limit = Duration.ofMinutes(1);
 
-    @Option(
-            names = "--trusted-certificates",
-            paramLabel = "FILE",
-            description = "The CAs of the hosts' certificates. Default: those that this machine trusts.")
-    private Optional<Path> trustedCertificates = Optional.empty();
-
-    @Option(
-            names = "--user",
-            paramLabel = "NAME",
-            description = "With --keytab, the Kerberos principal. With --password-file alone, a local account for"
-                    + " Basic authentication.")
-    private Optional<String> user = Optional.empty();
-
-    @Option(names = "--keytab", paramLabel = "FILE", description = "Log in with Kerberos and the key in this file.")
-    private Optional<Path> keytab = Optional.empty();
-
-    @Option(
-            names = "--key-store",
-            paramLabel = "FILE",
-            description = "Log in with the certificate in this PKCS #12 file.")
-    private Optional<Path> keyStore = Optional.empty();
-
-    @Option(
-            names = "--password-file",
-            paramLabel = "FILE",
-            description = "The file that has the password of --user or of --key-store.")
-    private Optional<Path> passwordFile = Optional.empty();
+    @Mixin
+    private LoginOptions login = new LoginOptions();
 
     @Override
     protected ExitCode run() {
@@ -112,7 +88,7 @@ public final class InspectCommand extends BaseCommand {
     }
 
     private Inspection read() {
-        InspectionRequest request = new InspectionRequest(hosts, login(), trustedCertificates, limit, record);
+        InspectionRequest request = new InspectionRequest(hosts, login.read(), limit, record);
         try (HostProgress progress = new HostProgress(program())) {
             return RootCommand.hostServices().inspect(request, progress);
         } catch (IllegalArgumentException e) {
@@ -120,19 +96,6 @@ public final class InspectCommand extends BaseCommand {
         } catch (IOException e) {
             throw failure(ExitCode.FAILED, "the recording " + record.orElseThrow() + " cannot be written", e);
         }
-    }
-
-    private Login login() {
-        if (keyStore.isPresent() && user.isEmpty() && keytab.isEmpty()) {
-            return new Login.Certificate(keyStore.get(), passwordFile);
-        } else if (keyStore.isEmpty() && user.isPresent() && keytab.isPresent() != passwordFile.isPresent()) {
-            return keytab.isPresent()
-                    ? new Login.Keytab(user.get(), keytab.get())
-                    : new Login.Basic(user.get(), passwordFile.get());
-        } else if (user.isEmpty() && keytab.isEmpty() && passwordFile.isEmpty()) {
-            return new Login.OwnTickets();
-        }
-        throw usage("give --user with either --keytab or --password-file, or --key-store without --user");
     }
 
     private static Inspection replayed(Path file) {

@@ -29,14 +29,12 @@ import io.drover.model.windows.SignalHistory;
 import io.drover.model.windows.SignalReading;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
-import io.drover.tls.ServerTrust;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -188,25 +186,14 @@ public final class HostReader {
             return new Gap(part, String.valueOf(failure.getMessage()), "");
         }
         String why = String.valueOf((part == Part.HOST ? call : failure).getMessage());
-        if (call.kind() == CimException.Kind.TRANSPORT) {
-            return new Gap(
-                    part,
-                    "it cannot be reached: " + ServerTrust.explain(Objects.requireNonNullElse(call.getCause(), call)),
-                    "check that it is up, and has a WinRM listener for HTTPS: Test-WSMan HOST -UseSSL");
-        } else if (call.kind() == CimException.Kind.TLS) {
-            return new Gap(
-                    part,
-                    "no trusted connection: " + why,
-                    "use the name in its certificate, and give its CA with --trusted-certificates");
-        }
-        return switch (ErrorCodes.of(call)) {
+        return ConnectionGaps.of(part, call, why).orElseGet(() -> switch (ErrorCodes.of(call)) {
             case ACCESS_DENIED, AUTH_SPN ->
                 new Gap(
                         part,
-                        (part == Part.HOST ? "the login failed: " : "") + why,
-                        "use the host's full name, and an account in its group Administrators");
+                        why,
+                        "use an account in its group Administrators; on the host itself, run as administrator");
             case TIMEOUT -> new Gap(part, why, "see what the host is busy with, and try again with a longer --limit");
             default -> new Gap(part, why, "");
-        };
+        });
     }
 }

@@ -258,6 +258,7 @@ public final class ErrorCodes {
         return switch (failure.kind()) {
             case ACCESS_DENIED,
                     UNAUTHORIZED,
+                    LOGIN_NOT_OFFERED,
                     KERBEROS_NO_CREDENTIALS,
                     KERBEROS_WRONG_KEY,
                     KERBEROS_TICKET_EXPIRED,

@@ -3,9 +3,11 @@ package io.drover.hyperv.calls;
 import io.drover.config.HypervisorConfig;
 import io.drover.config.HypervisorConfig.Hyperv.Login;
 import io.drover.config.OwnName;
+import io.drover.config.WinRmAddress;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanAuthentication;
+import io.drover.hyperv.wsman.WsmanAuthentication.Negotiate;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hyperv.wsman.WsmanLimits;
 import io.drover.hyperv.wsman.WsmanSession;
@@ -22,8 +24,11 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -48,19 +53,46 @@ public final class HypervConnection {
 
     /** Opens a session that passes all wire traffic to a listener. */
     public static CimSession open(HypervisorConfig.Hyperv config, Consumer<? super WsmanExchange> listener) {
+        return connect(config, settings -> WsmanSession.of(settings, listener));
+    }
+
+    /**
+     * Asks the host, without credentials, whether it offers the configured Kerberos or password login.
+     *
+     * @throws CimException if it does not, or no WinRM answers
+     */
+    public static void requireLoginOffered(HypervisorConfig.Hyperv config, Duration within) {
+        WsmanSettings settings = connect(config, Function.identity());
+        String needed = settings.authentication() instanceof WsmanAuthentication.Basic ? "Basic" : "Negotiate";
+        List<String> offered = WsmanSession.schemesOf(settings, within);
+        if (offered.stream().noneMatch(needed::equalsIgnoreCase)) {
+            throw CimException.of(
+                            CimException.Kind.LOGIN_NOT_OFFERED,
+                            config.address() + " does not allow " + needed + " authentication"
+                                    + (offered.isEmpty() ? "" : ", only " + String.join(" and ", offered)))
+                    .build();
+        }
+    }
+
+    /** Returns whether Windows' own logins are at hand. */
+    public static boolean isOnWindows() {
+        return System.getProperty("os.name").startsWith("Windows");
+    }
+
+    private static <T> T connect(HypervisorConfig.Hyperv config, Function<WsmanSettings, T> use) {
         try {
-            boolean isPlain = config.address().getScheme().equals("http");
-            Optional<SSLContext> tls = isPlain ? Optional.empty() : Optional.of(tls(config, config.login()));
-            WsmanLimits limits = WsmanLimits.USUAL.withConnections(CONNECTIONS);
-            return WsmanSession.of(
-                    new WsmanSettings(
-                            config.address(),
-                            authentication(config, config.login()),
-                            tls,
-                            isPlain,
-                            limits,
-                            OwnName.isOfThisHost(config.address().getHost())),
-                    listener);
+            boolean isHttp = config.address().getScheme().equals("http");
+            boolean isOwnHost = OwnName.isOfThisHost(config.address().getHost());
+            boolean isLoopback = WinRmAddress.isLoopback(config.address());
+            return use.apply(new WsmanSettings(
+                    config.address(),
+                    isHttp && isOnWindows()
+                            ? ofWindowsOverHttp(config, isOwnHost || isLoopback)
+                            : authentication(config, config.login()),
+                    isHttp ? Optional.empty() : Optional.of(tls(config, config.login())),
+                    isLoopback,
+                    WsmanLimits.USUAL.withConnections(CONNECTIONS),
+                    isOwnHost));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new HypervisorException(
                     Kind.FAILED,
@@ -70,12 +102,25 @@ public final class HypervConnection {
         }
     }
 
+    /** NTLM does not prove who the host is, so it needs a named account, or this very host. */
+    private static WsmanAuthentication ofWindowsOverHttp(HypervisorConfig.Hyperv config, boolean isOwnHost)
+            throws IOException, GeneralSecurityException {
+        return switch (config.login()) {
+            case Login.Account account ->
+                new Negotiate(Optional.of(new Negotiate.Account(account.user(), account.password())));
+            case Login.OwnTickets _ when isOwnHost -> new Negotiate(Optional.empty());
+            default -> authentication(config, config.login());
+        };
+    }
+
     private static WsmanAuthentication authentication(HypervisorConfig.Hyperv config, Login login)
             throws IOException, GeneralSecurityException {
         return switch (login) {
             case Login.KerberosOrCertificate both ->
                 new WsmanAuthentication.Kerberos(ticket(both.kerberos()), true, Optional.of(tls(config, both.local())));
             case Login.Basic basic -> new WsmanAuthentication.Basic(basic.user(), () -> password(basic.passwordFile()));
+            case Login.Account account ->
+                new WsmanAuthentication.Basic(account.user(), account.password()::toCharArray);
             case Login.Certificate _ -> new WsmanAuthentication.ClientCertificate();
             default -> WsmanAuthentication.Kerberos.with(ticket(login));
         };
@@ -89,8 +134,7 @@ public final class HypervConnection {
             }
             return new WsmanAuthentication.Ticket.Keytab(keytab.principal(), keytab.file());
         }
-        return WsmanAuthentication.Ticket.ofProcess(
-                System.getProperty("os.name").startsWith("Windows"));
+        return WsmanAuthentication.Ticket.ofProcess(isOnWindows());
     }
 
     /** The password is read per request so that it can change. The file may therefore be missing at run time. */

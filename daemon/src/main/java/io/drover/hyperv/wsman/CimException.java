@@ -17,6 +17,8 @@ public final class CimException extends RuntimeException {
         ACCESS_DENIED,
         /** Authentication failed: HTTP 401 or a rejected credential. */
         UNAUTHORIZED,
+        /** The host takes no login of this kind, so no credentials were sent. */
+        LOGIN_NOT_OFFERED,
         /** The keys do not match the class. */
         INVALID_SELECTORS,
         /** The call timed out, either locally or on the host. */

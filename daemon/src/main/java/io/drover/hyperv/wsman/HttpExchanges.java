@@ -1,5 +1,6 @@
 package io.drover.hyperv.wsman;
 
+import com.google.common.base.Ticker;
 import io.drover.hyperv.wsman.CimException.Kind;
 import io.drover.platform.remote.BoundedBody;
 import io.drover.platform.remote.RemoteText;
@@ -49,6 +50,7 @@ final class HttpExchanges implements AutoCloseable {
     /** A client has no way to choose a connection, so a login with a challenge gets a client to itself. */
     private final Queue<HttpClient> idle = new ConcurrentLinkedQueue<>();
 
+    private final Optional<SealedConnections> sealed;
     private final Semaphore connections;
     private final Map<NotedBody, Future<?>> underWay = new ConcurrentHashMap<>();
     private volatile boolean closed;
@@ -58,11 +60,21 @@ final class HttpExchanges implements AutoCloseable {
     private volatile boolean isOnLoopback;
 
     HttpExchanges(WsmanSettings settings, Prover prover) {
+        this(settings, prover, Ticker.systemTicker());
+    }
+
+    /** Takes the clock that says how long a connection has been idle. */
+    HttpExchanges(WsmanSettings settings, Prover prover, Ticker clock) {
         this.settings = settings;
         this.prover = prover;
         this.connections = new Semaphore(settings.limits().connections(), true);
         this.isOnLoopback = settings.isOwnHost();
-        this.shared = prover.needsChallenge() ? Optional.empty() : Optional.of(client(settings, threads));
+        this.sealed = settings.isSealed()
+                ? Optional.of(new SealedConnections(settings, prover, () -> client(settings, threads), clock))
+                : Optional.empty();
+        this.shared = prover.needsChallenge() || settings.isSealed()
+                ? Optional.empty()
+                : Optional.of(client(settings, threads));
     }
 
     private static HttpClient client(WsmanSettings settings, ExecutorService threads) {
@@ -129,7 +141,7 @@ final class HttpExchanges implements AutoCloseable {
     }
 
     /** A connection failed without delivering a response. */
-    private static final class Broken extends Exception {
+    static final class Broken extends Exception {
         private static final long serialVersionUID = 1;
         private final boolean sent;
 
@@ -148,10 +160,49 @@ final class HttpExchanges implements AutoCloseable {
      * @throws CimException if there is no answer
      */
     Answer send(Envelopes.Request request, boolean repeatable, Deadline deadline, Deadline forProof) {
+        return attempt(request, repeatable, deadline, () -> sendOnce(request, deadline, forProof));
+    }
+
+    /** Returns the names of the schemes with which the host lets callers log in. Sends no credentials. */
+    List<String> schemes(Deadline deadline) {
+        Envelopes.Request request = new Envelopes.Request("connecting", "", "");
+        HttpClient client = client(settings, threads);
+        try {
+            HttpResponse<byte[]> response = attempt(
+                    request,
+                    true,
+                    deadline,
+                    () -> await(
+                            client,
+                            request,
+                            post(WsmanNames.CONTENT_TYPE, BodyPublishers.noBody())
+                                    .build(),
+                            new NotedBody(""),
+                            deadline));
+            int status = response.statusCode();
+            if (status != UNAUTHORIZED) {
+                throw WsmanSession.refusal(status, request.what() + " at " + settings.endpoint(), settings)
+                        .orElseGet(
+                                () -> CimException.protocol(about(request) + "HTTP " + status + " (expected: WinRM)"));
+            }
+            return Prover.challenges(response.headers()).stream()
+                    .map(each -> RemoteText.of(each.split(" ", 2)[0]))
+                    .filter(each -> !each.isEmpty())
+                    .toList();
+        } finally {
+            client.shutdownNow();
+        }
+    }
+
+    private interface Attempt<T> {
+        T run() throws Broken, InterruptedException;
+    }
+
+    private <T> T attempt(Envelopes.Request request, boolean repeatable, Deadline deadline, Attempt<T> attempt) {
         for (boolean again = false; ; again = true) {
             boolean wasOnLoopback = isOnLoopback;
             try {
-                return sendOnce(request, deadline, forProof);
+                return attempt.run();
             } catch (Broken e) {
                 if (closed) {
                     // A cancelled exchange may end as a broken one.
@@ -192,6 +243,9 @@ final class HttpExchanges implements AutoCloseable {
                     .build();
         }
         try {
+            if (sealed.isPresent()) {
+                return sealed.get().send(request, posts(request, deadline), forProof);
+            }
             Optional<Answer> answer = sendProven(request, deadline, forProof, true);
             // A request that failed authentication did not run, so it is always safe to resend.
             return answer.isPresent()
@@ -216,7 +270,7 @@ final class HttpExchanges implements AutoCloseable {
                 shared.or(() -> Optional.ofNullable(idle.poll())).orElseGet(() -> client(settings, threads));
         try (Prover.Proof proof = prover.begin(assumed, forProof)) {
             if (prover.needsChallenge()) {
-                HttpResponse<byte[]> challenge = challenge(client, request, proof, deadline);
+                HttpResponse<byte[]> challenge = challenge(client, request, proof.authorization(), deadline);
                 Optional<byte[]> token = Prover.token(challenge.headers());
                 if (token.isEmpty()) {
                     return Optional.of(new Answer(UNAUTHORIZED, new byte[0]));
@@ -224,7 +278,7 @@ final class HttpExchanges implements AutoCloseable {
                 proof.answer(token.get(), challenge.sslSession().flatMap(HttpExchanges::certificateOf));
             }
             NotedBody body = new NotedBody(request.document());
-            HttpResponse<byte[]> response = await(client, request, http(proof, body), body, deadline);
+            HttpResponse<byte[]> response = await(client, request, http(proof.authorization(), body), body, deadline);
             Optional<X509Certificate> shown = response.sslSession().flatMap(HttpExchanges::certificateOf);
             certificate = shown;
             if (response.statusCode() == UNAUTHORIZED && proof.isOutdated(shown) && mayRenew && !deadline.isOver()) {
@@ -241,8 +295,23 @@ final class HttpExchanges implements AutoCloseable {
 
     /** Asks without a body, so the request itself is still unsent if this fails. */
     private HttpResponse<byte[]> challenge(
-            HttpClient client, Envelopes.Request request, Prover.Proof proof, Deadline deadline) throws Broken {
-        return await(client, request, http(proof, BodyPublishers.noBody()), new NotedBody(""), deadline);
+            HttpClient client, Envelopes.Request request, String authorization, Deadline deadline) throws Broken {
+        return await(client, request, http(authorization, BodyPublishers.noBody()), new NotedBody(""), deadline);
+    }
+
+    private SealedConnections.Posts posts(Envelopes.Request request, Deadline deadline) {
+        return new SealedConnections.Posts() {
+            @Override
+            public HttpResponse<byte[]> logIn(HttpClient client, String authorization) throws Broken {
+                return challenge(client, request, authorization, deadline);
+            }
+
+            @Override
+            public HttpResponse<byte[]> send(HttpClient client, String contentType, byte[] bytes) throws Broken {
+                NotedBody body = new NotedBody(bytes);
+                return await(client, request, post(contentType, body).build(), body, deadline);
+            }
+        };
     }
 
     private URI loopback() {
@@ -250,12 +319,16 @@ final class HttpExchanges implements AutoCloseable {
         return URI.create(named.getScheme() + "://127.0.0.1:" + named.getPort() + named.getRawPath());
     }
 
-    private HttpRequest http(Prover.Proof proof, BodyPublisher body) {
-        return HttpRequest.newBuilder(isOnLoopback ? loopback() : settings.endpoint())
-                .header("Content-Type", WsmanNames.CONTENT_TYPE)
-                .header("Authorization", proof.authorization())
-                .POST(body)
+    private HttpRequest http(String authorization, BodyPublisher body) {
+        return post(WsmanNames.CONTENT_TYPE, body)
+                .header("Authorization", authorization)
                 .build();
+    }
+
+    private HttpRequest.Builder post(String contentType, BodyPublisher body) {
+        return HttpRequest.newBuilder(isOnLoopback ? loopback() : settings.endpoint())
+                .header("Content-Type", contentType)
+                .POST(body);
     }
 
     private HttpResponse<byte[]> await(
@@ -383,6 +456,7 @@ final class HttpExchanges implements AutoCloseable {
         underWay.values().forEach(each -> each.cancel(true));
         shared.ifPresent(HttpClient::shutdown);
         idle.forEach(HttpClient::shutdown);
+        sealed.ifPresent(SealedConnections::close);
         prover.close();
     }
 }

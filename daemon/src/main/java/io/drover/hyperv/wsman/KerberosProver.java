@@ -30,7 +30,7 @@ import org.ietf.jgss.Oid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates with Kerberos through SSPI or JGSS, one token per request. Tickets are fetched on a dedicated thread,
+ * Authenticates with Kerberos through SSPI or JGSS, one token per proof. Tickets are fetched on a dedicated thread,
  * because the JDK waits uninterruptibly for a silent KDC until its own configured timeout.
  */
 final class KerberosProver implements Prover {
@@ -42,6 +42,7 @@ final class KerberosProver implements Prover {
 
     private final WsmanAuthentication.Kerberos settings;
     private final String host;
+    private final boolean isSealing;
     private final Optional<SecurityLibrary> sspi;
     private final KerberosLogin login;
     private final ThreadPoolExecutor thread;
@@ -49,8 +50,17 @@ final class KerberosProver implements Prover {
     /** Whether a request has found the KDC unreachable, and none has got a token since. */
     private volatile boolean isKdcAway;
 
-    /** Asks for SSPI only if the tickets are the system's. */
-    KerberosProver(WsmanAuthentication.Kerberos settings, String host, Supplier<Optional<SecurityLibrary>> sspi) {
+    /**
+     * Asks for SSPI only if the tickets are the system's.
+     *
+     * @param isSealing whether the logins are to encrypt messages
+     */
+    KerberosProver(
+            WsmanAuthentication.Kerberos settings,
+            String host,
+            boolean isSealing,
+            Supplier<Optional<SecurityLibrary>> sspi) {
+        this.isSealing = isSealing;
         this.sspi = settings.ticket() instanceof WsmanAuthentication.Ticket.OfSystem ? sspi.get() : Optional.empty();
         this.settings = settings;
         this.host = host;
@@ -114,7 +124,9 @@ final class KerberosProver implements Prover {
     /** The JDK's bridge stands in after a failure for which Windows names no cause that is known. */
     private Proof ofWindows(SecurityLibrary library, Optional<X509Certificate> certificate) {
         try {
-            return SspiProof.of(library, service(), settings.mutual(), certificate);
+            return isSealing
+                    ? SspiProof.ofSealingKerberos(library, service())
+                    : SspiProof.of(library, service(), settings.mutual(), certificate);
         } catch (CimException first) {
             if (first.kind() != Kind.KERBEROS_OTHER) {
                 throw first;
@@ -157,6 +169,12 @@ final class KerberosProver implements Prover {
         try {
             context.requestMutualAuth(settings.mutual());
             context.requestCredDeleg(false);
+            if (isSealing) {
+                context.requestConf(true);
+                context.requestInteg(true);
+                context.requestReplayDet(true);
+                context.requestSequenceDet(true);
+            }
             byte[] token = context.initSecContext(new byte[0], 0, 0);
             return new Token(context, Base64.getEncoder().encodeToString(token), isOutdated);
         } catch (GSSException e) {
@@ -200,6 +218,23 @@ final class KerberosProver implements Prover {
         @Override
         public String authorization() {
             return "Negotiate " + token;
+        }
+
+        @Override
+        public boolean proceed(byte[] reply) {
+            try {
+                context.initSecContext(reply, 0, reply.length);
+                return false;
+            } catch (GSSException e) {
+                throw KerberosFailures.of(service(), e);
+            }
+        }
+
+        @Override
+        public Optional<Seal> seal() {
+            return context.isEstablished() && context.getMutualAuthState()
+                    ? Optional.of(new JgssSeal(context))
+                    : Optional.empty();
         }
 
         @Override

@@ -18,6 +18,10 @@ final class NotedBody implements BodyPublisher {
         this.bytes = BodyPublishers.ofString(document);
     }
 
+    NotedBody(byte[] body) {
+        this.bytes = BodyPublishers.ofByteArray(body);
+    }
+
     /** Keeps the body from being sent from now on. Returns false if it may have been sent already. */
     synchronized boolean withdraw() {
         isWithdrawn = true;

@@ -5,9 +5,14 @@ import java.net.http.HttpHeaders;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Authenticates each request separately, so no request depends on an earlier one. */
+/**
+ * Makes the proofs of a login. Over TLS each request has its own, so that none depends on an earlier one. Over HTTP each
+ * connection has one, whose key encrypts the messages.
+ */
 interface Prover {
     /**
      * Prepares the proof for one request. May block, but not past the deadline.
@@ -38,6 +43,16 @@ interface Prover {
         /** Takes the host's challenge, which changes the authorization. */
         default void answer(byte[] challenge, Optional<X509Certificate> shown) {}
 
+        /** Takes the host's token during the login of a connection, and returns whether there is a new authorization. */
+        default boolean proceed(byte[] token) {
+            return false;
+        }
+
+        /** Returns what encrypts with the key of this login; empty until the login is complete. */
+        default Optional<Seal> seal() {
+            return Optional.empty();
+        }
+
         /**
          * Called when the host has rejected the proof. Has the credentials replaced, and returns whether they predate the
          * request or were bound to another certificate than the host has shown. A new proof may be accepted then.
@@ -59,31 +74,41 @@ interface Prover {
 
     /** Returns the prover for the configured authentication method. */
     static Prover of(WsmanSettings settings) {
-        WsmanAuthentication authentication = settings.authentication();
-        if (authentication instanceof WsmanAuthentication.Kerberos kerberos) {
-            return new KerberosProver(kerberos, settings.endpoint().getHost(), SecurityLibrary::ofSystem);
-        }
-        if (authentication instanceof WsmanAuthentication.Basic basic) {
-            return (certificate, deadline) -> () -> Passwords.basic(basic);
-        }
-        return (certificate, deadline) -> () -> WsmanNames.MUTUAL_TLS;
+        return of(settings, SecurityLibrary::ofSystem);
+    }
+
+    static Prover of(WsmanSettings settings, Supplier<Optional<SecurityLibrary>> sspi) {
+        String host = settings.endpoint().getHost();
+        return switch (settings.authentication()) {
+            case WsmanAuthentication.Kerberos kerberos -> new KerberosProver(kerberos, host, settings.isSealed(), sspi);
+            case WsmanAuthentication.Negotiate negotiate -> {
+                SecurityLibrary library =
+                        sspi.get().orElseThrow(() -> new IllegalArgumentException("Windows' SSPI cannot be called"));
+                yield (certificate, deadline) -> SspiProof.ofNegotiate(library, "HTTP/" + host, negotiate);
+            }
+            case WsmanAuthentication.Basic basic -> (certificate, deadline) -> () -> Passwords.basic(basic);
+            case WsmanAuthentication.ClientCertificate _ -> (certificate, deadline) -> () -> WsmanNames.MUTUAL_TLS;
+        };
     }
 
     /**
      * Returns whether a response must carry the host's token. WinRM sends faults without one, and so does HTTP.sys with
-     * its own errors. Accepting them is safe because {@link WsmanSettings} allows Kerberos only over TLS, which has
+     * its own errors. Accepting them is safe because only requests over TLS are checked in this way, and TLS has
      * authenticated the host. A token that is present is always verified.
      */
     static boolean requiresToken(int status) {
         return status < HttpURLConnection.HTTP_BAD_REQUEST;
     }
 
+    /** Returns the challenges in a host's response. One header can list several. */
+    static List<String> challenges(HttpHeaders headers) {
+        return List.of(String.join(",", headers.allValues("WWW-Authenticate")).split("\\s*,\\s*", -1));
+    }
+
     /** Returns the token from a host's response. */
     static Optional<byte[]> token(HttpHeaders headers) {
         String scheme = "Negotiate ";
-        // One header can list several schemes.
-        for (String each :
-                String.join(",", headers.allValues("WWW-Authenticate")).split("\\s*,\\s*", -1)) {
+        for (String each : challenges(headers)) {
             if (each.regionMatches(true, 0, scheme, 0, scheme.length())) {
                 try {
                     return Optional.of(Base64.getDecoder()

@@ -3,6 +3,7 @@ package io.drover.hyperv.wsman;
 import com.sun.jna.Library;
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
+import com.sun.jna.Structure;
 import com.sun.jna.platform.win32.Sspi.CredHandle;
 import com.sun.jna.platform.win32.Sspi.CtxtHandle;
 import com.sun.jna.platform.win32.Sspi.SecBufferDesc;
@@ -57,6 +58,12 @@ public interface SecurityLibrary extends Library {
             SecBufferDesc output,
             IntByReference attributes,
             TimeStamp expiry);
+
+    int QueryContextAttributes(CtxtHandle context, int attribute, Structure value);
+
+    int EncryptMessage(CtxtHandle context, int protection, SecBufferDesc message, int number);
+
+    int DecryptMessage(CtxtHandle context, SecBufferDesc message, int number, IntByReference protection);
 
     int DeleteSecurityContext(CtxtHandle context);
 

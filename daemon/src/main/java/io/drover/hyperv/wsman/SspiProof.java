@@ -1,5 +1,6 @@
 package io.drover.hyperv.wsman;
 
+import com.sun.jna.Pointer;
 import com.sun.jna.platform.win32.Sspi;
 import com.sun.jna.platform.win32.SspiUtil.ManagedSecBufferDesc;
 import com.sun.jna.ptr.IntByReference;
@@ -16,12 +17,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request's token from Windows, for the account of this process. Unlike the JDK's bridge to Windows, it
+ * One login's tokens from Windows. Unlike the JDK's bridge to Windows, it
  * carries a channel binding and keeps Windows' reason for a failure. Used by one thread at a time.
  */
 final class SspiProof implements Prover.Proof {
     private static final int CHANNEL_BINDINGS = 14;
-    private static final int ISC_REQ_MUTUAL_AUTH = 2;
+    private static final int SEALING = Sspi.ISC_REQ_MUTUAL_AUTH
+            | Sspi.ISC_REQ_CONFIDENTIALITY
+            | Sspi.ISC_REQ_INTEGRITY
+            | Sspi.ISC_REQ_REPLAY_DETECT
+            | Sspi.ISC_REQ_SEQUENCE_DETECT;
+    private static final int LOGON_DENIED = 0x8009030C;
+    private static final String NEGOTIATE = "Negotiate";
     private static final int DONE = 0;
     private static final int CONTINUE_NEEDED = 0x00090312;
 
@@ -37,7 +44,8 @@ final class SspiProof implements Prover.Proof {
 
     private final SecurityLibrary library;
     private final String service;
-    private final boolean isMutual;
+    private final String securityPackage;
+    private final int requirements;
     private final Sspi.CredHandle credentials = new Sspi.CredHandle();
     private final Sspi.CtxtHandle context = new Sspi.CtxtHandle();
     private Optional<X509Certificate> certificate;
@@ -45,10 +53,15 @@ final class SspiProof implements Prover.Proof {
     private boolean isEstablished;
 
     private SspiProof(
-            SecurityLibrary library, String service, boolean isMutual, Optional<X509Certificate> certificate) {
+            SecurityLibrary library,
+            String service,
+            String securityPackage,
+            int requirements,
+            Optional<X509Certificate> certificate) {
         this.library = library;
         this.service = service;
-        this.isMutual = isMutual;
+        this.securityPackage = securityPackage;
+        this.requirements = requirements;
         this.certificate = certificate;
     }
 
@@ -62,21 +75,49 @@ final class SspiProof implements Prover.Proof {
     static SspiProof of(
             SecurityLibrary library, String service, boolean isMutual, Optional<X509Certificate> certificate) {
         // Not Negotiate, which would choose NTLM for the host's own name.
-        return begin(new SspiProof(library, service, isMutual, certificate), "Kerberos");
+        return begin(
+                new SspiProof(library, service, "Kerberos", isMutual ? Sspi.ISC_REQ_MUTUAL_AUTH : 0, certificate),
+                null);
+    }
+
+    /** As {@link #of}, for a login that encrypts messages. */
+    static SspiProof ofSealingKerberos(SecurityLibrary library, String service) {
+        return begin(new SspiProof(library, service, "Kerberos", SEALING, Optional.empty()), null);
+    }
+
+    /** Returns the first token of a login that encrypts messages, with Kerberos or NTLM as Windows chooses. */
+    static SspiProof ofNegotiate(SecurityLibrary library, String service, WsmanAuthentication.Negotiate who) {
+        SspiProof proof = new SspiProof(library, service, NEGOTIATE, SEALING, Optional.empty());
+        if (who.account().isEmpty()) {
+            return begin(proof, null);
+        }
+        String name = who.account().get().user();
+        int divide = name.indexOf('\\');
+        Sspi.SEC_WINNT_AUTH_IDENTITY identity = new Sspi.SEC_WINNT_AUTH_IDENTITY();
+        identity.User = name.substring(divide + 1);
+        // A dot would mean this machine. Without a domain, the host looks among its own accounts.
+        identity.Domain = divide < 0 || name.startsWith(".\\") ? "" : name.substring(0, divide);
+        identity.Password = who.account().get().password();
+        identity.write();
+        try {
+            return begin(proof, identity.getPointer());
+        } finally {
+            Reference.reachabilityFence(identity);
+        }
     }
 
     /** Returns the first message of NTLM. Only for this host itself, because another could relay the login. */
     static SspiProof ofNtlm(SecurityLibrary library, String service) {
-        return begin(new SspiProof(library, service, false, Optional.empty()), "NTLM");
+        return begin(new SspiProof(library, service, "NTLM", 0, Optional.empty()), null);
     }
 
-    private static SspiProof begin(SspiProof proof, String securityPackage) {
+    private static SspiProof begin(SspiProof proof, @Nullable Pointer identity) {
         int status = proof.library.AcquireCredentialsHandle(
                 null,
-                securityPackage,
+                proof.securityPackage,
                 Sspi.SECPKG_CRED_OUTBOUND,
                 null,
-                null,
+                identity,
                 null,
                 null,
                 proof.credentials,
@@ -105,10 +146,10 @@ final class SspiProof implements Prover.Proof {
                     credentials,
                     reply.isPresent() ? context : null,
                     service,
-                    isMutual ? ISC_REQ_MUTUAL_AUTH : 0,
+                    requirements,
                     0,
                     Sspi.SECURITY_NATIVE_DREP,
-                    describe(given),
+                    given.isEmpty() ? null : describe(given),
                     0,
                     context,
                     output,
@@ -126,10 +167,8 @@ final class SspiProof implements Prover.Proof {
         return made.cbBuffer == 0 ? new byte[0] : made.getBytes();
     }
 
-    private static @Nullable ManagedSecBufferDesc describe(List<Sspi.SecBuffer> buffers) {
-        if (buffers.isEmpty()) {
-            return null;
-        }
+    /** Returns a list for Windows that points into the memory of these buffers. */
+    static ManagedSecBufferDesc describe(List<Sspi.SecBuffer> buffers) {
         ManagedSecBufferDesc all = new ManagedSecBufferDesc(buffers.size());
         for (int i = 0; i < buffers.size(); i++) {
             Sspi.SecBuffer place = all.getBuffer(i);
@@ -141,8 +180,20 @@ final class SspiProof implements Prover.Proof {
     }
 
     private CimException failure(int status) {
-        return KerberosFailures.ofWindows(
-                KINDS.getOrDefault(status, Kind.KERBEROS_OTHER), service, String.format(Locale.ROOT, "0x%08X", status));
+        if (!securityPackage.equals(NEGOTIATE) || KINDS.containsKey(status)) {
+            return KerberosFailures.ofWindows(KINDS.getOrDefault(status, Kind.KERBEROS_OTHER), service, text(status));
+        }
+        String what = "the login for " + service + ": Windows says " + text(status);
+        return status == LOGON_DENIED
+                ? CimException.of(Kind.UNAUTHORIZED, what + ", a wrong name or password, or a locked account")
+                        .build()
+                : CimException.of(Kind.KERBEROS_OTHER, what)
+                        .remedy("certutil -error explains that code")
+                        .build();
+    }
+
+    static String text(int status) {
+        return String.format(Locale.ROOT, "0x%08X", status);
     }
 
     @Override
@@ -154,6 +205,20 @@ final class SspiProof implements Prover.Proof {
     public void answer(byte[] challenge, Optional<X509Certificate> shown) {
         certificate = shown;
         token = Base64.getEncoder().encodeToString(step(Optional.of(challenge)));
+    }
+
+    @Override
+    public boolean proceed(byte[] reply) {
+        if (isEstablished || reply.length == 0) {
+            return false;
+        }
+        answer(reply, Optional.empty());
+        return !token.isEmpty();
+    }
+
+    @Override
+    public Optional<Seal> seal() {
+        return isEstablished ? Optional.of(new SspiSeal(library, context)) : Optional.empty();
     }
 
     @Override
@@ -171,7 +236,7 @@ final class SspiProof implements Prover.Proof {
         } catch (CimException e) {
             throw status == 401 ? e : e.withOutcomeUnknown();
         }
-        if (Prover.requiresToken(status) && isMutual && !isEstablished) {
+        if (Prover.requiresToken(status) && (requirements & Sspi.ISC_REQ_MUTUAL_AUTH) != 0 && !isEstablished) {
             throw KerberosFailures.unproven(service);
         }
     }

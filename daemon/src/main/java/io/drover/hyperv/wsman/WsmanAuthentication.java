@@ -8,7 +8,8 @@ import javax.net.ssl.SSLContext;
 /** How a session authenticates. */
 public sealed interface WsmanAuthentication {
     /**
-     * Kerberos in SPNEGO, over HTTPS, for the service {@code HTTP/<host>}. The host must be a name, not an address.
+     * Kerberos in SPNEGO for the service {@code HTTP/<host>}. The host must be a name, not an address. Over HTTP, the
+     * ticket's key encrypts the messages.
      *
      * @param ticket the ticket source
      * @param mutual whether each successful response must prove that the host knows the service key. TLS has already
@@ -58,6 +59,22 @@ public sealed interface WsmanAuthentication {
          * @param principal the key's owner, such as {@code drover@CORP.EXAMPLE}
          */
         record Keytab(String principal, Path file) implements Ticket {}
+    }
+
+    /**
+     * Windows chooses between Kerberos and NTLM, and encrypts the messages. Only over HTTP, and only on Windows. NTLM does
+     * not prove who the host is, so the process's account is only for its own host.
+     *
+     * @param account empty for that of the process
+     */
+    record Negotiate(Optional<Account> account) implements WsmanAuthentication {
+        /** An account's name, as {@code NAME}, {@code DOMAIN\NAME} or {@code NAME@DOMAIN}, and its password. */
+        public record Account(String user, String password) {
+            @Override
+            public String toString() {
+                return user;
+            }
+        }
     }
 
     /** The session's TLS client certificate. The host must map it to an account. */

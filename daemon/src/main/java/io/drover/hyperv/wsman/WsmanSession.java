@@ -49,7 +49,7 @@ public final class WsmanSession implements CimSession {
 
     /** Returns the way to log in while Kerberos gives no ticket, if there is one. */
     static Optional<HttpExchanges> localLogin(WsmanSettings settings, Supplier<Optional<SecurityLibrary>> sspi) {
-        if (!(settings.authentication() instanceof WsmanAuthentication.Kerberos kerberos)) {
+        if (settings.isSealed() || !(settings.authentication() instanceof WsmanAuthentication.Kerberos kerberos)) {
             return Optional.empty();
         } else if (kerberos.localCertificate().isPresent()) {
             WsmanSettings local = new WsmanSettings(
@@ -80,6 +80,17 @@ public final class WsmanSession implements CimSession {
      */
     public static WsmanSession of(WsmanSettings settings, Consumer<? super WsmanExchange> listener) {
         return new WsmanSession(settings, Prover.of(settings), listener);
+    }
+
+    /**
+     * Returns the schemes with which a host lets callers log in, such as {@code Negotiate}. Sends no credentials.
+     *
+     * @throws CimException if no WinRM answers there
+     */
+    public static List<String> schemesOf(WsmanSettings settings, Duration within) {
+        try (HttpExchanges host = new HttpExchanges(settings, Prover.of(settings))) {
+            return host.schemes(Deadline.in(within));
+        }
     }
 
     /** Creates a session that answers from a host's recorded exchanges, and contacts nobody. */
@@ -159,9 +170,10 @@ public final class WsmanSession implements CimSession {
                 answer.status(),
                 new String(answer.body(), StandardCharsets.UTF_8),
                 Duration.ofNanos(System.nanoTime() - begun)));
-        refusal(answer, request).ifPresent(refusal -> {
-            throw refusal;
-        });
+        refusal(answer.status(), request.what() + " at " + settings.endpoint(), settings)
+                .ifPresent(refusal -> {
+                    throw refusal;
+                });
         try {
             return content(answer, request);
         } catch (CimException e) {
@@ -170,14 +182,12 @@ public final class WsmanSession implements CimSession {
     }
 
     /** Detects a rejection by the front-end web server, which has not passed the request on. */
-    private Optional<CimException> refusal(HttpExchanges.Answer answer, Envelopes.Request request) {
-        String what = request.what() + " at " + settings.endpoint() + ": HTTP " + answer.status();
-        return switch (answer.status()) {
+    static Optional<CimException> refusal(int status, String subject, WsmanSettings settings) {
+        String what = subject + ": HTTP " + status;
+        return switch (status) {
             case 401 ->
                 Optional.of(CimException.of(Kind.UNAUTHORIZED, what)
-                        .remedy(
-                                "expected: an account of the host's domain that may use WinRM; for Kerberos the service HTTP/"
-                                        + settings.endpoint().getHost() + " at the host's own account" + bindingHint())
+                        .remedy(wantedLogin(settings))
                         .build());
             case 403 ->
                 Optional.of(CimException.of(Kind.ACCESS_DENIED, what)
@@ -216,10 +226,15 @@ public final class WsmanSession implements CimSession {
         return body.children().stream().findFirst().orElse(body);
     }
 
-    private static void checkRelation(XmlElement envelope, Envelopes.Request request, String what) {
-        Optional<String> relatesTo = envelope.child(WsmanNames.SOAP, "Header")
+    /** Returns the ID of the request that an answer names. */
+    static Optional<String> relatesTo(XmlElement envelope) {
+        return envelope.child(WsmanNames.SOAP, "Header")
                 .flatMap(each -> each.child(WsmanNames.ADDRESSING, "RelatesTo"))
                 .map(each -> each.text().strip());
+    }
+
+    private static void checkRelation(XmlElement envelope, Envelopes.Request request, String what) {
+        Optional<String> relatesTo = relatesTo(envelope);
         if (relatesTo.isPresent()
                 && !request.messageId().isEmpty()
                 && !relatesTo.get().equalsIgnoreCase(request.messageId())) {
@@ -232,11 +247,25 @@ public final class WsmanSession implements CimSession {
         answers.close();
     }
 
-    private String bindingHint() {
-        return settings.authentication() instanceof WsmanAuthentication.Kerberos kerberos
-                        && !(kerberos.ticket() instanceof WsmanAuthentication.Ticket.OfSystem)
-                ? "; if WinRM's CbtHardeningLevel is Strict, only the account of a Windows process can log in"
-                : "";
+    private static String wantedLogin(WsmanSettings settings) {
+        return "expected: "
+                + switch (settings.authentication()) {
+                    case WsmanAuthentication.Kerberos kerberos ->
+                        "an account of the host's domain that may use WinRM; for Kerberos the service HTTP/"
+                                + settings.endpoint().getHost() + " at the host's own account"
+                                + (settings.isSealed()
+                                                || kerberos.ticket() instanceof WsmanAuthentication.Ticket.OfSystem
+                                        ? ""
+                                        : "; if WinRM's CbtHardeningLevel is Strict, only the account of a Windows process can log in");
+                    case WsmanAuthentication.Negotiate negotiate ->
+                        negotiate.account().isEmpty()
+                                ? "an administrator's process that runs as administrator"
+                                : "the name and password of an administrator; a local one other than the built-in needs"
+                                        + " LocalAccountTokenFilterPolicy";
+                    case WsmanAuthentication.Basic _ ->
+                        "the name and password of a local account, and a WinRM that allows Basic";
+                    case WsmanAuthentication.ClientCertificate _ -> "a certificate that the host maps to an account";
+                };
     }
 
     @Override

@@ -8,7 +8,7 @@ import javax.net.ssl.SSLContext;
 /**
  * How a session reaches its host.
  *
- * @param endpoint such as {@code https://hv1.corp.example:5986/wsman}
+ * @param endpoint such as {@code https://hv1.corp.example:5986/wsman} or {@code http://hv1.corp.example:5985/wsman}
  * @param tls the trusted certificates and any client certificate; if empty, the JDK default. The host's certificate
  *     must match the name in the endpoint
  * @param unsafePlainHttp for tests only: allows Basic over plain HTTP, which exposes the password to anyone on the
@@ -34,8 +34,17 @@ public record WsmanSettings(
             throw new IllegalArgumentException("endpoint " + RemoteText.of(String.valueOf(endpoint.getHost()))
                     + " (expected: https://<host>:5986/wsman)");
         }
-        if (http && !(unsafePlainHttp && authentication instanceof WsmanAuthentication.Basic)) {
+        boolean isProtected = switch (authentication) {
+            case WsmanAuthentication.Kerberos kerberos -> !http || kerberos.mutual();
+            case WsmanAuthentication.Negotiate _ -> true;
+            case WsmanAuthentication.Basic _ -> !http || unsafePlainHttp;
+            case WsmanAuthentication.ClientCertificate _ -> !http;
+        };
+        if (!isProtected) {
             throw new IllegalArgumentException("endpoint " + endpoint + " would send unencrypted (expected: https)");
+        }
+        if (!http && authentication instanceof WsmanAuthentication.Negotiate) {
+            throw new IllegalArgumentException("endpoint " + endpoint + " is not for Negotiate (expected: http)");
         }
         if (authentication instanceof WsmanAuthentication.Kerberos && isAddress(host)) {
             throw new IllegalArgumentException(
@@ -57,6 +66,11 @@ public record WsmanSettings(
     /** Returns HTTPS settings with the default limits. */
     public static WsmanSettings of(URI endpoint, WsmanAuthentication authentication, SSLContext tls) {
         return new WsmanSettings(endpoint, authentication, Optional.of(tls), false, WsmanLimits.USUAL);
+    }
+
+    /** Returns whether the key of the login encrypts the messages, because there is no TLS. */
+    boolean isSealed() {
+        return endpoint.getScheme().equals("http") && !(authentication instanceof WsmanAuthentication.Basic);
     }
 
     public WsmanSettings withLimits(WsmanLimits other) {

@@ -1,5 +1,6 @@
 package io.drover.runtime.hostsetup;
 
+import io.drover.cli.command.HostLogin;
 import io.drover.cli.command.HostServices;
 import io.drover.cli.command.InspectionRequest;
 import io.drover.config.HypervisorConfig;
@@ -7,6 +8,7 @@ import io.drover.config.MigrationSettings;
 import io.drover.config.SettingDifference;
 import io.drover.config.WantedSettings;
 import io.drover.hyperv.administration.HostAdministration;
+import io.drover.hyperv.administration.HostReader;
 import io.drover.hyperv.setup.DelegationScript;
 import io.drover.hyperv.setup.Finding;
 import io.drover.hyperv.setup.HostView;
@@ -15,7 +17,10 @@ import io.drover.hyperv.setup.MoveTarget;
 import io.drover.hyperv.setup.MoveTrial;
 import io.drover.hyperv.setup.Verification;
 import io.drover.hyperv.testfailover.LocalMachine;
+import io.drover.hyperv.wsman.CimException;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.model.report.HostReading;
+import io.drover.proto.v1.HostAccess;
 import io.drover.proto.v1.HostChangeState;
 import io.drover.proto.v1.HostRequest;
 import io.drover.proto.v1.HostState;
@@ -29,6 +34,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -46,6 +52,8 @@ import java.util.stream.Collectors;
 /** Connects the CLI to the host code, which it must not depend on. */
 public final class DroverHostServices implements HostServices {
     private static final Duration CONNECT = Duration.ofSeconds(2);
+
+    private static final Duration REACH_LIMIT = Duration.ofMinutes(1);
 
     private final Clock clock;
     private final Predicate<String> isReachable;
@@ -215,16 +223,42 @@ public final class DroverHostServices implements HostServices {
     }
 
     @Override
-    public SmokeTestResult smokeTest(SmokeTestRequest request, Consumer<SmokeTestStep> progress) throws IOException {
-        List<HypervisorConfig.Hyperv> hosts = HostList.of(request.getAccess());
-        if (hosts.size() != 1) {
-            throw new IllegalArgumentException(hosts.size() + " hosts are named (expected: one)");
+    public SmokeTestResult smokeTest(SmokeTestRequest request, HostLogin login, Consumer<SmokeTestStep> progress)
+            throws IOException {
+        HostAccess named = request.getAccess();
+        if (named.getHostsCount() > 1) {
+            throw new IllegalArgumentException(named.getHostsCount() + " hosts are named (expected: one)");
+        } else if (!named.getConfig().isEmpty() || named.getHostsCount() == 0) {
+            return smokeTest(HostList.of(named).getFirst(), request, progress);
         }
-        Path folder = Path.of(request.getOutputFolder());
-        try (WireRecording recording = new WireRecording(hosts.get(0), folder, clock)) {
+        WinRmAccess access = new WinRmAccess(login, REACH_LIMIT);
+        List<URI> addresses = access.addresses(named.getHosts(0));
+        access.checkOptions(addresses);
+        try {
+            return smokeTest(access.reach(addresses), request, progress);
+        } catch (CimException e) {
+            // The steps report their own failures, so none has begun.
+            HostReading.Gap gap = HostReader.gap(HostReading.Part.HOST, e);
+            SmokeTestStep step = SmokeTestStep.newBuilder()
+                    .setTest("A")
+                    .setName("the connection")
+                    .setText(gap.why() + (gap.remedy().isEmpty() ? "" : "; " + gap.remedy()))
+                    .build();
+            progress.accept(step);
             return SmokeTestResult.newBuilder()
-                    .addAllSteps(
-                            new RecordedSmokeTest(recording, progress).run(hosts.get(0), request.getChangeSettings()))
+                    .addSteps(step)
+                    .setHost(named.getHosts(0))
+                    .build();
+        }
+    }
+
+    private SmokeTestResult smokeTest(
+            HypervisorConfig.Hyperv host, SmokeTestRequest request, Consumer<SmokeTestStep> progress)
+            throws IOException {
+        Path folder = Path.of(request.getOutputFolder());
+        try (WireRecording recording = new WireRecording(host, folder, clock)) {
+            return SmokeTestResult.newBuilder()
+                    .addAllSteps(new RecordedSmokeTest(recording, progress).run(host, request.getChangeSettings()))
                     .setHost(recording.hostName())
                     .setRecords(folder.resolve(WireRecording.FILE).toString())
                     .build();

@@ -64,9 +64,8 @@ final class HostWalk {
 
     private Optional<HostReading> read(Address address, Runnable onIntroduced) {
         progress.began(address.host());
-        Duration left = Duration.ofNanos(Math.max(1, endNanos - System.nanoTime()));
         boolean isIntroduced = false;
-        try (ReadOnlySession session = new ReadOnlySession(connect.apply(address), left)) {
+        try (ReadOnlySession session = new ReadOnlySession(connect.apply(address), left())) {
             HostReader reader = new HostReader(session);
             HostReader.Names names = reader.names();
             // A host in a workgroup knows no domain.
@@ -88,13 +87,16 @@ final class HostWalk {
         }
     }
 
+    private Duration left() {
+        return Duration.ofNanos(Math.max(1, endNanos - System.nanoTime()));
+    }
+
     /** Windows gives some names in upper case, for which Kerberos may know no service. */
     private void follow(String host, int port) {
         Address address = new Address(host.toLowerCase(Locale.ROOT), port);
         if (!known.contains(address.host())) {
             pending.add(ReadAhead.of(() -> {
-                Duration left = Duration.ofNanos(endNanos - System.nanoTime());
-                var _ = Uninterruptibles.awaitUninterruptibly(introductions, left);
+                var _ = Uninterruptibles.awaitUninterruptibly(introductions, left());
                 return isNew(address.host()) ? read(address, () -> {}) : Optional.empty();
             }));
         }

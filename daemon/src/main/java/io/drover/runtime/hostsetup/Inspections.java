@@ -8,15 +8,13 @@ import io.drover.api.InspectionResponses;
 import io.drover.cli.command.InspectionRequest;
 import io.drover.cli.command.InspectionRequest.Progress;
 import io.drover.config.AgentConfig;
-import io.drover.config.HypervisorConfig.Hyperv.Login;
-import io.drover.config.WinRmAddress;
+import io.drover.config.HypervisorConfig;
 import io.drover.engine.coordinator.status.Inspection;
 import io.drover.hyperv.calls.HypervConnection;
 import io.drover.hyperv.calls.OptionalFeatures;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hyperv.wsman.WsmanSession;
-import io.drover.hypervisor.HypervisorException;
 import io.drover.runtime.hostsetup.HostWalk.Address;
 import io.drover.runtime.process.LogSetup;
 import java.io.IOException;
@@ -29,11 +27,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Connects an inspection to hosts, or to a recording of them. */
@@ -41,39 +40,41 @@ final class Inspections {
     /** A recording answers at once. */
     private static final Duration REPLAY_LIMIT = Duration.ofMinutes(5);
 
+    /** Stands for the port of a host that may listen on either of Windows' two. */
+    private static final int EITHER_PORT = 0;
+
     private Inspections() {}
 
     static io.drover.proto.v1.Inspection ofHosts(InspectionRequest request, Progress progress, InstantSource clock)
             throws IOException {
-        Map<Address, URI> named = new LinkedHashMap<>();
+        WinRmAccess access = new WinRmAccess(request.login(), request.limit());
+        Map<Address, List<URI>> named = new LinkedHashMap<>();
+        Map<Integer, List<URI>> byPort = new HashMap<>();
         for (String host : request.hosts()) {
-            URI uri = WinRmAddress.parse(host, request.login() instanceof Login.Basic);
-            named.put(new Address(uri.getHost(), uri.getPort()), uri);
+            List<URI> uris = access.addresses(host);
+            Address address = new Address(
+                    uris.getFirst().getHost(),
+                    uris.size() == 1 ? uris.getFirst().getPort() : EITHER_PORT);
+            named.put(address, uris);
+            byPort.putIfAbsent(address.port(), uris);
         }
-        URI first = named.values().iterator().next();
-        try {
-            open(request, first, exchange -> {}).close();
-        } catch (HypervisorException e) {
-            // Nothing has been sent, so the options are wrong for every host.
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
-        Function<Address, URI> uri = address -> named.containsKey(address)
-                ? named.get(address)
-                : WinRmAddress.parse(address.host() + ":" + address.port(), false);
+        // The options are the same for every host.
+        access.checkOptions(named.values().iterator().next());
+        Function<Address, HypervisorConfig.Hyperv> reach = address -> access.reach(
+                named.containsKey(address)
+                        ? named.get(address)
+                        : access.following(Objects.requireNonNull(byPort.get(address.port())), address.host()));
         List<Address> hosts = List.copyOf(named.keySet());
         if (request.record().isEmpty()) {
-            Function<Address, CimSession> connect = address -> open(request, uri.apply(address), exchange -> {});
+            Function<Address, CimSession> connect = address -> HypervConnection.open(reach.apply(address));
             return judged(new HostWalk(hosts, connect, request.limit(), progress), clock.instant());
         }
-        try (WireRecording recording = new WireRecording(request.record().get(), first.getHost(), clock)) {
-            Function<Address, CimSession> connect =
-                    address -> open(request, uri.apply(address), recording.of(address.host() + ":" + address.port()));
+        try (WireRecording recording =
+                new WireRecording(request.record().get(), hosts.getFirst().host(), clock)) {
+            Function<Address, CimSession> connect = address ->
+                    HypervConnection.open(reach.apply(address), recording.of(address.host() + ":" + address.port()));
             return judged(new HostWalk(hosts, connect, request.limit(), progress), clock.instant());
         }
-    }
-
-    private static CimSession open(InspectionRequest request, URI address, Consumer<WsmanExchange> wire) {
-        return HypervConnection.open(HostList.at(address, request.login(), request.trustedCertificates()), wire);
     }
 
     /** Every recorded host counts as named. Its address is only a key, because the port is anonymised too. */

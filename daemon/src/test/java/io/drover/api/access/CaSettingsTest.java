@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.drover.api.notify.Notification;
 import io.drover.api.notify.NotificationSender;
+import io.drover.cli.command.HostLogin;
 import io.drover.config.FencingConfig;
 import io.drover.config.HostPort;
 import io.drover.config.HypervisorConfig;
@@ -111,7 +112,7 @@ class CaSettingsTest {
                 .setOutputFolder(folder.resolve("records").toString())
                 .build();
 
-        assertThat(catchThrowable(() -> new DroverHostServices().smokeTest(request, step -> {})))
+        assertThat(catchThrowable(() -> new DroverHostServices().smokeTest(request, HostLogin.OWN, step -> {})))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(config + ": has no certificates");
     }

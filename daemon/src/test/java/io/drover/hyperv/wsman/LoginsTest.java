@@ -97,7 +97,7 @@ class LoginsTest {
                 isOwnHost);
         return new WsmanSession(
                 settings,
-                new KerberosProver(kerberos, "localhost", () -> Optional.of(windows)),
+                new KerberosProver(kerberos, "localhost", false, () -> Optional.of(windows)),
                 WsmanSession.localLogin(settings, () -> Optional.of(windows)),
                 Duration.ZERO,
                 exchange -> {});
@@ -169,7 +169,7 @@ class LoginsTest {
     }
 
     /** SSPI, whose tokens are texts. */
-    private static final class Windows implements SecurityLibrary {
+    private static final class Windows extends SspiWithoutSealing {
         private static final int CHANNEL_BINDINGS = 14;
         private static final int CONTINUE_NEEDED = 0x00090312;
         private static final List<String> PACKAGES = List.of("", "Kerberos", "NTLM");

@@ -27,7 +27,7 @@ import org.ietf.jgss.Oid;
  * Logs in as on Windows, with the JDK's Kerberos in the place of Windows' library. Arguments: principal, keytab and the
  * certificate to trust. Each line of its input is {@code HOST:PORT} and a {@link Binding}, and brings one line.
  */
-public final class SspiProbe implements SecurityLibrary {
+public final class SspiProbe extends SspiWithoutSealing {
     /** The JDK makes bindings in the form of Windows only through this package. */
     public static final String JVM_OPTION =
             "--add-exports=java.security.jgss/sun.security.jgss.krb5.internal=ALL-UNNAMED";
@@ -63,7 +63,7 @@ public final class SspiProbe implements SecurityLibrary {
             URI endpoint = URI.create("https://" + words[0] + "/wsman");
             WsmanSettings settings =
                     WsmanSettings.of(endpoint, own, new ServerTrust(Optional.of(Path.of(args[2]))).context());
-            Prover prover = new KerberosProver(own, endpoint.getHost(), () -> Optional.of(windows));
+            Prover prover = new KerberosProver(own, endpoint.getHost(), false, () -> Optional.of(windows));
             try (WsmanSession session = new WsmanSession(settings, prover, exchange -> {})) {
                 session.identify(Duration.ofSeconds(30));
                 session.references(

@@ -158,7 +158,8 @@ class WsmanTlsTest {
                 .withMessageContaining("unencrypted");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new WsmanSettings(
-                        plain, Kerberos.with(new Ticket.OfSystem()), Optional.empty(), true, WsmanLimits.USUAL));
+                        plain, new WsmanAuthentication.ClientCertificate(), Optional.empty(), true, WsmanLimits.USUAL))
+                .withMessageContaining("unencrypted");
         assertThat(basic.toString()).doesNotContain("p]").contains("user=u");
     }
 

@@ -24,7 +24,7 @@ import javax.net.ssl.SSLParameters;
 
 /**
  * One host's loopback listener for {@code /wsman} over HTTP or HTTPS. An unencrypted body over HTTP is accepted only
- * with Basic, because Windows rejects unsealed messages by default.
+ * with Basic, because Windows rejects unsealed messages by default. With Kerberos, see {@link EncryptedSessions}.
  */
 public final class HttpEndpoint implements AutoCloseable {
     private static final int REQUEST_MAX = 500 << 10;
@@ -40,6 +40,7 @@ public final class HttpEndpoint implements AutoCloseable {
     private final Timeline timeline;
     private final Misbehaviours misbehaviours;
     private final List<Authentication> authentications;
+    private final Optional<EncryptedSessions> encrypted;
 
     /**
      * Opens the port.
@@ -47,16 +48,19 @@ public final class HttpEndpoint implements AutoCloseable {
      * @param place a loopback address, with port 0 for any
      * @param tls empty for plain HTTP
      * @param authentications a caller must pass one of these
+     * @param encrypted lets callers of HTTP log in with Kerberos, and then send encrypted bodies
      * @param timeline gives each request its turn, and delays answers
      */
     public HttpEndpoint(
             InetSocketAddress place,
             Optional<SSLContext> tls,
             List<Authentication> authentications,
+            Optional<EncryptedSessions> encrypted,
             WsmanService service,
             Timeline timeline,
             Misbehaviours misbehaviours)
             throws IOException {
+        this.encrypted = encrypted;
         this.service = service;
         this.timeline = timeline;
         this.misbehaviours = misbehaviours;
@@ -112,17 +116,46 @@ public final class HttpEndpoint implements AutoCloseable {
                 send(exchange, 405, "");
             } else if (anonymous.isPresent()) {
                 send(exchange, anonymous.get().status(), anonymous.get().envelope());
+            } else if (encrypted.isPresent() && EncryptedSessions.isMeant(exchange)) {
+                handleEncrypted(exchange, request, encrypted.get());
             } else if (!isAllowed(exchange)) {
-                new NtlmChallenge(service.hostName()).addTo(exchange);
-                authentications.forEach(each -> each.challenges()
-                        .forEach(challenge -> exchange.getResponseHeaders().add("WWW-Authenticate", challenge)));
-                send(exchange, 401, "");
+                refuse(exchange);
             } else if (!isSoap(exchange)) {
                 send(exchange, 415, "");
             } else {
-                answer(exchange, request);
+                Optional<WsmanService.Answer> answer = answer(request);
+                if (answer.isPresent()) {
+                    send(exchange, answer.get().status(), answer.get().envelope());
+                }
             }
         }
+    }
+
+    private void handleEncrypted(HttpExchange exchange, byte[] body, EncryptedSessions sessions) throws IOException {
+        Optional<EncryptedSessions.Session> session =
+                misbehaviours.has(Misbehaviour.UNAUTHORIZED) ? Optional.empty() : sessions.of(exchange);
+        Optional<byte[]> request = session.flatMap(each -> each.decrypt(exchange, body));
+        if (session.isPresent() && body.length == 0) {
+            send(exchange, 200, "");
+        } else if (session.isEmpty() || request.isEmpty()) {
+            sessions.end(exchange);
+            exchange.getResponseHeaders().remove("WWW-Authenticate");
+            refuse(exchange);
+        } else {
+            Optional<WsmanService.Answer> answer = answer(request.get());
+            if (answer.isPresent()) {
+                byte[] sealed = session.get().encrypt(answer.get().envelope());
+                send(exchange, answer.get().status(), EncryptedSessions.CONTENT_TYPE, sealed);
+            }
+        }
+    }
+
+    private void refuse(HttpExchange exchange) throws IOException {
+        new NtlmChallenge(service.hostName()).addTo(exchange);
+        encrypted.ifPresent(_ -> exchange.getResponseHeaders().add("WWW-Authenticate", "Negotiate"));
+        authentications.forEach(each -> each.challenges()
+                .forEach(challenge -> exchange.getResponseHeaders().add("WWW-Authenticate", challenge)));
+        send(exchange, 401, "");
     }
 
     /** Paths are case-insensitive, as on Windows. */
@@ -141,18 +174,18 @@ public final class HttpEndpoint implements AutoCloseable {
         return pathOf(exchange).equals(ANONYMOUS_PATH) || (said != null && said.equalsIgnoreCase("unauthenticated"));
     }
 
-    private void answer(HttpExchange exchange, byte[] request) throws IOException {
+    /** Returns empty if no answer is to be sent. Closing the exchange without one closes the connection. */
+    private Optional<WsmanService.Answer> answer(byte[] request) throws IOException {
         if (!service.meter().admit()) {
-            return;
+            return Optional.empty();
         }
         WsmanService.Answer answer = timeline.inTurn(() -> service.answer(request));
         if (!answer.delay().isZero()) {
             timeline.await(answer.delay());
         }
-        // Closing the exchange before any of the response is sent closes the connection.
-        if (!misbehaviours.has(Misbehaviour.ANSWERS_LOST) && !misbehaviours.has(Misbehaviour.CONNECTIONS_RESET)) {
-            send(exchange, answer.status(), answer.envelope());
-        }
+        return misbehaviours.has(Misbehaviour.ANSWERS_LOST) || misbehaviours.has(Misbehaviour.CONNECTIONS_RESET)
+                ? Optional.empty()
+                : Optional.of(answer);
     }
 
     private boolean isAllowed(HttpExchange exchange) {
@@ -193,11 +226,14 @@ public final class HttpEndpoint implements AutoCloseable {
     }
 
     private void send(HttpExchange exchange, int status, String envelope) throws IOException {
+        send(exchange, status, "application/soap+xml;charset=UTF-8", envelope.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void send(HttpExchange exchange, int status, String type, byte[] bytes) throws IOException {
         if (status != 200 && status != 401 && !misbehaviours.has(Misbehaviour.FAULTS_WITH_TOKEN)) {
             exchange.getResponseHeaders().remove("WWW-Authenticate");
         }
-        byte[] bytes = envelope.getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", "application/soap+xml;charset=UTF-8");
+        exchange.getResponseHeaders().set("Content-Type", type);
         exchange.getResponseHeaders().set("Server", "Microsoft-HTTPAPI/2.0");
         exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
         if (bytes.length > 0) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KeyTab;
@@ -62,26 +63,35 @@ public final class KerberosAuthentication implements Authentication {
 
     @Override
     public boolean isGood(HttpExchange exchange) {
+        Optional<GSSContext> login = logIn(exchange);
+        login.ifPresent(KerberosAuthentication::dispose);
+        return login.isPresent();
+    }
+
+    /** Returns the context of the caller's login, if the request has a good ticket. Adds the host's own token. */
+    Optional<GSSContext> logIn(HttpExchange exchange) {
         String given = exchange.getRequestHeaders().getFirst("Authorization");
         if (given == null || !given.startsWith(SCHEME + " ")) {
-            return false;
+            return Optional.empty();
         }
         try {
             byte[] token =
                     Base64.getDecoder().decode(given.substring(SCHEME.length()).strip());
-            byte[] answer = Subject.callAs(subject, () -> accept(token));
-            if (!isBoundWell(token, (HttpsExchange) exchange)) {
-                return false;
+            GSSContext context = GSSManager.getInstance().createContext((GSSCredential) null);
+            // Kerberos needs one message each way.
+            byte[] answer = Subject.callAs(subject, () -> context.acceptSecContext(token, 0, token.length));
+            if (!context.isEstablished() || (exchange instanceof HttpsExchange secure && !isBoundWell(token, secure))) {
+                return Optional.empty();
             }
-            if (answer.length > 0) {
+            if (answer != null && answer.length > 0) {
                 exchange.getResponseHeaders()
                         .add(
                                 "WWW-Authenticate",
                                 SCHEME + " " + Base64.getEncoder().encodeToString(answer));
             }
-            return true;
-        } catch (CompletionException | IllegalArgumentException e) {
-            return false;
+            return Optional.of(context);
+        } catch (CompletionException | GSSException | IllegalArgumentException e) {
+            return Optional.empty();
         }
     }
 
@@ -97,18 +107,11 @@ public final class KerberosAuthentication implements Authentication {
         };
     }
 
-    /** Kerberos needs one message each way. */
-    private static byte[] accept(byte[] token) throws GSSException {
-        GSSManager manager = GSSManager.getInstance();
-        GSSContext context = manager.createContext((GSSCredential) null);
+    private static void dispose(GSSContext context) {
         try {
-            byte[] answer = context.acceptSecContext(token, 0, token.length);
-            if (!context.isEstablished()) {
-                throw new GSSException(GSSException.FAILURE);
-            }
-            return answer == null ? new byte[0] : answer;
-        } finally {
             context.dispose();
+        } catch (GSSException e) {
+            // It is of no further use.
         }
     }
 
