@@ -72,6 +72,21 @@ class HostOutputTest {
         assertThat(json.exit()).isEqualTo(exit);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "--user anna, there is no terminal",
+        "--user anna --password-file missing, there is no such file",
+        "--user HV1\\ --keytab keys, has no account",
+        "--keytab keys, give --user",
+        "--user anna --config agent.yaml, has its own login"
+    })
+    void aLoginThatCannotWorkIsRefusedAtOnce(String options, String reason) {
+        Run.Result refused = run("smoke-test hv1 --output-folder records " + options);
+
+        assertThat(refused.exit()).isEqualTo(2);
+        assertThat(refused.err()).contains(reason);
+    }
+
     @Test
     void nothingIsSetUpUnlessAPersonAgrees() {
         Run.Result refused = run(new Run(home).atTerminal("n"), "host", "setup", "hv1", "hv2", "hv3");

@@ -336,11 +336,12 @@ public final class HostCommand {
 
         private SmokeTestResult test(SmokeTestRequest request, Printer printer) {
             try {
-                return RootCommand.hostServices().smokeTest(request, login.read(), step -> {
-                    if (printer.forPeople()) {
-                        program().surroundings().out().println(HostTables.step(step, printer.colours()));
-                    }
-                });
+                return RootCommand.hostServices()
+                        .smokeTest(request, login.read(program().surroundings()), step -> {
+                            if (printer.forPeople()) {
+                                program().surroundings().out().println(HostTables.step(step, printer.colours()));
+                            }
+                        });
             } catch (IOException e) {
                 throw notRecorded(e);
             }

@@ -88,7 +88,8 @@ public final class InspectCommand extends BaseCommand {
     }
 
     private Inspection read() {
-        InspectionRequest request = new InspectionRequest(hosts, login.read(), limit, record);
+        InspectionRequest request =
+                new InspectionRequest(hosts, login.read(program().surroundings()), limit, record);
         try (HostProgress progress = new HostProgress(program())) {
             return RootCommand.hostServices().inspect(request, progress);
         } catch (IllegalArgumentException e) {

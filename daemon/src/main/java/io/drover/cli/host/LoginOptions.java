@@ -53,11 +53,11 @@ final class LoginOptions {
     }
 
     /** Returns the login. Asks for a password that no file has. */
-    HostLogin read() {
-        return new HostLogin(login(), trustedCertificates);
+    HostLogin read(Surroundings surroundings) {
+        return new HostLogin(login(surroundings.interactive()), trustedCertificates);
     }
 
-    private Login login() {
+    private Login login(boolean hasTerminal) {
         if (keyStore.isPresent() && user.isEmpty() && keytab.isEmpty()) {
             return new Login.Certificate(keyStore.get(), passwordFile);
         } else if (user.isEmpty() && keytab.isEmpty() && passwordFile.isEmpty()) {
@@ -69,6 +69,8 @@ final class LoginOptions {
             throw usage("--user has no account's name", "");
         } else if (keytab.isPresent()) {
             return new Login.Keytab(user.get(), keytab.get());
+        } else if (passwordFile.isEmpty() && !hasTerminal) {
+            throw usage("--user needs --password-file here", "there is no terminal at which to ask for the password");
         }
         String password = passwordFile.map(LoginOptions::stored).orElseGet(this::typed);
         if (password.isEmpty()) {
@@ -96,7 +98,7 @@ final class LoginOptions {
         try {
             return Surroundings.askSecrets(List.of(question)).getOrDefault(question, "");
         } catch (IOException e) {
-            throw usage(String.valueOf(e.getMessage()), "without a terminal, give --password-file");
+            throw usage(String.valueOf(e.getMessage()), "");
         }
     }
 

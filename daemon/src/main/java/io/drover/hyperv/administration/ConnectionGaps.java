@@ -34,7 +34,11 @@ final class ConnectionGaps {
                                 : "check its listener for HTTPS; name one for HTTP as http://HOST:PORT");
             case LOGIN_NOT_OFFERED ->
                 gap(part, login, "use another login, or see there: winrm get winrm/config/service/auth");
-            case UNAUTHORIZED -> gap(part, login, "use an account in its group Administrators, and check its password");
+            case UNAUTHORIZED ->
+                gap(
+                        part,
+                        login,
+                        "check the credentials, and that their account is in its group Administrators; on the host itself, run as administrator");
             case KERBEROS_NO_CREDENTIALS, KERBEROS_TICKET_EXPIRED ->
                 gap(
                         part,

@@ -159,8 +159,7 @@ final class WinRmAccess {
                     isPasswordRight = true;
                     return;
                 } catch (CimException e) {
-                    if (e.kind()
-                            == (login.login() instanceof Login.Keytab ? Kind.KERBEROS_WRONG_KEY : Kind.UNAUTHORIZED)) {
+                    if (mayCountAsWrong(e.kind())) {
                         refusal = Optional.of(CimException.of(
                                         e.kind(),
                                         "it was not tried here, because the login to "
@@ -173,6 +172,13 @@ final class WinRmAccess {
         }
         // In a workgroup, each host has a password of its own.
         logIn(host);
+    }
+
+    /** Windows does not always say why a password's login has failed. A key is judged before any host is asked. */
+    private boolean mayCountAsWrong(Kind failure) {
+        return login.login() instanceof Login.Keytab
+                ? failure == Kind.KERBEROS_WRONG_KEY
+                : failure == Kind.UNAUTHORIZED || failure == Kind.KERBEROS_OTHER;
     }
 
     private void logIn(Hyperv host) {
