@@ -8,6 +8,8 @@ packages=(
     samba-ad-dc samba-ad-provision samba-dsdb-modules samba-vfs-modules
     # Other people's programs, which the tests tagged "extended" hold Drover against.
     fence-agents ipmitool openipmi faketime python3-winrm python3-aiosmtpd python3-gssapi gss-ntlmssp
+    # The checks of Python.
+    pyflakes3 mypy
     # The Linux guest, and the packages in clean roots.
     e2fsprogs rpm go-md2man mmdebstrap systemd-container
 )

@@ -19,6 +19,7 @@ import base64
 import http.client
 import struct
 import sys
+import traceback
 import urllib.parse
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from types import SimpleNamespace
@@ -170,7 +171,7 @@ class Front(ThreadingHTTPServer):
     def handle_error(self, request: object, client_address: object) -> None:
         """A client resets the connection of a login that it drops."""
         if not isinstance(sys.exception(), ConnectionResetError):
-            sys.excepthook(*sys.exc_info())
+            traceback.print_exc()
 
 
 def main() -> None:

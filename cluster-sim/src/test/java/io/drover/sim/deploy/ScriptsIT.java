@@ -17,6 +17,11 @@ class ScriptsIT {
     }
 
     @Test
+    void pythonIsLintedAndTyped() throws Exception {
+        Script.passes(Script.CHECKOUT, "deploy/check-python");
+    }
+
+    @Test
     void javaScriptIsFormattedLintedAndTyped() throws Exception {
         Script.passes(Script.CHECKOUT, "deploy/check-javascript");
     }
