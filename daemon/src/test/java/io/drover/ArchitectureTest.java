@@ -22,8 +22,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.VmRecord;
-import io.drover.platform.polling.Poll;
-import io.drover.runtime.watchdog.WatchdogProcess;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -35,6 +34,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -360,25 +360,64 @@ class ArchitectureTest {
     }
 
     @Test
+    void timeIsMeasuredOnlyByTheOneClock() {
+        assertThat(classesWith(access -> is(access, System.class, "nanoTime")))
+                .containsExactlyInAnyOrder(
+                        "MonotonicClock",
+                        // These make the clocks of the loops and of the lease.
+                        "AgentClock",
+                        "EventLoop",
+                        "HostTime",
+                        "WindowsSleep",
+                        // These share their readings with another process.
+                        "LeaseWiring",
+                        "WatchdogMemory",
+                        "WatchdogProcess",
+                        // These time a socket.
+                        "Deadline",
+                        "HostLogins",
+                        "WsmanSession",
+                        "HostWalk");
+    }
+
+    @Test
     void nothingSleepsInsteadOfWaitingForACondition() {
-        // The watchdog process goes on whatever happens to its threads.
-        noClasses()
-                .that()
-                .doNotBelongToAnyOf(Poll.class, WatchdogProcess.class)
-                .should()
-                .accessTargetWhere(describe(
-                        "a sleep",
-                        access -> is(access, Thread.class, "sleep")
-                                || is(access, TimeUnit.class, "sleep")
-                                || is(access, LockSupport.class, "parkNanos")))
-                .check(PRODUCTION);
+        assertThat(classesWith(access -> is(access, Thread.class, "sleep")
+                        || is(access, TimeUnit.class, "sleep")
+                        || is(access, LockSupport.class, "parkNanos")))
+                // The watchdog process goes on whatever happens to its threads.
+                .containsExactlyInAnyOrder("MonotonicClock", "WatchdogProcess");
         noClasses()
                 .that()
                 .resideInAnyPackage("io.drover.model..", "io.drover.engine..", NODE)
                 .should()
                 .dependOnClassesThat()
-                .belongToAnyOf(Poll.class)
+                .resideInAPackage(inDrover("platform.polling"))
                 .check(PRODUCTION);
+    }
+
+    /** The other adapters are tested against real programs, whose time no test can hasten. */
+    @Test
+    void theHypervAdapterWaitsOnTheClockThatItIsGiven() {
+        assertThat(classesWith(access -> is(access, MonotonicClock.class, "SYSTEM")
+                        && access.getOriginOwner().getPackageName().startsWith(inDrover("hyperv"))))
+                .containsExactlyInAnyOrder(
+                        // These choose the clock for a real host.
+                        "FailoverParts",
+                        "HostCalls",
+                        // These wait for another thread, or for the operating system.
+                        "SharedListings",
+                        "SmbFileServer",
+                        "Win32FileCalls");
+    }
+
+    /** Returns the simple names of the top-level classes that have such an access, also as a method reference. */
+    private static List<String> classesWith(Predicate<JavaAccess<?>> isMeant) {
+        return PRODUCTION.stream()
+                .filter(type -> type.getAccessesFromSelf().stream().anyMatch(isMeant))
+                .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
+                .distinct()
+                .toList();
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.drover.api;
 import io.drover.codec.FoundVmCodec;
 import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.model.NodeId;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.InventoryServiceGrpc;
 import io.drover.proto.v1.ListHostVmsRequest;
@@ -33,8 +35,8 @@ final class VmDiscovery {
     private CompletableFuture<Discovery> survey =
             CompletableFuture.completedFuture(new Discovery(List.of(), Map.of(), Map.of()));
 
-    /** An answer of all hosts, with its {@link System#nanoTime}. */
-    private record Recent(Discovery found, long at) {}
+    /** An answer of all hosts, and until when it is reused. */
+    private record Recent(Discovery found, Deadline reused) {}
 
     VmDiscovery(ClusterAccess cluster) {
         this.cluster = cluster;
@@ -43,7 +45,7 @@ final class VmDiscovery {
     /** Lists the VMs of one node, or of all if the name is empty. */
     CompletionStage<Discovery> discover(String node) {
         return cluster.hosts(node).thenCompose(this::ask).thenApply(found -> {
-            last = node.isEmpty() ? new Recent(found, System.nanoTime()) : last;
+            last = node.isEmpty() ? new Recent(found, MonotonicClock.SYSTEM.in(REUSED)) : last;
             return found;
         });
     }
@@ -61,8 +63,7 @@ final class VmDiscovery {
 
     private Optional<CompletionStage<Discovery>> recentWith(String vm) {
         return Optional.ofNullable(last)
-                .filter(recent -> System.nanoTime() - recent.at() < REUSED.toNanos()
-                        && recent.found().suffices(vm))
+                .filter(recent -> !recent.reused().isOver() && recent.found().suffices(vm))
                 .map(recent -> CompletableFuture.completedStage(recent.found()));
     }
 

@@ -1,6 +1,8 @@
 package io.drover.client;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.grpc.ChannelCredentials;
@@ -101,14 +103,14 @@ final class AgentConnection implements AutoCloseable {
     private static boolean settled(ManagedChannel channel, Duration limit) throws InterruptedException {
         // The first call loads the library, so start the timeout after it.
         ConnectivityState state = channel.getState(true);
-        long end = System.nanoTime() + limit.toNanos();
+        Deadline end = MonotonicClock.SYSTEM.in(limit);
         while (true) {
             if (state == ConnectivityState.READY || state == ConnectivityState.TRANSIENT_FAILURE) {
                 return true;
             }
             CountDownLatch changed = new CountDownLatch(1);
             channel.notifyWhenStateChanged(state, changed::countDown);
-            if (!changed.await(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            if (!changed.await(end.remainingNs(), TimeUnit.NANOSECONDS)) {
                 return false;
             }
             state = channel.getState(true);

@@ -3,6 +3,8 @@ package io.drover.client;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import io.drover.model.problem.RefusalCode;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
@@ -128,7 +130,7 @@ public final class ClusterClient implements AutoCloseable {
      * @throws CommandException if the call is refused or no agent can answer it
      */
     public <T> T write(Function<ClusterServiceBlockingStub, T> call, Duration within) {
-        long end = System.nanoTime() + timeout.toNanos();
+        Deadline end = MonotonicClock.SYSTEM.in(timeout);
         while (true) {
             List<Problem> problems = new ArrayList<>();
             Optional<T> answer = round(call, shorter(within, timeout), problems, any -> true);
@@ -136,7 +138,7 @@ public final class ClusterClient implements AutoCloseable {
                 return answer.get();
             }
             CommandException failure = failure(problems, true);
-            if (failure.code() == ExitCode.UNREACHABLE || System.nanoTime() >= end) {
+            if (failure.code() == ExitCode.UNREACHABLE || end.isOver()) {
                 throw failure;
             }
             pause();
@@ -196,7 +198,7 @@ public final class ClusterClient implements AutoCloseable {
      * @throws CommandException if the call is refused, or no agent is available within {@code timeout}
      */
     public <T> void follow(Function<ClusterServiceBlockingStub, Iterator<T>> open, Predicate<T> more) {
-        long lastHeard = System.nanoTime();
+        Deadline silence = MonotonicClock.SYSTEM.in(timeout);
         while (true) {
             AgentConnection connection = connections.get(current);
             Follower<T> follower = new Follower<>(more);
@@ -210,8 +212,8 @@ public final class ClusterClient implements AutoCloseable {
             }
             boolean windowPassed = problems.get(0).getKind() == ProblemKind.PROBLEM_KIND_FAILED;
             if (follower.heard || windowPassed) {
-                lastHeard = System.nanoTime();
-            } else if (System.nanoTime() - lastHeard > timeout.toNanos()) {
+                silence = MonotonicClock.SYSTEM.in(timeout);
+            } else if (silence.isOver()) {
                 throw failure(problems, false);
             }
             if (windowPassed && follower.heard) {

@@ -1,6 +1,7 @@
 package io.drover.client;
 
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
@@ -39,7 +40,7 @@ public final class ClusterPoller {
      * @throws CommandException on timeout
      */
     public GetStatusResponse until(Function<GetStatusResponse, Optional<String>> missing) {
-        long end = System.nanoTime() + limit.toNanos();
+        Deadline end = MonotonicClock.SYSTEM.in(limit);
         while (true) {
             check.run();
             Optional<String> left;
@@ -52,7 +53,7 @@ public final class ClusterPoller {
             } catch (CommandException e) {
                 left = Optional.of(e.getMessage() + (e.why().isEmpty() ? "" : "\n" + e.why()));
             }
-            if (System.nanoTime() >= end) {
+            if (end.isOver()) {
                 throw CommandException.of(
                         ExitCode.FAILED,
                         subject + " was not ready within " + limit.toSeconds() + " s",
@@ -71,7 +72,7 @@ public final class ClusterPoller {
 
     /** Like {@link #pause()}, for another interval. */
     public static void pause(Duration interval) {
-        if (!Poll.pause(interval)) {
+        if (!MonotonicClock.SYSTEM.sleep(interval)) {
             throw CommandException.of(ExitCode.FAILED, "the command was interrupted", "");
         }
     }

@@ -1,6 +1,7 @@
 package io.drover.fencing;
 
 import io.drover.model.node.PowerState;
+import io.drover.platform.polling.Deadline;
 
 /**
  * A device that supplies or controls a node's power, such as a baseboard controller or an outlet. Methods block no
@@ -15,7 +16,7 @@ public interface FencingDevice extends AutoCloseable {
      * Reads the power state. Never throws: an unreachable or wrong device yields {@link PowerState#UNKNOWN} with a
      * reason. The text need not name the device.
      */
-    PowerReading read(FencingDeadline deadline);
+    PowerReading read(Deadline deadline);
 
     /**
      * Requests a hard power-off, without involving the node. Returns once the device accepts the command. Read the
@@ -23,14 +24,14 @@ public interface FencingDevice extends AutoCloseable {
      *
      * @throws FencingException if the device did not confirm the command; it may still have accepted it
      */
-    void requestOff(FencingDeadline deadline);
+    void requestOff(Deadline deadline);
 
     /**
      * Requests power-on. Returns once the device accepts the command.
      *
      * @throws FencingException as for {@link #requestOff}
      */
-    void requestOn(FencingDeadline deadline);
+    void requestOn(Deadline deadline);
 
     /** Closes connections and leaves the device unchanged. */
     @Override

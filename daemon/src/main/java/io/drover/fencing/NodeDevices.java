@@ -4,6 +4,8 @@ import io.drover.fencing.Judgement.Answer;
 import io.drover.fencing.PlacedDevice.Order;
 import io.drover.model.NodeId;
 import io.drover.model.node.PowerState;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +42,7 @@ final class NodeDevices implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /** Until this deadline, a node that reported on is powered off without another check. */
-    private volatile FencingDeadline onLately = FencingDeadline.after(Duration.ZERO);
+    private volatile Deadline onLately = MonotonicClock.SYSTEM.in(Duration.ZERO);
 
     NodeDevices(NodeId node, Duration offTimeout, List<PlacedDevice> devices) {
         this.node = node;
@@ -52,9 +54,9 @@ final class NodeDevices implements AutoCloseable {
     /** Reads all devices in parallel. */
     PowerReading read() {
         try {
-            FencingDeadline asked = FencingDeadline.after(ON_LATELY);
+            Deadline asked = MonotonicClock.SYSTEM.in(ON_LATELY);
             PowerReading reading = Judgement.of(answers());
-            onLately = reading.power() == PowerState.ON ? asked : FencingDeadline.after(Duration.ZERO);
+            onLately = reading.power() == PowerState.ON ? asked : MonotonicClock.SYSTEM.in(Duration.ZERO);
             return reading;
         } catch (InterruptedException e) {
             return interrupted();
@@ -78,7 +80,7 @@ final class NodeDevices implements AutoCloseable {
     /** Switches the power off, level by level, until the devices report off. */
     PowerReading switchOff() {
         return inTurn(() -> {
-            if (onLately.isPassed()) {
+            if (onLately.isOver()) {
                 PowerReading before = read();
                 if (before.isOff()) {
                     return before;
@@ -157,9 +159,9 @@ final class NodeDevices implements AutoCloseable {
     }
 
     private PowerReading untilOff(Duration limit) throws InterruptedException {
-        FencingDeadline deadline = FencingDeadline.after(limit);
+        Deadline deadline = MonotonicClock.SYSTEM.in(limit);
         PowerReading reading = Judgement.of(answers());
-        while (!reading.isOff() && !deadline.isPassed()) {
+        while (!reading.isOff() && !deadline.isOver()) {
             if (closed.await(POLL_EVERY.toMillis(), TimeUnit.MILLISECONDS)) {
                 return reading;
             }

@@ -1,5 +1,7 @@
 package io.drover.fencing;
 
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -84,15 +86,15 @@ final class PlacedDevice implements AutoCloseable {
         ON
     }
 
-    private <T> CompletableFuture<T> inTurn(Function<FencingDeadline, T> request) {
-        FencingDeadline deadline = FencingDeadline.after(timeout);
+    private <T> CompletableFuture<T> inTurn(Function<Deadline, T> request) {
+        Deadline deadline = MonotonicClock.SYSTEM.in(timeout);
         try {
             return CompletableFuture.supplyAsync(
                             () -> {
                                 if (line.isShutdown()) {
                                     throw new FencingException(CLOSED);
                                 }
-                                if (deadline.isPassed()) {
+                                if (deadline.isOver()) {
                                     throw new FencingException("it is still busy with an earlier request");
                                 }
                                 return request.apply(deadline);

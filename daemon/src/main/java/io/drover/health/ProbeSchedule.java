@@ -7,6 +7,7 @@ import io.drover.model.node.HealthLevel;
 import io.drover.model.node.HostAspect;
 import io.drover.model.node.ProbeStatus;
 import io.drover.model.text.DurationText;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -88,7 +89,7 @@ final class ProbeSchedule {
 
     /** Adds a check of the host's settings after this delay, unless one is planned for sooner. Others ignore it. */
     void checkSettingsIn(Duration delay) {
-        long dueAt = System.nanoTime() + delay.toNanos();
+        long dueAt = MonotonicClock.SYSTEM.nanos() + delay.toNanos();
         if (config.check().equals(new ProbeConfig.Check.Host(HostAspect.SETTINGS))
                 && addedAt.filter(at -> at - dueAt <= 0).isEmpty()) {
             addedAt = Optional.of(dueAt);
@@ -163,7 +164,7 @@ final class ProbeSchedule {
 
     /** A check in progress. */
     private final class Run implements Runnable {
-        private final long startedNanos = System.nanoTime();
+        private final long startedNanos = MonotonicClock.SYSTEM.nanos();
 
         /** The thread running the check, if any; guarded by this. */
         private Optional<Thread> worker = Optional.empty();
@@ -212,7 +213,7 @@ final class ProbeSchedule {
         }
 
         String age() {
-            Duration age = Duration.ofNanos(System.nanoTime() - startedNanos);
+            Duration age = MonotonicClock.SYSTEM.since(startedNanos);
             return DurationText.format(age.truncatedTo(ChronoUnit.SECONDS));
         }
     }

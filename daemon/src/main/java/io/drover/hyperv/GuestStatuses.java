@@ -49,7 +49,7 @@ final class GuestStatuses {
         this.names = names;
         this.definitions = definitions;
         this.endings = endings;
-        this.restarts = new AutomaticRestarts(endings);
+        this.restarts = new AutomaticRestarts(endings, parts.timer());
         this.migration = migration;
         this.management = management;
         this.replicas = replicas;

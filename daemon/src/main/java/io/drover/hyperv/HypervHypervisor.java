@@ -104,7 +104,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     private final VmStarts starts;
     private final HypervManagement management;
 
-    private final ExpectedRegistrations expected = new ExpectedRegistrations(System::nanoTime);
+    private final ExpectedRegistrations expected;
     private final VmStops stops;
     private final FailoverParts parts;
     private final HypervFailovers failovers;
@@ -189,7 +189,8 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
             FileServers fileServers,
             FailoverParts parts) {
         this.parts = parts;
-        this.calls = new HostCalls(session);
+        this.expected = new ExpectedRegistrations(parts.timer()::nanos);
+        this.calls = new HostCalls(session, parts.timer());
         this.inventory = new Inventory(calls);
         this.power = new VmPower(calls, inventory);
         this.connections = new Connections(calls, switches);
@@ -200,7 +201,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         Endings endings = new Endings(calls);
         this.capacity = new Capacity(calls);
         this.inspection = new HostInspection(calls, inventory, endings, wanted, InstantSource.system());
-        this.routineChecks = new RoutineDiskChecks(parts.files()::size, diskReach::access, System::nanoTime);
+        this.routineChecks = new RoutineDiskChecks(parts.files()::size, diskReach::access, parts.timer()::nanos);
         this.switchHealth = new SwitchHealth(
                 calls, inventory, () -> new FailoverCluster(calls).roles().keySet());
         this.migration =

@@ -1,11 +1,11 @@
 package io.drover.metrics;
 
-import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PowerReading;
 import io.drover.metrics.FencingMetrics.Request;
-import java.time.Duration;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -17,25 +17,25 @@ public record MeasuredDevice(FencingDevice device, FencingMetrics metrics) imple
     }
 
     @Override
-    public PowerReading read(FencingDeadline deadline) {
-        long begun = System.nanoTime();
+    public PowerReading read(Deadline deadline) {
+        long begun = MonotonicClock.SYSTEM.nanos();
         PowerReading reading = device.read(deadline);
         told(Request.READ, reading.power().name().toLowerCase(Locale.ROOT), begun);
         return reading;
     }
 
     @Override
-    public void requestOff(FencingDeadline deadline) {
+    public void requestOff(Deadline deadline) {
         order(Request.OFF, device::requestOff, deadline);
     }
 
     @Override
-    public void requestOn(FencingDeadline deadline) {
+    public void requestOn(Deadline deadline) {
         order(Request.ON, device::requestOn, deadline);
     }
 
-    private void order(Request request, Consumer<FencingDeadline> order, FencingDeadline deadline) {
-        long begun = System.nanoTime();
+    private void order(Request request, Consumer<Deadline> order, Deadline deadline) {
+        long begun = MonotonicClock.SYSTEM.nanos();
         try {
             order.accept(deadline);
             told(request, "taken", begun);
@@ -46,7 +46,7 @@ public record MeasuredDevice(FencingDevice device, FencingMetrics metrics) imple
     }
 
     private void told(Request request, String result, long begun) {
-        metrics.requested(name(), request, result, Duration.ofNanos(System.nanoTime() - begun));
+        metrics.requested(name(), request, result, MonotonicClock.SYSTEM.since(begun));
     }
 
     @Override

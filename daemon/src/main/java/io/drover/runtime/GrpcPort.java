@@ -11,6 +11,7 @@ import io.drover.config.OwnName;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.tls.NodeTls;
 import io.drover.transport.AgentCredentials;
 import io.drover.transport.Channels;
@@ -48,7 +49,7 @@ final class GrpcPort {
         builder.intercept(new StrictRequests());
         builder.intercept(new UnreadAnswers());
         builder.handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS);
-        CallLimits limits = new CallLimits(System::nanoTime);
+        CallLimits limits = new CallLimits(MonotonicClock.SYSTEM::nanos);
         // The interceptor that is added first runs last.
         builder.intercept(limits);
         tls.map(Authorization::new).ifPresent(builder::intercept);

@@ -2,6 +2,7 @@ package io.drover.runtime;
 
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +22,13 @@ final class Validations {
         if (validated == null || !isGoodFor(view, validated)) {
             last = Validation.of(view);
             validated = view;
-            madeAt = System.nanoTime();
+            madeAt = MonotonicClock.SYSTEM.nanos();
         }
         return last;
     }
 
     private boolean isGoodFor(ClusterView view, ClusterView before) {
-        long age = System.nanoTime() - madeAt;
+        long age = MonotonicClock.SYSTEM.nanos() - madeAt;
         return age < Duration.ofMillis(view.vms().size()).toNanos()
                 || (age < UNCHANGED_KEPT.toNanos() && view.isIdleSince(before));
     }

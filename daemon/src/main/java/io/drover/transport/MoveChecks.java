@@ -17,6 +17,7 @@ import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.node.port.Failures;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.CheckGuestRequest;
 import io.drover.proto.v1.CheckGuestResponse;
 import io.drover.proto.v1.CheckMigrationRequest;
@@ -62,7 +63,7 @@ final class MoveChecks {
     }
 
     void checkMigration(CheckMigrationRequest request, StreamObserver<CheckMigrationResponse> out) {
-        long end = System.nanoTime() + timeLeft().toNanos();
+        var end = MonotonicClock.SYSTEM.in(timeLeft());
         answer(out, () -> {
             TargetInquiries.Question question = new TargetInquiries.Question(
                     new VmId(request.getVm()),

@@ -14,6 +14,8 @@ import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.CheckGuestRequest;
 import io.drover.proto.v1.CheckReceptionRequest;
 import io.drover.proto.v1.MigrationServiceGrpc;
@@ -45,10 +47,9 @@ public final class TargetInquiries {
      *
      * @param step how far the move has progressed
      */
-    record Question(VmId vm, NodeId target, StoragePlan plan, Step step, long endNanos) {
+    record Question(VmId vm, NodeId target, StoragePlan plan, Step step, Deadline end) {
         Duration left() {
-            Duration left = Duration.ofNanos(endNanos - System.nanoTime());
-            return TimeOrder.longer(left, SHORTEST);
+            return TimeOrder.longer(end.remaining(), SHORTEST);
         }
     }
 
@@ -163,7 +164,7 @@ public final class TargetInquiries {
     }
 
     private Reception told(VmSpec vm, NodeId target, Step step) {
-        long end = System.nanoTime() + TARGET.toNanos();
+        Deadline end = MonotonicClock.SYSTEM.in(TARGET);
         return reception(vm, new Question(vm.id(), target, StoragePlan.NONE, step, end));
     }
 

@@ -2,7 +2,8 @@ package io.drover.trial;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import java.io.File;
@@ -96,8 +97,8 @@ final class HypervHosts {
 
     /** Waits for the emulator to report its hosts' addresses. */
     static Map<String, Host> addresses(Path directory, Process process, Optional<Path> keytab) throws IOException {
-        long end = System.nanoTime() + START_TIMEOUT.toNanos();
-        while (System.nanoTime() < end && process.isAlive() && Poll.pause(POLL_EVERY)) {
+        Deadline end = MonotonicClock.SYSTEM.in(START_TIMEOUT);
+        while (!end.isOver() && process.isAlive() && MonotonicClock.SYSTEM.sleep(POLL_EVERY)) {
             String text = Files.readString(addressFile(directory));
             if (text.strip().endsWith("}")) {
                 return read(new ObjectMapper().readTree(text), keytab);

@@ -3,6 +3,8 @@ package io.drover.zookeeper;
 import io.drover.codec.RecordCodec;
 import io.drover.coordination.WriteEvidence;
 import io.drover.coordination.WriteEvidence.Fate;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +26,7 @@ final class CommitRecovery {
     private final List<PlannedWrite<?>> writes;
     private final String writeId;
     private final SessionHandle sentIn;
-    private final long deadlineNanos;
+    private final Deadline end;
     private final CompletableFuture<Fate> verdict = new CompletableFuture<>();
 
     private CommitRecovery(
@@ -39,7 +41,7 @@ final class CommitRecovery {
         this.writes = writes;
         this.writeId = writeId;
         this.sentIn = sentIn;
-        this.deadlineNanos = System.nanoTime() + limit.toNanos();
+        this.end = MonotonicClock.SYSTEM.in(limit);
     }
 
     /**
@@ -78,7 +80,7 @@ final class CommitRecovery {
                                 client.session().filter(sentIn::equals).isPresent();
                         verdict.complete(WriteEvidence.judge(
                                 reads.stream().map(CompletableFuture::join).toList(), sameSession));
-                    } else if (System.nanoTime() - deadlineNanos >= 0) {
+                    } else if (end.isOver()) {
                         verdict.complete(Fate.UNKNOWN);
                     } else {
                         client.thread().later(PAUSE, this::poll);

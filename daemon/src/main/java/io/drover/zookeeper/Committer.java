@@ -9,6 +9,7 @@ import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
 import io.drover.model.NodeId;
 import io.drover.model.vm.Assignments;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,7 +72,7 @@ final class Committer {
     }
 
     private CompletionStage<CommitOutcome> enter(Transaction transaction) {
-        PendingCommit entered = PendingCommit.of(transaction, System.nanoTime());
+        PendingCommit entered = PendingCommit.of(transaction, MonotonicClock.SYSTEM.nanos());
         if (queue.add(entered)) {
             sendNext();
         }
@@ -119,7 +120,7 @@ final class Committer {
     }
 
     private CompletableFuture<CommitOutcome> start(Commit commit, long enteredNanos) {
-        Duration waited = Duration.ofNanos(System.nanoTime() - enteredNanos);
+        Duration waited = MonotonicClock.SYSTEM.since(enteredNanos);
         if (waited.compareTo(client.sessionTimeout()) > 0) {
             return conflict("not sent: waited " + waited + " for others before it");
         }

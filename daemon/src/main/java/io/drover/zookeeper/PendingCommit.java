@@ -5,6 +5,7 @@ import io.drover.coordination.CommitOutcome;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.Transaction;
 import io.drover.model.NodeId;
+import io.drover.platform.polling.MonotonicClock;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
  * A transaction waiting to be committed.
  *
  * @param vm its change to a VM, if any
- * @param enteredNanos when it was submitted, by {@link System#nanoTime}
+ * @param enteredNanos when it was submitted, by {@link MonotonicClock#nanos}
  * @param outcome completes once the outcome is known; never fails
  */
 record PendingCommit(

@@ -1,6 +1,7 @@
 package io.drover.fencing;
 
 import io.drover.model.node.PowerState;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,20 +39,20 @@ final class FakeDevice implements FencingDevice {
     }
 
     @Override
-    public PowerReading read(FencingDeadline deadline) {
+    public PowerReading read(Deadline deadline) {
         hangIfToldTo();
         return new PowerReading(power, "says " + power);
     }
 
     @Override
-    public void requestOff(FencingDeadline deadline) {
+    public void requestOff(Deadline deadline) {
         orders.add("off");
         hangIfToldTo();
         power = onOff.apply(power);
     }
 
     @Override
-    public void requestOn(FencingDeadline deadline) {
+    public void requestOn(Deadline deadline) {
         orders.add("on");
         power = PowerState.ON;
     }

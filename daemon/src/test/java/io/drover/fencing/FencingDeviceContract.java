@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.drover.config.FencingConfig;
 import io.drover.model.NodeId;
 import io.drover.model.node.PowerState;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -115,12 +117,12 @@ public abstract class FencingDeviceContract {
         FencingDevice device = deadDevice(password());
         long begun = System.nanoTime();
 
-        PowerReading reading = device.read(FencingDeadline.after(Duration.ofMillis(300)));
+        PowerReading reading = device.read(MonotonicClock.SYSTEM.in(Duration.ofMillis(300)));
 
         assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(TIMEOUT);
         assertThatExceptionOfType(FencingException.class)
-                .isThrownBy(() -> device.requestOff(FencingDeadline.after(Duration.ofMillis(300))));
+                .isThrownBy(() -> device.requestOff(MonotonicClock.SYSTEM.in(Duration.ofMillis(300))));
     }
 
     @Test
@@ -176,7 +178,7 @@ public abstract class FencingDeviceContract {
                 }
             }
             FencingDevice dead = deadDevice(password());
-            everything.add(dead.read(FencingDeadline.after(Duration.ofMillis(300))));
+            everything.add(dead.read(MonotonicClock.SYSTEM.in(Duration.ofMillis(300))));
             ProcessHandle.current()
                     .info()
                     .arguments()
@@ -237,8 +239,8 @@ public abstract class FencingDeviceContract {
     }
 
     /** A limit that a working device keeps, however busy the machine is. */
-    protected static FencingDeadline limit() {
-        return FencingDeadline.after(TIMEOUT);
+    protected static Deadline limit() {
+        return MonotonicClock.SYSTEM.in(TIMEOUT);
     }
 
     /** A file with the right password, closed to others. */

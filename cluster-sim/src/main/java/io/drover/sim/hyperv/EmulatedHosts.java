@@ -1,5 +1,6 @@
 package io.drover.sim.hyperv;
 
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.sim.hyperv.host.ClusterStorage;
 import io.drover.sim.hyperv.host.EmulatedHost;
 import io.drover.sim.hyperv.host.FileServer;
@@ -82,6 +83,7 @@ public final class EmulatedHosts implements AutoCloseable {
     private final EmulatedHostsSettings settings;
     private final Object lock = new Object();
     private final Timeline timeline;
+    private final MonotonicClock timer;
     private final Site site;
     private final Optional<Certificates> certificates;
     private final Map<String, WsmanService> services = new LinkedHashMap<>();
@@ -95,6 +97,7 @@ public final class EmulatedHosts implements AutoCloseable {
         this.timeline = settings.isManual()
                 ? new ManualTimeline(lock, Instant.parse("2026-01-01T00:00:00Z"))
                 : new RealTimeline(lock, settings.speed());
+        this.timer = new HostsClock(timeline);
         this.site = new Site(
                 lock,
                 timeline,
@@ -369,6 +372,11 @@ public final class EmulatedHosts implements AutoCloseable {
     /** Returns the time on the hosts' clock. */
     public Instant now() {
         return timeline.instant();
+    }
+
+    /** Returns the clock for adapters of these hosts, on which a wait passes as fast as the hosts' time. */
+    public MonotonicClock timer() {
+        return timer;
     }
 
     /** Advances the clock, which must be manual. */

@@ -79,7 +79,7 @@ class CrashTest extends EstateFixture {
         isStarted();
         hv1.healthRecords().hideVmmsLog();
 
-        try (HypervHypervisor restarted = TwoHosts.over(site.session("HV1"), "HV1")) {
+        try (HypervHypervisor restarted = site.over(site.session("HV1"), "HV1")) {
             assertThat(restarted.inspect(HostAspect.SETTINGS, Set.of(VM)))
                     .singleElement()
                     .asString()

@@ -42,7 +42,7 @@ class DefinitionsTest {
         site = TwoHosts.fast(folder);
         site.runningVmIn(PLACE);
         session = new WatchedSession(site.session("HV1"));
-        one = TwoHosts.over(session, "HV1");
+        one = site.over(session, "HV1");
     }
 
     @AfterEach

@@ -118,7 +118,7 @@ class DiskReachTest {
         AtomicInteger opens = new AtomicInteger();
         HookedSession session = site.session("HV1");
         session.around("GetVirtualHardDiskSettingData", opens::incrementAndGet, () -> {});
-        try (HypervHypervisor host = TwoHosts.over(session, "HV1")) {
+        try (HypervHypervisor host = site.over(session, "HV1")) {
             surveyWithOwner(host, "HV2");
             assertThat(opens).hasValue(0);
 

@@ -10,6 +10,7 @@ import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanAuthentication;
 import io.drover.hyperv.wsman.WsmanLimits;
 import io.drover.hyperv.wsman.WsmanSettings;
+import io.drover.hypervisor.Mounts;
 import io.drover.model.VmId;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
@@ -67,12 +68,29 @@ public final class Emulated {
                 Map.of(server, account));
     }
 
+    /** Returns the adapter of a host, which waits on the hosts' clock. */
+    static HypervHypervisor adapter(EmulatedHosts hosts, String name, Path folder) {
+        HypervisorConfig.Hyperv config = config(hosts, name, folder);
+        return HypervHypervisor.of(
+                config, FailoverParts.of(new Mounts(config.mounts()), Optional.empty(), hosts.timer()));
+    }
+
+    /** The same over a given session, and without the shares. */
+    static HypervHypervisor over(EmulatedHosts hosts, CimSession session, String name, Map<String, String> switches) {
+        return adapter(session, name, switches, FailoverParts.of(Mounts.NONE, Optional.empty(), hosts.timer()));
+    }
+
     /** Returns an adapter that takes VMs over, as an agent's does. */
     static HypervHypervisor adapter(CimSession session, String name, FailoverParts parts) {
+        return adapter(session, name, Map.of(), parts);
+    }
+
+    private static HypervHypervisor adapter(
+            CimSession session, String name, Map<String, String> switches, FailoverParts parts) {
         return new HypervHypervisor(
                 session,
                 List.of(EmulatedHosts.SHARE),
-                Map.of(),
+                switches,
                 Optional.of(name.toLowerCase(Locale.ROOT) + "." + EmulatedHosts.DOMAIN),
                 Optional.empty(),
                 new FileServers(Map.of()),

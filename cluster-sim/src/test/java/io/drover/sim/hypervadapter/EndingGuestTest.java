@@ -49,7 +49,7 @@ class EndingGuestTest {
         site = new TwoHosts(folder, EmulatedHostsSettings.usual(folder).of(2, 0).faster(1));
         site.hosts.network(1000, 0);
         session = site.session("HV1");
-        source = TwoHosts.over(session, "HV1");
+        source = site.over(session, "HV1");
         site.runningVmIn(EmulatedHosts.SHARE + "\\web");
     }
 

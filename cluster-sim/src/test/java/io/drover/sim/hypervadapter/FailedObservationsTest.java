@@ -47,7 +47,7 @@ class FailedObservationsTest extends EstateFixture {
                         throw Objects.requireNonNull(e.getCause());
                     }
                 });
-        HypervHypervisor host = TwoHosts.over(session, "HV1");
+        HypervHypervisor host = site.over(session, "HV1");
         host.start(recorded());
         assertThat(polled(host).state()).isEqualTo(GuestState.RUNNING);
         return host;

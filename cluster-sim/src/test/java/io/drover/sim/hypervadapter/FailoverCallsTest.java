@@ -73,6 +73,7 @@ class FailoverCallsTest {
                 new KnownRegistrations(Optional.empty(), site.hosts::now),
                 vm -> TestedAbility.UNTESTED,
                 site.hosts::now,
+                site.hosts.timer(),
                 Optional.empty());
         return Emulated.adapter(calls, "HV2", parts);
     }

@@ -109,6 +109,7 @@ final class FailoverSite implements AutoCloseable {
                     new KnownRegistrations(Optional.of(data), FailoverSite.this::now),
                     vm -> tested,
                     FailoverSite.this::now,
+                    hosts.timer(),
                     Optional.empty());
             HypervHypervisor adapter =
                     Emulated.adapter(calls.apply(WsmanSession.of(Emulated.settings(hosts, host))), host, parts);

@@ -87,7 +87,7 @@ class HandlesOnSambaTest {
                         .onSamba(SambaSettings.DEFAULT.withOption(SELF_TEST_SHARE)));
         first = stage.hosts.samba().orElseThrow().host("HV1");
         second = stage.hosts.samba().orElseThrow().host("HV2");
-        adapter = HypervHypervisor.of(Emulated.config(stage.hosts, "HV2", folder));
+        adapter = Emulated.adapter(stage.hosts, "HV2", folder);
         management = adapter.management().orElseThrow();
         // Samba starts its RPC server on demand.
         await().atMost(LIMIT)

@@ -73,7 +73,7 @@ class HostInspectionTest {
     @Test
     void hostOfWhichNobodySaysWhatIsWantedHasNoDrift() {
         assertThat(site.two.inspect(HostAspect.SETTINGS, Set.of())).isEmpty();
-        HypervHypervisor plain = TwoHosts.over(site.session("HV1"), "HV1");
+        HypervHypervisor plain = site.over(site.session("HV1"), "HV1");
         assertThat(plain.inspect(HostAspect.SETTINGS, Set.of())).isEmpty();
         plain.close();
     }

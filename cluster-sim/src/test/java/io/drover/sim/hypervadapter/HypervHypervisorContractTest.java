@@ -2,8 +2,6 @@ package io.drover.sim.hypervadapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.config.HypervisorConfig;
-import io.drover.hyperv.HypervHypervisor;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimReference;
@@ -79,8 +77,8 @@ class HypervHypervisorContractTest extends HypervisorContract {
 
     @Override
     protected Hypervisor open(NodeId node) {
-        HypervisorConfig.Hyperv config = Emulated.config(hosts, name(node), folder);
-        return HypervHypervisor.of(config);
+
+        return Emulated.adapter(hosts, name(node), folder);
     }
 
     @Override

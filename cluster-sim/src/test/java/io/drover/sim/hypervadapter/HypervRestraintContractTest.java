@@ -56,6 +56,6 @@ class HypervRestraintContractTest extends RestraintContract.WithIdentifiers {
 
     @Override
     protected Restraint restraint() {
-        return new PortRestraint(TwoHosts.over(site.session("HV1"), "HV1").withoutDefinitions(), identifier -> false);
+        return new PortRestraint(site.over(site.session("HV1"), "HV1").withoutDefinitions(), identifier -> false);
     }
 }

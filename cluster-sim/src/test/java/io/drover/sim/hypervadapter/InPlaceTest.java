@@ -114,7 +114,7 @@ class InPlaceTest {
                 String survivor = "HV" + next;
                 hosts.powerOn(survivor);
                 hosts.misbehave(survivor, Misbehaviour.IMPORT_COPIES_DEFINITION, true);
-                try (HypervHypervisor host = HypervHypervisor.of(Emulated.config(hosts, survivor, more))) {
+                try (HypervHypervisor host = Emulated.adapter(hosts, survivor, more)) {
                     host.start(vm);
                     for (String other : hosts.hostNames()) {
                         if (!other.equals(survivor)) {

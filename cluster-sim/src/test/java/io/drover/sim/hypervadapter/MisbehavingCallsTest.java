@@ -59,7 +59,7 @@ class MisbehavingCallsTest {
     void start() throws IOException {
         site = TwoHosts.fast(folder);
         session = site.session("HV1");
-        host = TwoHosts.over(session, "HV1");
+        host = site.over(session, "HV1");
     }
 
     @AfterEach
@@ -140,7 +140,7 @@ class MisbehavingCallsTest {
                 () -> {
                     changes.add(CompletableFuture.runAsync(
                             () -> {
-                                try (Hypervisor same = TwoHosts.over(site.session("HV1"), "HV1")) {
+                                try (Hypervisor same = site.over(site.session("HV1"), "HV1")) {
                                     same.control(VM, GuestControl.PAUSE);
                                 }
                             },
@@ -224,7 +224,7 @@ class MisbehavingCallsTest {
     @Test
     void aSwitchConnectionThatDoesNotLastPreventsRegistration() {
         orphan("Elsewhere");
-        Hypervisor mapped = TwoHosts.over(session, "HV1", Map.of("Elsewhere", EmulatedHosts.SWITCH));
+        Hypervisor mapped = site.over(session, "HV1", Map.of("Elsewhere", EmulatedHosts.SWITCH));
         failsAs(HypervProblem.INCOMPATIBLE_SWITCH, () -> host.start(spec()));
         site.hosts.misbehave("HV1", Misbehaviour.ACCEPT_AND_IGNORE_WRITES, true);
         failsAs(HypervProblem.NOT_KEPT, () -> mapped.start(spec()));

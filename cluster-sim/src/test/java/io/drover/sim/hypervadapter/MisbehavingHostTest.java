@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.hyperv.HypervHypervisor;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
@@ -61,8 +60,8 @@ class MisbehavingHostTest {
         hosts = EmulatedHosts.start(EmulatedHostsSettings.usual(folder).of(2, 0).faster(4));
         hosts.network(50, 0);
         Emulated.create(hosts, "HV1", VM, MEMORY_MIB, GUID);
-        source = HypervHypervisor.of(Emulated.config(hosts, "HV1", folder));
-        target = HypervHypervisor.of(Emulated.config(hosts, "HV2", folder));
+        source = Emulated.adapter(hosts, "HV1", folder);
+        target = Emulated.adapter(hosts, "HV2", folder);
         source.start(vm());
         await("that it has booted")
                 .atMost(SOON)

@@ -43,7 +43,7 @@ abstract class MisbehavingMovesFixture {
         site = new TwoHosts(folder, EmulatedHostsSettings.usual(folder).of(3, 0).faster(10));
         site.hosts.network(8, 0);
         session = site.session("HV1");
-        source = TwoHosts.over(session, "HV1");
+        source = site.over(session, "HV1");
         target = site.two;
         site.runningVmIn(EmulatedHosts.SHARE + "\\web");
         await("that it executes").atMost(SOON).until(() -> site.ticks() > 0);

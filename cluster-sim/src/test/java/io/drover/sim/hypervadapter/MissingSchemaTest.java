@@ -253,7 +253,7 @@ class MissingSchemaTest {
     /** Reads everything that an agent reads routinely, with a new adapter. */
     private Observation observe() {
         WatchedSession session = new WatchedSession(WsmanSession.of(Emulated.settings(site.hosts, "HV1")));
-        try (HypervHypervisor host = TwoHosts.over(session, "HV1")) {
+        try (HypervHypervisor host = site.over(session, "HV1")) {
             Map<String, Optional<?>> results = new TreeMap<>();
             results.put("poll", attempt(() -> OneMove.guests(host)));
             Optional<HostFacts> facts = attempt(host::facts);

@@ -133,7 +133,7 @@ class MoveCompatibilityTest extends MoveCheckFixture {
     void hostsThatMayNotConnectAndFitAreComparedOnce() {
         site.runningVmIn(SHARED);
         HookedSession session = site.session("HV1");
-        try (Hypervisor source = TwoHosts.over(session, "HV1")) {
+        try (Hypervisor source = site.over(session, "HV1")) {
             assertThat(problems(checkThroughAgents(source, site.two.migration()::compare)))
                     .containsExactly("AUTH_DELEGATION");
         }
@@ -174,7 +174,7 @@ class MoveCompatibilityTest extends MoveCheckFixture {
         site.hosts.host("HV1").startNow(site.vmIn(SHARED), 1L << 20);
         HookedSession session = site.session("HV1");
         session.answer("GetSystemCompatibilityInfo", told(new byte[20_000]));
-        try (Hypervisor source = TwoHosts.over(session, "HV1")) {
+        try (Hypervisor source = site.over(session, "HV1")) {
             List<Objection> objections = checkThroughAgents(source, guest -> {
                 throw new AssertionError("sent");
             });
@@ -188,7 +188,7 @@ class MoveCompatibilityTest extends MoveCheckFixture {
         site.hosts.host("HV1").startNow(site.vmIn(SHARED), 1L << 20);
         HookedSession session = site.session("HV1");
         session.answer("GetSystemCompatibilityInfo", told(new byte[] {1, 2, 3}));
-        try (Hypervisor source = TwoHosts.over(session, "HV1")) {
+        try (Hypervisor source = site.over(session, "HV1")) {
             List<Objection> objections = checkThroughAgents(source, site.two.migration()::compare);
             assertThat(problems(objections)).containsExactly("AUTH_DELEGATION", "NOT_KNOWN", "INCOMPATIBLE_CPU");
             assertThat(objections.get(1).text()).contains("3 bytes", "return value 32773");

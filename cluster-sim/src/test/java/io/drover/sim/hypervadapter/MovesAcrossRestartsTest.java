@@ -115,8 +115,8 @@ class MovesAcrossRestartsTest extends MisbehavingMovesFixture {
     void moveThatSomebodyElseBeganToAnotherHostIsNotTakenForOurs() throws Exception {
         site.hosts.network(3, 0);
         HookedSession late = site.session("HV1");
-        try (HypervHypervisor other = TwoHosts.over(late, "HV1");
-                HypervHypervisor third = HypervHypervisor.of(Emulated.config(site.hosts, "HV3", folder))) {
+        try (HypervHypervisor other = site.over(late, "HV1");
+                HypervHypervisor third = Emulated.adapter(site.hosts, "HV3", folder)) {
             SendRecord elsewhere = new SendRecord();
             String toThird = third.migration().receive(spec()).endpoint();
             // It begins just after the VM has been looked at and found at rest.

@@ -51,7 +51,7 @@ class NamesakesTest {
                         true));
         site.hosts.host("HV1").startNow(namesake);
         session = site.session("HV1");
-        host = TwoHosts.over(session, "HV1");
+        host = site.over(session, "HV1");
     }
 
     @AfterEach

@@ -228,7 +228,7 @@ class PeoplesChangesTest {
                 Emulated.spec(VmId.of(name), TwoHosts.MEMORY_MIB << 20, GUID).knownAs(GUID, KNOWN.definition());
         site.hosts.powerOff("HV1");
 
-        try (Hypervisor survivor = TwoHosts.over(site.session("HV2"), "HV2")) {
+        try (Hypervisor survivor = site.over(site.session("HV2"), "HV2")) {
             survivor.start(known);
         }
 

@@ -47,13 +47,13 @@ abstract class PlannedFailoverFixture {
         Side(String name) {
             host = site.hosts.host(name);
             session = site.session(name);
-            adapter = TwoHosts.over(session, name);
+            adapter = site.over(session, name);
         }
 
         void restartAgent() {
             adapter.close();
             session = site.session(host.hostName());
-            adapter = TwoHosts.over(session, host.hostName());
+            adapter = site.over(session, host.hostName());
         }
 
         HostPlannedFailovers calls() {

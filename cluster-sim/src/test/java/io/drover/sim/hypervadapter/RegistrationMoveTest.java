@@ -58,7 +58,7 @@ class RegistrationMoveTest {
     void start() throws IOException {
         site = TwoHosts.fast(folder);
         session = site.session("HV1");
-        one = TwoHosts.over(session, "HV1");
+        one = site.over(session, "HV1");
     }
 
     @AfterEach
@@ -203,7 +203,7 @@ class RegistrationMoveTest {
                     assertThat(isDown(goOn)).isTrue();
                 },
                 () -> {});
-        try (Hypervisor two = TwoHosts.over(there, "HV2")) {
+        try (Hypervisor two = site.over(there, "HV2")) {
             CompletableFuture<Void> start =
                     CompletableFuture.runAsync(() -> two.start(spec()), Thread::startVirtualThread);
             assertThat(isDown(inImport)).isTrue();
@@ -249,7 +249,7 @@ class RegistrationMoveTest {
     void aSwitchThatTheTargetDoesNotHaveIsTheOneThatItsConfigurationNames() {
         isOffOnHv1At("Old");
         HookedSession there = site.session("HV2");
-        try (Hypervisor two = TwoHosts.over(there, "HV2", Map.of("Old", EmulatedHosts.SWITCH))) {
+        try (Hypervisor two = site.over(there, "HV2", Map.of("Old", EmulatedHosts.SWITCH))) {
             one.migration().handOver(spec(), () -> expectedBy(two), LIMIT);
 
             assertThat(state(one)).isEmpty();
@@ -268,7 +268,7 @@ class RegistrationMoveTest {
         assertThat(site.hosts.host("HV2").planned(GUID)).isPresent();
 
         site.hosts.host("HV1").nextFailures().fail(NextFailures.Work.MOVE, "16430", 0);
-        try (Hypervisor two = TwoHosts.over(site.session("HV2"), "HV2", Map.of("Old", EmulatedHosts.SWITCH))) {
+        try (Hypervisor two = site.over(site.session("HV2"), "HV2", Map.of("Old", EmulatedHosts.SWITCH))) {
             one.migration().handOver(spec(), () -> expectedBy(two), LIMIT);
         }
 

@@ -68,7 +68,13 @@ abstract class ReplicaFixture {
         session = site.session("HV2");
         FailoverParts usual = FailoverParts.of(Mounts.NONE, Optional.of(folder));
         FailoverParts parts = new FailoverParts(
-                usual.mounts(), usual.files(), usual.known(), usual.tested(), site.hosts::now, usual.dataFolder());
+                usual.mounts(),
+                usual.files(),
+                usual.known(),
+                usual.tested(),
+                site.hosts::now,
+                site.hosts.timer(),
+                usual.dataFolder());
         adapter = Emulated.adapter(session, "HV2", parts);
         replicas = adapter.replicas().orElseThrow();
     }

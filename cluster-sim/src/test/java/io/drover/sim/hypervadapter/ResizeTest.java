@@ -36,7 +36,7 @@ class ResizeTest {
     void start() throws IOException {
         site = TwoHosts.fast(folder);
         Emulated.create(site.hosts, "HV1", VM, TwoHosts.MEMORY_MIB, TwoHosts.GUID);
-        host = TwoHosts.over(site.session("HV1"), "HV1");
+        host = site.over(site.session("HV1"), "HV1");
     }
 
     @AfterEach

@@ -74,6 +74,7 @@ final class SelfTestStage implements LocalMachine, AutoCloseable {
                     onTick.run();
                     return hosts.now();
                 },
+                hosts.timer(),
                 Optional.empty());
     }
 

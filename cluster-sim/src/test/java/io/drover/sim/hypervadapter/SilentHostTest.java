@@ -133,7 +133,7 @@ class SilentHostTest {
     void serviceThatEndsWhileAGuestShutsDownHasNotEndedTheGuest() throws IOException {
         site.hosts.misbehave("HV1", Misbehaviour.SHUTDOWN_IGNORED, true);
         HookedSession session = site.session("HV1");
-        try (HypervHypervisor watched = TwoHosts.over(session, "HV1")) {
+        try (HypervHypervisor watched = site.over(session, "HV1")) {
             watched.learn(spec());
             session.around(
                     "InitiateShutdown", () -> {}, () -> site.hosts.misbehave("HV1", Misbehaviour.SERVICE_ENDED, true));
@@ -173,7 +173,7 @@ class SilentHostTest {
     @Test
     void vmThatIsMissingInOneListAndNotInTheOtherIsThere() {
         HookedSession session = site.session("HV1");
-        try (HypervHypervisor watched = TwoHosts.over(session, "HV1")) {
+        try (HypervHypervisor watched = site.over(session, "HV1")) {
             session.answer("GetSummaryInformation", EMPTY);
 
             assertThat(state(watched)).contains(GuestState.RUNNING);

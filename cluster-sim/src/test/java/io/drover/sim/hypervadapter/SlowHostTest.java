@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -64,7 +65,8 @@ class SlowHostTest {
         List<HookedSession> sessions =
                 Stream.generate(this::hooked).limit(processes).toList();
         List<CompletableFuture<Void>> pauses = sessions.stream()
-                .map(session -> knowing(TwoHosts.over(session, "HV1").withoutDefinitions()))
+                .map(session ->
+                        knowing(Emulated.over(hosts, session, "HV1", Map.of()).withoutDefinitions()))
                 .flatMap(caller -> host.vms().stream().map(vm -> pause(caller, vm)))
                 .toList();
         await("that all are asked while time stands still")
@@ -82,7 +84,7 @@ class SlowHostTest {
     void thePauseIsRequestedBeforeAnyReadAndCostsOneListingIfItIsNeedless() throws IOException {
         start(usual(1));
         WatchedSession session = new WatchedSession(WsmanSession.of(Emulated.settings(hosts, "HV1")));
-        Hypervisor adapter = knowing(TwoHosts.over(session, "HV1"));
+        Hypervisor adapter = knowing(Emulated.over(hosts, session, "HV1", Map.of()));
 
         adapter.control(VM, GuestControl.PAUSE);
         assertThat(session.asked()).startsWith(REQUEST).containsOnlyOnce(REQUEST);
@@ -95,7 +97,7 @@ class SlowHostTest {
     void aPauseIsNotRepeatedOnceItsPermitIsGone() throws IOException {
         start(usual(1).manual());
         HookedSession session = hooked();
-        Hypervisor adapter = knowing(TwoHosts.over(session, "HV1"));
+        Hypervisor adapter = knowing(Emulated.over(hosts, session, "HV1", Map.of()));
         // The caller stalls until somebody else has resumed the VM, so it never sees its pause take effect.
         session.inListing(
                 "Msvm_ComputerSystem",
@@ -120,7 +122,8 @@ class SlowHostTest {
         CompletableFuture<Void> released = new CompletableFuture<>();
         session.inListing("Msvm_ComputerSystem", released::join, () -> {});
         try {
-            assertThat(pause(knowing(TwoHosts.over(session, "HV1")), vm())).succeedsWithin(LIMIT);
+            assertThat(pause(knowing(Emulated.over(hosts, session, "HV1", Map.of())), vm()))
+                    .succeedsWithin(LIMIT);
         } finally {
             released.complete(null);
         }
@@ -129,7 +132,7 @@ class SlowHostTest {
     @Test
     void aVmThatIsStillResumingIsPausedAfterwards() throws IOException {
         start(usual(1));
-        Hypervisor adapter = knowing(TwoHosts.over(hooked(), "HV1"));
+        Hypervisor adapter = knowing(Emulated.over(hosts, hooked(), "HV1", Map.of()));
         adapter.control(VM, GuestControl.PAUSE);
         new OtherHands(host, vm()).request(EnabledState.RUNNING);
 
@@ -140,7 +143,7 @@ class SlowHostTest {
     void aVmThatIsPausingStillRunsAndItsTurnOffIsRequestedOnceWithoutAWait() throws IOException {
         start(usual(1).manual());
         HookedSession session = hooked();
-        Hypervisor adapter = knowing(TwoHosts.over(session, "HV1"));
+        Hypervisor adapter = knowing(Emulated.over(hosts, session, "HV1", Map.of()));
         new OtherHands(host, vm()).request(EnabledState.PAUSED);
 
         assertThat(adapter.guests()).extracting(GuestStatus::state).containsExactly(GuestState.RUNNING);
@@ -159,7 +162,8 @@ class SlowHostTest {
     void turningOffARunningVmTakesOneReadAndOneRequest() throws IOException {
         start(usual(1).manual());
 
-        assertThat(knowing(TwoHosts.over(hooked(), "HV1")).turnOffIfRunning(VM, () -> hosts.calls("HV1") == 1))
+        assertThat(knowing(Emulated.over(hosts, hooked(), "HV1", Map.of()))
+                        .turnOffIfRunning(VM, () -> hosts.calls("HV1") == 1))
                 .isTrue();
 
         assertThat(hosts.calls("HV1")).isEqualTo(2);
@@ -170,7 +174,7 @@ class SlowHostTest {
     void aTurnOffThatWaitsForAPauseToEndCanBeWithdrawn() throws IOException {
         start(usual(1).manual());
         HookedSession session = hooked();
-        Hypervisor adapter = knowing(TwoHosts.over(session, "HV1"));
+        Hypervisor adapter = knowing(Emulated.over(hosts, session, "HV1", Map.of()));
         new OtherHands(host, vm()).request(EnabledState.PAUSED);
         AtomicBoolean isWanted = new AtomicBoolean(true);
         CompletableFuture<Void> turnOff = CompletableFuture.runAsync(() -> adapter.turnOff(VM, isWanted::get), threads);

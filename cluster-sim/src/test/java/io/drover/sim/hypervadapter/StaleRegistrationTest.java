@@ -51,7 +51,7 @@ class StaleRegistrationTest {
     void failOverAndComeBack() throws IOException {
         site = TwoHosts.fast(folder);
         session = site.session("HV1");
-        returned = TwoHosts.over(session, "HV1");
+        returned = site.over(session, "HV1");
         site.runningVmIn(PLACE);
         await("that it executes").atMost(LIMIT).until(() -> site.ticks() > 0);
         site.hosts.powerOff("HV1");

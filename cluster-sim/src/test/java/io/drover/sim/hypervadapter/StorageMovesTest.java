@@ -211,7 +211,7 @@ class StorageMovesTest {
         site.one.close();
         assertThat(first.await().kind()).isEqualTo("unclear");
 
-        try (var again = io.drover.hyperv.HypervHypervisor.of(Emulated.config(site.hosts, "HV1", folder))) {
+        try (var again = Emulated.adapter(site.hosts, "HV1", folder)) {
             StorageRecord told = new StorageRecord();
             again.migration().moveStorage(VM, to("\\\\fs\\fast\\web"), LIMIT, told);
 

@@ -217,7 +217,7 @@ class SurveyTest extends EstateFixture {
                 }
             }
             WatchedSession session = new WatchedSession(WsmanSession.of(Emulated.settings(hosts, "HV1")));
-            try (HypervHypervisor adapter = TwoHosts.over(session, "HV1")) {
+            try (HypervHypervisor adapter = site.over(session, "HV1")) {
                 assertThat(management(adapter).survey(true).vms()).hasSize(vms);
                 var _ = session.asked();
                 assertThat(management(adapter).survey(true).vms())

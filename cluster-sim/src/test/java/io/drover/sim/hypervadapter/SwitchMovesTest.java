@@ -57,8 +57,8 @@ class SwitchMovesTest {
         site = new TwoHosts(folder);
         source = site.session("HV1");
         target = site.session("HV2");
-        one = TwoHosts.over(source, "HV1");
-        two = TwoHosts.over(target, "HV2", Map.of("Old", EmulatedHosts.SWITCH));
+        one = site.over(source, "HV1");
+        two = site.over(target, "HV2", Map.of("Old", EmulatedHosts.SWITCH));
     }
 
     @AfterEach

@@ -6,6 +6,7 @@ import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.guests.KnownRegistrations;
 import io.drover.hyperv.testfailover.HostResults;
 import io.drover.hyperv.testfailover.HostTestFailovers;
+import io.drover.hyperv.testfailover.Patience;
 import io.drover.hyperv.testfailover.PlannedFailoverTrial;
 import io.drover.hyperv.testfailover.RemovalTrials;
 import io.drover.hyperv.testfailover.TrialPlan;
@@ -76,6 +77,7 @@ final class TestFailoverStage implements AutoCloseable {
                     new KnownRegistrations(Optional.empty(), hosts::now),
                     kept::of,
                     hosts::now,
+                    hosts.timer(),
                     Optional.empty());
             HostTestFailovers agent = new HostTestFailovers(
                     host,
@@ -107,13 +109,14 @@ final class TestFailoverStage implements AutoCloseable {
 
     void rehearse(TrialPlan plan, BooleanSupplier isCancelled) {
         steps.clear();
-        var _ = new Trials(plan, Trials.newTag(), hosts::now, isCancelled, steps::add).run();
+        var _ = new Trials(plan, Trials.newTag(), new Patience(hosts::now, hosts.timer(), isCancelled), steps::add)
+                .run();
     }
 
     void testPlannedFailover(BooleanSupplier isCancelled) {
         steps.clear();
         PlannedFailoverTrial.of(agents.get("HV1"), agents.get("HV2"))
-                .run(Trials.newTag(), hosts::now, isCancelled, steps::add);
+                .run(Trials.newTag(), new Patience(hosts::now, hosts.timer(), isCancelled), steps::add);
     }
 
     /** Returns what the hosts' agents report. */

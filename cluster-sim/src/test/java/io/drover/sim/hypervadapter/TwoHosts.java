@@ -19,8 +19,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -43,8 +41,8 @@ final class TwoHosts implements AutoCloseable {
 
     TwoHosts(Path folder, EmulatedHostsSettings settings) throws IOException {
         hosts = EmulatedHosts.start(settings);
-        one = HypervHypervisor.of(Emulated.config(hosts, "HV1", folder));
-        two = HypervHypervisor.of(Emulated.config(hosts, "HV2", folder));
+        one = Emulated.adapter(hosts, "HV1", folder);
+        two = Emulated.adapter(hosts, "HV2", folder);
     }
 
     /** Such whose time passes ten times as fast. */
@@ -71,14 +69,12 @@ final class TwoHosts implements AutoCloseable {
     }
 
     /** A host's adapter by such a session. */
-    static HypervHypervisor over(CimSession session, String host) {
+    HypervHypervisor over(CimSession session, String host) {
         return over(session, host, Map.of());
     }
 
-    static HypervHypervisor over(CimSession session, String host, Map<String, String> switches) {
-        String name = host.toLowerCase(Locale.ROOT) + "." + EmulatedHosts.DOMAIN;
-        return new HypervHypervisor(
-                session, List.of(EmulatedHosts.SHARE), switches, Optional.of(name), Optional.empty());
+    HypervHypervisor over(CimSession session, String host, Map<String, String> switches) {
+        return Emulated.over(hosts, session, host, switches);
     }
 
     /** Makes a call that waits for hosts whose time is advanced by hand, and throws what it throws. */

@@ -9,6 +9,7 @@ import io.drover.runtime.watchdog.PortRestraint;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,8 +31,8 @@ class WatchdogOnHypervTest {
                 EmulatedHostsSettings.usual(folder.resolve("hosts")).of(1, VMS).faster(10);
         try (EmulatedHosts hosts = EmulatedHosts.start(settings)) {
             WatchedSession session = new WatchedSession(WsmanSession.of(Emulated.settings(hosts, "HV1")));
-            try (PortRestraint restraint =
-                    new PortRestraint(TwoHosts.over(session, "HV1").withoutDefinitions(), identifier -> false)) {
+            try (PortRestraint restraint = new PortRestraint(
+                    Emulated.over(hosts, session, "HV1", Map.of()).withoutDefinitions(), identifier -> false)) {
                 Set<VmId> guests = restraint.guests(LISTED).keySet();
                 assertThat(guests).hasSize(VMS);
                 assertThat(session.asked()).containsExactly("GetSummaryInformation");

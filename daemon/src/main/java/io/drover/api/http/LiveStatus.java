@@ -3,7 +3,7 @@ package io.drover.api.http;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import java.io.IOException;
@@ -66,7 +66,7 @@ final class LiveStatus {
             events.send(
                     sent == null ? "message" : "changes", id, sent == null ? tree : JsonChanges.between(sent, tree));
             sent = tree;
-        } while (Poll.pause(EVERY) && nanoTime.getAsLong() - end < 0);
+        } while (MonotonicClock.SYSTEM.sleep(EVERY) && nanoTime.getAsLong() - end < 0);
         ended.put(id, sent);
     }
 

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -56,7 +57,7 @@ public final class PageServer implements AutoCloseable {
      * @throws RequestException if the address cannot be bound
      */
     public static PageServer start(InetSocketAddress address, Optional<PageAccess> access, Pages pages) {
-        return start(address, access, pages, System::nanoTime);
+        return start(address, access, pages, MonotonicClock.SYSTEM::nanos);
     }
 
     static PageServer start(

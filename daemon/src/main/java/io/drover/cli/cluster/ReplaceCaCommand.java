@@ -8,6 +8,8 @@ import io.drover.model.problem.FaultRemedies;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.platform.json.ProtoJson;
 import io.drover.platform.messages.RemedyText;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.ReplaceAuthorityRequest;
 import io.drover.proto.v1.ReplaceAuthorityResponse;
 import io.drover.shell.CommandException;
@@ -115,7 +117,7 @@ final class ReplaceCaCommand extends WriteCommand {
     }
 
     private ReplaceAuthorityResponse replace(ReplaceAuthorityRequest.Builder request, Path file) throws IOException {
-        long end = System.nanoTime() + limit.toNanos();
+        Deadline end = MonotonicClock.SYSTEM.in(limit);
         ReplaceAuthorityResponse answer = advance(request, end);
         while (answer.hasCredentials()) {
             PrivateFiles.write(file.toRealPath(), answer.getCredentials());
@@ -132,9 +134,9 @@ final class ReplaceCaCommand extends WriteCommand {
     }
 
     /** Connects with what the credentials file holds now, and returns at the end or with new credentials. */
-    private ReplaceAuthorityResponse advance(ReplaceAuthorityRequest.Builder request, long end) {
+    private ReplaceAuthorityResponse advance(ReplaceAuthorityRequest.Builder request, Deadline end) {
         try (ClusterClient client = program().client()) {
-            while (System.nanoTime() - end < 0) {
+            while (!end.isOver()) {
                 try {
                     ReplaceAuthorityResponse answer = call(client, request, false);
                     show(answer.getStageValue(), answer.getObstaclesList());

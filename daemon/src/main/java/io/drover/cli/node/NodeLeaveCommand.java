@@ -5,7 +5,8 @@ import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.Quiet;
 import io.drover.cli.command.RequiredPath;
 import io.drover.client.ClusterClient;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.HostServiceGrpc;
 import io.drover.proto.v1.LeaveRequest;
 import io.drover.proto.v1.LeaveResponse;
@@ -87,13 +88,13 @@ final class NodeLeaveCommand extends BaseCommand {
     }
 
     private ExitCode leave(ClusterClient client) {
-        long end = System.nanoTime() + limit.toNanos();
-        long heard = System.nanoTime();
+        Deadline end = MonotonicClock.SYSTEM.in(limit);
+        Deadline silence = MonotonicClock.SYSTEM.in(SILENCE);
         LeaveResponse last = LeaveResponse.getDefaultInstance();
         while (true) {
-            Optional<LeaveResponse> answer = tryAsk(client, heard);
+            Optional<LeaveResponse> answer = tryAsk(client, silence);
             if (answer.isPresent()) {
-                heard = System.nanoTime();
+                silence = MonotonicClock.SYSTEM.in(SILENCE);
                 tellChange(last, answer.get());
                 last = answer.get();
                 if (last.getVmsCount() == 0 && last.getNoted()) {
@@ -101,7 +102,7 @@ final class NodeLeaveCommand extends BaseCommand {
                     return ExitCode.DONE;
                 }
             }
-            if (System.nanoTime() - end >= 0) {
+            if (end.isOver()) {
                 throw tooLate(last);
             }
             pause();
@@ -109,11 +110,11 @@ final class NodeLeaveCommand extends BaseCommand {
     }
 
     /** Tolerates an agent that is restarting. */
-    private Optional<LeaveResponse> tryAsk(ClusterClient client, long heard) {
+    private Optional<LeaveResponse> tryAsk(ClusterClient client, Deadline silence) {
         try {
             return Optional.of(ask(client));
         } catch (CommandException e) {
-            if (e.code() != ExitCode.UNREACHABLE || System.nanoTime() - heard > SILENCE.toNanos()) {
+            if (e.code() != ExitCode.UNREACHABLE || silence.isOver()) {
                 throw e;
             }
             return Optional.empty();
@@ -147,7 +148,7 @@ final class NodeLeaveCommand extends BaseCommand {
     }
 
     private static void pause() {
-        if (!Poll.pause(ASK_EVERY)) {
+        if (!MonotonicClock.SYSTEM.sleep(ASK_EVERY)) {
             throw CommandException.of(ExitCode.FAILED, "interrupted; the node keeps draining", "");
         }
     }

@@ -5,7 +5,7 @@ import io.drover.cli.output.Printer;
 import io.drover.cli.output.StatusView;
 import io.drover.client.ClusterClient;
 import io.drover.platform.json.ProtoJson;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.shell.CommandException;
 import io.drover.shell.Durations;
@@ -76,7 +76,7 @@ public final class StatusCommand extends BaseCommand.Client {
                 verdict = e.code();
                 program().note(e.text());
             }
-            if (!Poll.pause(interval)) {
+            if (!MonotonicClock.SYSTEM.sleep(interval)) {
                 return verdict;
             }
         }

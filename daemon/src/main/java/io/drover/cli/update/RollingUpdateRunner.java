@@ -15,6 +15,8 @@ import io.drover.model.update.RollingUpdateTerms;
 import io.drover.model.update.TerminalCommand;
 import io.drover.model.update.TerminalRun;
 import io.drover.platform.messages.RollingUpdateCodec;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
@@ -110,7 +112,7 @@ final class RollingUpdateRunner {
 
     /** Returns the answer that shows the end. A cluster that is away is waited for, up to the limit. */
     private GetConfigResponse serve(RollingUpdate first) {
-        long servedAt = System.nanoTime();
+        Deadline end = MonotonicClock.SYSTEM.in(terms.limit());
         while (true) {
             try {
                 GetConfigResponse config = RollingUpdateCalls.config(client);
@@ -125,10 +127,9 @@ final class RollingUpdateRunner {
                     }
                     answer(run, lead);
                 }
-                servedAt = System.nanoTime();
+                end = MonotonicClock.SYSTEM.in(terms.limit());
             } catch (CommandException e) {
-                if (e.code() == ExitCode.USAGE
-                        || System.nanoTime() - servedAt >= terms.limit().toNanos()) {
+                if (e.code() == ExitCode.USAGE || end.isOver()) {
                     throw e;
                 }
                 tell("waiting, because " + e.getMessage());
@@ -144,9 +145,9 @@ final class RollingUpdateRunner {
 
         if (!answers.isEmpty()
                 || lead.heardAt().isEmpty()
-                || System.nanoTime() - signedAt >= run.signEvery().toNanos()) {
+                || MonotonicClock.SYSTEM.since(signedAt).compareTo(run.signEvery()) >= 0) {
             calls.giveSignOfLife(name, TerminalRun.of(terms).withCommands(answers));
-            signedAt = System.nanoTime();
+            signedAt = MonotonicClock.SYSTEM.nanos();
         }
     }
 

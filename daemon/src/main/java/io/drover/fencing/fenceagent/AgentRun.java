@@ -1,7 +1,7 @@
 package io.drover.fencing.fenceagent;
 
-import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
+import io.drover.platform.polling.Deadline;
 import io.drover.platform.supervision.ProcessPriority;
 import io.drover.platform.supervision.ProcessRunner;
 import java.io.ByteArrayOutputStream;
@@ -53,7 +53,7 @@ final class AgentRun {
      *
      * @throws FencingException if it does not exit in time
      */
-    static Result of(Process process, String input, FencingDeadline deadline) {
+    static Result of(Process process, String input, Deadline deadline) {
         try {
             feed(process, input);
             return await(process, deadline);
@@ -74,7 +74,7 @@ final class AgentRun {
         }
     }
 
-    private static Result await(Process process, FencingDeadline deadline) throws InterruptedException {
+    private static Result await(Process process, Deadline deadline) throws InterruptedException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int code = ProcessRunner.await(

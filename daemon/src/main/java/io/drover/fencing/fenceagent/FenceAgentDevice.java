@@ -1,7 +1,6 @@
 package io.drover.fencing.fenceagent;
 
 import io.drover.config.FencingConfig;
-import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
@@ -10,6 +9,7 @@ import io.drover.fencing.Secret;
 import io.drover.fencing.fenceagent.AgentRun.Result;
 import io.drover.model.node.PowerState;
 import io.drover.model.text.KnownSecrets;
+import io.drover.platform.polling.Deadline;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -67,7 +67,7 @@ public final class FenceAgentDevice implements FencingDevice {
     }
 
     @Override
-    public PowerReading read(FencingDeadline deadline) {
+    public PowerReading read(Deadline deadline) {
         try {
             Answer answer = run("status", deadline);
             PowerState power = power(answer.result());
@@ -97,16 +97,16 @@ public final class FenceAgentDevice implements FencingDevice {
     }
 
     @Override
-    public void requestOff(FencingDeadline deadline) {
+    public void requestOff(Deadline deadline) {
         order("off", deadline);
     }
 
     @Override
-    public void requestOn(FencingDeadline deadline) {
+    public void requestOn(Deadline deadline) {
         order("on", deadline);
     }
 
-    private void order(String action, FencingDeadline deadline) {
+    private void order(String action, Deadline deadline) {
         Answer answer = run(action, deadline);
         if (answer.result().code() != 0) {
             throw new FencingException(answer.words() + " (expected: exit code 0)");
@@ -116,7 +116,7 @@ public final class FenceAgentDevice implements FencingDevice {
     /** A run's result and its description. */
     private record Answer(Result result, String words) {}
 
-    private Answer run(String action, FencingDeadline deadline) {
+    private Answer run(String action, Deadline deadline) {
         Optional<Secret> secret = password.map(PasswordFile::read);
         try {
             // Validate the options before anything runs.

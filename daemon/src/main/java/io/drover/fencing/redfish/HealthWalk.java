@@ -151,7 +151,7 @@ final class HealthWalk {
         } catch (FencingException e) {
             unread.add(RemoteText.of(String.valueOf(e.getMessage())));
             isUnanswered = true;
-            isOver = session.deadline().isPassed() || Thread.currentThread().isInterrupted();
+            isOver = session.deadline().isOver() || Thread.currentThread().isInterrupted();
         }
         return MissingNode.getInstance();
     }

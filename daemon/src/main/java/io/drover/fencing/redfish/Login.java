@@ -2,10 +2,11 @@ package io.drover.fencing.redfish;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.Secret;
 import io.drover.fencing.redfish.ServiceConnection.Answer;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -53,7 +54,7 @@ final class Login {
      *
      * @throws FencingException if the service does not answer, or refuses
      */
-    String token(Secret password, FencingDeadline deadline) {
+    String token(Secret password, Deadline deadline) {
         try {
             if (!loggingIn.tryLock(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new FencingException("login of " + user + ": no answer in time");
@@ -63,7 +64,7 @@ final class Login {
             throw new FencingException("login of " + user + ": interrupted", e);
         }
         try {
-            usedAt = System.nanoTime();
+            usedAt = MonotonicClock.SYSTEM.nanos();
             Granted granted = current.get();
             if (granted == null) {
                 granted = logIn(password, deadline);
@@ -76,7 +77,7 @@ final class Login {
         }
     }
 
-    private Granted logIn(Secret password, FencingDeadline deadline) {
+    private Granted logIn(Secret password, Deadline deadline) {
         JsonNode login =
                 JsonNodeFactory.instance.objectNode().put("UserName", user).put("Password", password.reveal());
         Answer answer = connection.send("POST", sessions, null, login, deadline);
@@ -117,7 +118,7 @@ final class Login {
     private void endWhenIdle(String token, long inNanos) {
         CompletableFuture.delayedExecutor(inNanos, TimeUnit.NANOSECONDS, Thread::startVirtualThread)
                 .execute(() -> {
-                    long left = usedAt + IDLE.toNanos() - System.nanoTime();
+                    long left = usedAt + IDLE.toNanos() - MonotonicClock.SYSTEM.nanos();
                     if (left > 0 && granted(token).isPresent()) {
                         endWhenIdle(token, left);
                     } else {
@@ -137,7 +138,7 @@ final class Login {
                 .flatMap(Granted::location)
                 .ifPresent(path -> {
                     try {
-                        connection.send("DELETE", path, token, null, FencingDeadline.after(LOGOUT_TIMEOUT));
+                        connection.send("DELETE", path, token, null, MonotonicClock.SYSTEM.in(LOGOUT_TIMEOUT));
                     } catch (FencingException e) {
                         LOG.debug("{}: the login is left to expire: {}", connection, e.getMessage());
                     }

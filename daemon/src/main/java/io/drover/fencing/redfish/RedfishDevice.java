@@ -3,7 +3,6 @@ package io.drover.fencing.redfish;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.config.FencingConfig;
-import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
@@ -11,6 +10,8 @@ import io.drover.fencing.PowerReading;
 import io.drover.fencing.Secret;
 import io.drover.model.node.HostFinding;
 import io.drover.model.node.PowerState;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ public final class RedfishDevice implements FencingDevice {
      *
      * @throws FencingException if the service shows none
      */
-    public static String fingerprintOf(URI url, FencingDeadline deadline) {
+    public static String fingerprintOf(URI url, Deadline deadline) {
         try {
             new ServiceConnection(url, FencingConfig.Trust.Fingerprint.NOBODY).root(deadline);
         } catch (FencingException e) {
@@ -84,7 +85,7 @@ public final class RedfishDevice implements FencingDevice {
     }
 
     @Override
-    public PowerReading read(FencingDeadline deadline) {
+    public PowerReading read(Deadline deadline) {
         try {
             return enrolled(session(deadline)).power();
         } catch (FencingException e) {
@@ -98,26 +99,26 @@ public final class RedfishDevice implements FencingDevice {
      * @throws FencingException if the service does not tell
      */
     public List<HostFinding> health() {
-        return health(FencingDeadline.after(WALK));
+        return health(MonotonicClock.SYSTEM.in(WALK));
     }
 
-    List<HostFinding> health(FencingDeadline deadline) {
+    List<HostFinding> health(Deadline deadline) {
         Session session = session(deadline);
         return HealthWalk.of(session, enrolled(session), connection.root(deadline));
     }
 
     @Override
-    public void requestOff(FencingDeadline deadline) {
+    public void requestOff(Deadline deadline) {
         // Only a forced power-off will do: guests keep running during a graceful shutdown.
         reset(PowerState.OFF, List.of("ForceOff"), deadline);
     }
 
     @Override
-    public void requestOn(FencingDeadline deadline) {
+    public void requestOn(Deadline deadline) {
         reset(PowerState.ON, List.of("On", "ForceOn"), deadline);
     }
 
-    private void reset(PowerState wanted, List<String> types, FencingDeadline deadline) {
+    private void reset(PowerState wanted, List<String> types, Deadline deadline) {
         Session session = session(deadline);
         ComputerSystem system = enrolled(session);
         // Controllers refuse to power off a system that is already off.
@@ -212,7 +213,7 @@ public final class RedfishDevice implements FencingDevice {
                 .collect(Collectors.joining(" and "));
     }
 
-    private Session session(FencingDeadline deadline) {
+    private Session session(Deadline deadline) {
         return new Session(connection, login, password.get(), deadline);
     }
 

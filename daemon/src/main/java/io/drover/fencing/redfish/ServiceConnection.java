@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.drover.config.FencingConfig.Trust;
-import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
+import io.drover.platform.polling.Deadline;
 import io.drover.platform.remote.BoundedBody;
 import io.drover.platform.remote.RemoteText;
 import java.io.IOException;
@@ -98,7 +98,7 @@ final class ServiceConnection {
      *
      * @throws FencingException if there is none
      */
-    JsonNode root(FencingDeadline deadline) {
+    JsonNode root(Deadline deadline) {
         Answer root = send("GET", ROOT, null, null, deadline);
         if (!root.isSuccess() || !root.body().has("RedfishVersion")) {
             throw new FencingException("GET " + ROOT + ": " + root.words() + " (expected: a Redfish service)");
@@ -114,7 +114,7 @@ final class ServiceConnection {
      * @param body the JSON to send, or null
      * @throws FencingException if the response is late or unreadable
      */
-    Answer send(String method, String path, @Nullable String token, @Nullable JsonNode body, FencingDeadline deadline) {
+    Answer send(String method, String path, @Nullable String token, @Nullable JsonNode body, Deadline deadline) {
         URI url = within(slashed.contains(path) ? path + "/" : path);
         for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
             String what = method + " " + path;
@@ -164,7 +164,7 @@ final class ServiceConnection {
         return request.build();
     }
 
-    private HttpResponse<byte[]> await(String what, HttpRequest request, FencingDeadline deadline) {
+    private HttpResponse<byte[]> await(String what, HttpRequest request, Deadline deadline) {
         CompletableFuture<HttpResponse<byte[]>> answer =
                 client().sendAsync(request, headers -> new BoundedBody(ANSWER_BYTES_MAX));
         try {

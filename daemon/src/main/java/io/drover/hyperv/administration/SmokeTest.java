@@ -177,7 +177,7 @@ public final class SmokeTest implements AutoCloseable {
 
     private void ask(String test, String name, Question question) {
         listener.asks(test);
-        long begun = System.nanoTime();
+        long begun = calls.timer().nanos();
         boolean isPassed = false;
         String text;
         try {
@@ -186,7 +186,7 @@ public final class SmokeTest implements AutoCloseable {
         } catch (CimException | HypervisorException | Unexpected e) {
             text = String.valueOf(e.getMessage());
         }
-        listener.answered(test, name, isPassed, text, Duration.ofNanos(System.nanoTime() - begun));
+        listener.answered(test, name, isPassed, text, calls.timer().since(begun));
     }
 
     private String identify() {

@@ -13,7 +13,8 @@ import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -58,12 +59,24 @@ public final class HostCalls {
     private static final long POLL_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final CimSession session;
+    private final MonotonicClock timer;
     private final OptionalFeatures features = new OptionalFeatures();
     private final HostQueries queries;
 
+    /** Creates calls that wait in real time. */
     public HostCalls(CimSession session) {
+        this(session, MonotonicClock.SYSTEM);
+    }
+
+    public HostCalls(CimSession session, MonotonicClock timer) {
         this.session = session;
-        this.queries = new HostQueries(session, features, System::nanoTime);
+        this.timer = timer;
+        this.queries = new HostQueries(session, features, timer::nanos);
+    }
+
+    /** Returns the clock for all waits for this host, and for the age of its answers. */
+    public MonotonicClock timer() {
+        return timer;
     }
 
     public OptionalFeatures features() {
@@ -318,22 +331,19 @@ public final class HostCalls {
     }
 
     private JobEnd await(String what, CimReference job, Duration within, JobPace pace) {
-        long begun = System.nanoTime();
-        long end = begun + within.toNanos();
+        long begun = timer.nanos();
+        Deadline end = timer.in(within);
         int percent = 0;
-        Poll.pause(pace.firstWait());
+        timer.sleep(pace.firstWait());
         while (true) {
-            long asked = System.nanoTime();
+            long asked = timer.nanos();
             JobView view = poll(job);
             switch (view.stage()) {
                 case GONE -> {
                     return new JobEnd(false, List::of);
                 }
                 case SUCCEEDED -> {
-                    pace.succeeded(
-                            view.elapsed(),
-                            Duration.ofNanos(asked - begun),
-                            Duration.ofNanos(System.nanoTime() - asked));
+                    pace.succeeded(view.elapsed(), Duration.ofNanos(asked - begun), timer.since(asked));
                     return new JobEnd(true, () -> errors(job));
                 }
                 case FAILED -> {
@@ -341,10 +351,10 @@ public final class HostCalls {
                     throw ErrorCodes.exception(what, errors.isEmpty() ? view.asErrors() : errors);
                 }
                 case RUNNING -> {
-                    long now = System.nanoTime();
+                    long now = timer.nanos();
                     if (view.percent() > percent) {
                         percent = view.percent();
-                        end = now + within.toNanos();
+                        end = timer.in(within);
                     }
                     pause(what, end, untilNextLook(view.percent(), now - begun, now - asked));
                 }
@@ -363,24 +373,34 @@ public final class HostCalls {
         return Math.min(POLL_NANOS, Math.max(least, left - lookNanos));
     }
 
-    public static void pause(String what, long end) {
+    /** Waits between two polls of the host. Throws a {@link HypervisorException} if the thread is interrupted. */
+    public void pause(String what) {
+        sleep(what, POLL_NANOS);
+    }
+
+    /** The same, but throws one of the kind {@link Kind#TIMEOUT} instead once the deadline is over. */
+    public void pause(String what, Deadline end) {
         pause(what, end, POLL_NANOS);
     }
 
-    private static void pause(String what, long end, long nanos) {
-        if (System.nanoTime() > end) {
+    private void pause(String what, Deadline end, long nanos) {
+        if (end.isOver()) {
             String text = what + ": it exceeded its time limit";
             throw new HypervisorException(
                     Kind.TIMEOUT, text, HypervProblem.TIMEOUT.remedy(), new TimeoutException(text));
         }
-        if (!Poll.pause(Duration.ofNanos(nanos))) {
+        sleep(what, nanos);
+    }
+
+    private void sleep(String what, long nanos) {
+        if (!timer.sleep(Duration.ofNanos(nanos))) {
             throw new HypervisorException(Kind.FAILED, what + ": interrupted", "try again");
         }
     }
 
     /** Polls a job. Broken responses are retried until the host has been silent for too long. */
     public JobView poll(CimReference job) {
-        long end = System.nanoTime() + SILENCE.toNanos();
+        Deadline end = timer.in(SILENCE);
         while (true) {
             try {
                 return JobView.of(read(job));
@@ -388,7 +408,7 @@ public final class HostCalls {
                 if (e.kind() == CimException.Kind.NOT_FOUND) {
                     return JobView.GONE;
                 }
-                if (e.kind() == CimException.Kind.CANCELLED || System.nanoTime() > end) {
+                if (e.kind() == CimException.Kind.CANCELLED || end.isOver()) {
                     throw ErrorCodes.exception("cannot read the progress of a Hyper-V job", e);
                 }
                 pause("waiting for a job of the host", end);

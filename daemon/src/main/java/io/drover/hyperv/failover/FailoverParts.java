@@ -6,6 +6,7 @@ import io.drover.hyperv.guests.KnownRegistrations;
 import io.drover.hypervisor.Mounts;
 import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.MonotonicClock;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.function.Function;
  * What failovers need besides the host.
  *
  * @param tested what is known of this host with a VM's share
+ * @param timer the clock for all waits for the host
  * @param dataFolder the agent's own folder; empty to remember nothing
  * @param testRequests takes the VMs whose stale registrations wait for a test of this host; must not block
  */
@@ -26,6 +28,7 @@ public record FailoverParts(
         KnownRegistrations known,
         Function<VmSpec, TestedAbility> tested,
         InstantSource clock,
+        MonotonicClock timer,
         Optional<Path> dataFolder,
         BiConsumer<VmSpec, RemovalUrgency> testRequests) {
     private static final int TAG_LENGTH = 6;
@@ -37,8 +40,9 @@ public record FailoverParts(
             KnownRegistrations known,
             Function<VmSpec, TestedAbility> tested,
             InstantSource clock,
+            MonotonicClock timer,
             Optional<Path> dataFolder) {
-        this(mounts, files, known, tested, clock, dataFolder, (vm, urgency) -> {});
+        this(mounts, files, known, tested, clock, timer, dataFolder, (vm, urgency) -> {});
     }
 
     /**
@@ -47,11 +51,16 @@ public record FailoverParts(
      * @param dataFolder empty to remember nothing
      */
     public static FailoverParts of(Mounts mounts, Optional<Path> dataFolder) {
+        return of(mounts, dataFolder, MonotonicClock.SYSTEM);
+    }
+
+    /** The same, with another clock for the waits. */
+    public static FailoverParts of(Mounts mounts, Optional<Path> dataFolder, MonotonicClock timer) {
         InstantSource clock = InstantSource.system();
         KnownRegistrations known =
                 new KnownRegistrations(dataFolder.map(folder -> folder.resolve("registrations")), clock);
         return new FailoverParts(
-                mounts, new MountedShares(mounts), known, vm -> TestedAbility.UNTESTED, clock, dataFolder);
+                mounts, new MountedShares(mounts), known, vm -> TestedAbility.UNTESTED, clock, timer, dataFolder);
     }
 
     /** Returns the file operations on these shares, with random folder names. */
@@ -61,6 +70,6 @@ public record FailoverParts(
     }
 
     public FailoverParts with(Function<VmSpec, TestedAbility> results, BiConsumer<VmSpec, RemovalUrgency> requests) {
-        return new FailoverParts(mounts, files, known, results, clock, dataFolder, requests);
+        return new FailoverParts(mounts, files, known, results, clock, timer, dataFolder, requests);
     }
 }

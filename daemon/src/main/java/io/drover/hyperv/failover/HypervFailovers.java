@@ -39,7 +39,7 @@ public final class HypervFailovers {
     private final FailoverFiles files;
     private final LostConfigurations lost;
     private final ShareTurns turns = new ShareTurns(Duration.ofSeconds(1));
-    private final CopyQueue<DefinitionImport.Result> copies = new CopyQueue<>(System::nanoTime);
+    private final CopyQueue<DefinitionImport.Result> copies;
 
     /** The VMs that are being tidied, or whose definitions are being moved. Either would undo the other's notes. */
     private final Set<VmId> inHand = ConcurrentHashMap.newKeySet();
@@ -51,6 +51,7 @@ public final class HypervFailovers {
             HypervMigration migration,
             FailoverParts parts) {
         this.calls = calls;
+        this.copies = new CopyQueue<>(calls.timer()::nanos);
         this.registration = registration;
         this.expected = expected;
         this.migration = migration;

@@ -37,7 +37,7 @@ public final class Retirement {
     private final FailoverParts parts;
     private final ServiceRestart restart;
     private final FailoverFiles files;
-    private final CopyQueue<RetirementFindings> copies = new CopyQueue<>(System::nanoTime);
+    private final CopyQueue<RetirementFindings> copies;
     private final Predicate<String> isRole;
 
     /** Takes a test of whether the VM with an identifier is a role of the host's Windows cluster. */
@@ -49,6 +49,7 @@ public final class Retirement {
             ServiceRestart restart,
             Predicate<String> isRole) {
         this.calls = calls;
+        this.copies = new CopyQueue<>(calls.timer()::nanos);
         this.inventory = inventory;
         this.definitions = definitions;
         this.parts = parts;

@@ -7,6 +7,7 @@ import io.drover.hyperv.host.VmmsService;
 import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.BackOff;
 import io.drover.model.vm.DefinitionPath;
+import io.drover.platform.polling.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +28,7 @@ public final class ServiceRestart {
     /** A restart that has not helped will not help soon. */
     private static final BackOff REST = new BackOff(Duration.ofMinutes(2), Duration.ofHours(1));
 
+    private final HostCalls calls;
     private final VmmsService service;
     private final Inventory inventory;
     private final FailoverParts parts;
@@ -35,6 +37,7 @@ public final class ServiceRestart {
     private int triesInVain;
 
     public ServiceRestart(HostCalls calls, Inventory inventory, FailoverParts parts) {
+        this.calls = calls;
         this.service = new VmmsService(calls);
         this.inventory = inventory;
         this.parts = parts;
@@ -94,10 +97,10 @@ public final class ServiceRestart {
         }
     }
 
-    private static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + CHANGE.toNanos();
+    private void await(String what, BooleanSupplier condition) {
+        Deadline end = calls.timer().in(CHANGE);
         while (!condition.getAsBoolean()) {
-            HostCalls.pause(what, end);
+            calls.pause(what, end);
         }
     }
 

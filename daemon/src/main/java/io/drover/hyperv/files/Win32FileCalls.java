@@ -13,7 +13,7 @@ import com.sun.jna.win32.StdCallLibrary;
 import com.sun.jna.win32.W32APIOptions;
 import io.drover.hyperv.files.ShareException.Kind;
 import io.drover.hyperv.files.ShareFiles.Tolerance;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -274,7 +274,7 @@ final class Win32FileCalls implements FileCalls {
             if (code != WinError.ERROR_ACCESS_DENIED && Win32Errors.kindOf(code) != Kind.LOCKED) {
                 throw failure(target, code);
             }
-            if (!Poll.pause(REPLACE_DELAY)) {
+            if (!MonotonicClock.SYSTEM.sleep(REPLACE_DELAY)) {
                 break;
             }
         }

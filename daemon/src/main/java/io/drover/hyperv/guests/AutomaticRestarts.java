@@ -3,6 +3,7 @@ package io.drover.hyperv.guests;
 import io.drover.hyperv.calls.ReadAhead;
 import io.drover.hyperv.guests.Endings.Ending;
 import io.drover.model.vm.GuestState;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +21,7 @@ public final class AutomaticRestarts {
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticRestarts.class);
 
     private final Endings endings;
+    private final MonotonicClock timer;
     private final Map<String, Run> runs = new HashMap<>();
     private boolean isReading;
 
@@ -36,7 +38,8 @@ public final class AutomaticRestarts {
         private long lastCrash;
     }
 
-    public AutomaticRestarts(Endings endings) {
+    public AutomaticRestarts(Endings endings, MonotonicClock timer) {
+        this.timer = timer;
         this.endings = endings;
     }
 
@@ -60,8 +63,8 @@ public final class AutomaticRestarts {
         return run.lastCrash;
     }
 
-    private static void observe(Run run, long uptime) {
-        long now = System.nanoTime();
+    private void observe(Run run, long uptime) {
+        long now = timer.nanos();
         if (uptime < run.uptime) {
             run.unseen = Duration.ofNanos(now - run.seenAtNanos);
             run.readsLeft = READS_MAX;

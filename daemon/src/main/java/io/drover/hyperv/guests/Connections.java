@@ -34,8 +34,7 @@ public final class Connections {
 
     private final HostCalls calls;
     private final Map<String, String> switches;
-    private final Supplier<Map<String, CimReference>> recentSwitches =
-            new SharedRead<>(this::switchesHere, System::nanoTime);
+    private final Supplier<Map<String, CimReference>> recentSwitches;
 
     /**
      * Creates the connections for one host.
@@ -44,6 +43,7 @@ public final class Connections {
      */
     public Connections(HostCalls calls, Map<String, String> switches) {
         this.calls = calls;
+        this.recentSwitches = new SharedRead<>(this::switchesHere, calls.timer()::nanos);
         this.switches = Map.copyOf(switches);
     }
 

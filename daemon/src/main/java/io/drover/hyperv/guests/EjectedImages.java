@@ -14,6 +14,8 @@ import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Shares;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -43,17 +45,9 @@ public final class EjectedImages {
 
     private volatile Consumer<Reason> listener = reason -> LOG.warn("{}", reason);
 
-    /** Times are by {@link System#nanoTime}. */
-    private record Image(VmId vm, String guid, String path, String drive, long ejectedAt, int attempts, long dueAt) {
-        Image later() {
-            return new Image(
-                    vm,
-                    guid,
-                    path,
-                    drive,
-                    ejectedAt,
-                    attempts + 1,
-                    System.nanoTime() + RETRY.after(attempts + 1).toNanos());
+    private record Image(VmId vm, String guid, String path, String drive, Deadline kept, int attempts, Deadline due) {
+        Image later(MonotonicClock timer) {
+            return new Image(vm, guid, path, drive, kept, attempts + 1, timer.in(RETRY.after(attempts + 1)));
         }
     }
 
@@ -74,8 +68,9 @@ public final class EjectedImages {
                 vm,
                 "its DVD image " + path + " is ejected, because it cannot be opened"));
         if (Shares.isShared(path)) {
-            long now = System.nanoTime();
-            waiting.add(new Image(vm, guid, path, image.text("Parent").orElse(""), now, 0, now));
+            MonotonicClock timer = calls.timer();
+            waiting.add(new Image(
+                    vm, guid, path, image.text("Parent").orElse(""), timer.in(KEPT), 0, timer.in(Duration.ZERO)));
         }
     }
 
@@ -91,15 +86,14 @@ public final class EjectedImages {
 
     /** Begins the attempts that are due for the running VMs among these. Does not block. */
     public void retry(List<SystemFacts> systems) {
-        long now = System.nanoTime();
-        waiting.removeIf(image -> now - image.ejectedAt > KEPT.toNanos());
+        waiting.removeIf(image -> image.kept.isOver());
         for (Image image : List.copyOf(waiting)) {
             boolean isReady = systems.stream()
                     .anyMatch(vm -> vm.guid().equalsIgnoreCase(image.guid)
                             && vm.state() == GuestState.RUNNING
                             && !vm.isPassing()
                             && vm.busyWith().isEmpty());
-            if (isReady && now - image.dueAt >= 0 && waiting.remove(image)) {
+            if (isReady && image.due.isOver() && waiting.remove(image)) {
                 Thread thread = new Thread(() -> attempt(image), "dvd-" + image.vm);
                 thread.setDaemon(true);
                 thread.start();
@@ -110,13 +104,13 @@ public final class EjectedImages {
     private void attempt(Image image) {
         try {
             if (!findsFile.test(image.path)) {
-                waiting.add(image.later());
+                waiting.add(image.later(calls.timer()));
             } else if (isDriveEmpty(image)) {
                 insert(image);
             }
         } catch (HypervisorException | CimException e) {
             LOG.debug("{}", e.getMessage());
-            waiting.add(image.later());
+            waiting.add(image.later(calls.timer()));
         }
     }
 

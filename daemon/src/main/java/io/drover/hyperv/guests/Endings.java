@@ -10,6 +10,7 @@ import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.vm.GuestState;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,8 +58,8 @@ public final class Endings {
     /** The record number of each VM's last crash, which must not also explain its next ending. */
     private final Map<String, Long> explained = new ConcurrentHashMap<>();
 
-    /** When the log is read again for each undecided VM, by {@link System#nanoTime}. Absent while it is being read. */
-    private final Map<String, Long> retryAt = new ConcurrentHashMap<>();
+    /** When the log is read again for each undecided VM. Absent while it is being read. */
+    private final Map<String, Deadline> retryAt = new ConcurrentHashMap<>();
 
     private volatile boolean isLogShown;
 
@@ -96,8 +97,8 @@ public final class Endings {
         if (endings.get(guid) == Ending.NOT_YET) {
             explain(system, Ending.NOT_YET);
         }
-        Long due = retryAt.get(guid);
-        if (due != null && System.nanoTime() - due >= 0 && retryAt.remove(guid, due)) {
+        Deadline due = retryAt.get(guid);
+        if (due != null && due.isOver() && retryAt.remove(guid, due)) {
             // A log that hangs must not hold up every poll.
             var _ = ReadAhead.of(() -> explain(system, Ending.UNDECIDED));
         }
@@ -127,7 +128,7 @@ public final class Endings {
                         system.vm(),
                         e.getMessage());
             }
-            retryAt.put(system.guid(), System.nanoTime() + RETRY_AFTER.toNanos());
+            retryAt.put(system.guid(), calls.timer().in(RETRY_AFTER));
             return Ending.UNDECIDED;
         }
     }

@@ -28,10 +28,11 @@ public final class MacAddresses {
             List.of("Msvm_SyntheticEthernetPortSettingData", "Msvm_EmulatedEthernetPortSettingData");
 
     private final HostCalls calls;
-    private final Supplier<Predicate<String>> recentPool = new SharedRead<>(this::pool, System::nanoTime);
+    private final Supplier<Predicate<String>> recentPool;
 
     public MacAddresses(HostCalls calls) {
         this.calls = calls;
+        this.recentPool = new SharedRead<>(this::pool, calls.timer()::nanos);
     }
 
     /**

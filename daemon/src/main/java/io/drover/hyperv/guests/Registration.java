@@ -21,6 +21,7 @@ import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.SavedState.Saver;
 import io.drover.model.vm.Shares;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -240,8 +241,8 @@ public final class Registration {
     }
 
     private boolean hasBecomeReal(VmSpec vm) {
-        long end = System.nanoTime() + HostCalls.SILENCE.toNanos();
-        while (System.nanoTime() < end) {
+        Deadline end = calls.timer().in(HostCalls.SILENCE);
+        while (!end.isOver()) {
             // This order catches a VM that is realized between the two reads.
             boolean isPlanned = isPlanned(vm.hypervisorId());
             if (calls.get("a VM", HostCalls.vm(vm.hypervisorId())).isPresent()) {
@@ -250,7 +251,7 @@ public final class Registration {
             if (!isPlanned) {
                 return false;
             }
-            HostCalls.pause("waiting for VM '" + vm.id() + "' to be realised", Long.MAX_VALUE);
+            calls.pause("waiting for VM '" + vm.id() + "' to be realised");
         }
         return false;
     }

@@ -2,6 +2,7 @@ package io.drover.hyperv.guests;
 
 import io.drover.hyperv.calls.ReadAhead;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,7 @@ final class SharedListings {
     /** The result of the last listing that has ended; empty if it failed. */
     private Optional<Map<String, SystemFacts>> result = Optional.empty();
 
-    private long restEndsNanos = System.nanoTime();
+    private long restEndsNanos = MonotonicClock.SYSTEM.nanos();
 
     /**
      * When the last listing or watch began. A watch begins when the host has answered a request, so until then a listing
@@ -56,7 +57,7 @@ final class SharedListings {
 
     synchronized Watch watch(String guid) {
         watches++;
-        progressNanos = System.nanoTime();
+        progressNanos = MonotonicClock.SYSTEM.nanos();
         return new Watch(guid, begun);
     }
 
@@ -67,7 +68,7 @@ final class SharedListings {
         /** The last listing that is too old for this watch. */
         private long outdated;
 
-        private long ownReadNanos = System.nanoTime();
+        private long ownReadNanos = MonotonicClock.SYSTEM.nanos();
 
         private Watch(String guid, long outdated) {
             this.guid = guid;
@@ -86,7 +87,7 @@ final class SharedListings {
                 return Optional.ofNullable(listed.get().get(guid));
             }
             Optional<SystemFacts> now = read.apply(guid);
-            ownReadNanos = System.nanoTime() + restNanos();
+            ownReadNanos = MonotonicClock.SYSTEM.nanos() + restNanos();
             return now;
         }
 
@@ -94,7 +95,7 @@ final class SharedListings {
         private Optional<Map<String, SystemFacts>> awaitListing() {
             synchronized (SharedListings.this) {
                 while (ended <= outdated) {
-                    long now = System.nanoTime();
+                    long now = MonotonicClock.SYSTEM.nanos();
                     if (begun == ended && now - restEndsNanos >= 0) {
                         begin(now);
                     }
@@ -139,7 +140,7 @@ final class SharedListings {
     private synchronized void end(Optional<Map<String, SystemFacts>> listed) {
         ended = begun;
         result = listed;
-        restEndsNanos = System.nanoTime() + restNanos();
+        restEndsNanos = MonotonicClock.SYSTEM.nanos() + restNanos();
         notifyAll();
     }
 

@@ -45,11 +45,11 @@ public final class VmPauses {
 
     /** @param toBegin how long the VM may simply go on running */
     private boolean isSeenPaused(VmId vm, String guid, Predicate<SystemFacts> isMoving, Duration toBegin) {
-        long begun = System.nanoTime();
+        long begun = calls.timer().nanos();
         try (SharedListings.Watch watch = listings.watch(guid)) {
             while (true) {
                 // A slow listing says nothing about the time after it was asked for.
-                Duration waited = Duration.ofNanos(System.nanoTime() - begun);
+                Duration waited = calls.timer().since(begun);
                 Optional<SystemFacts> now =
                         watch.next().filter(SystemFacts::hasMemory).filter(isMoving.negate());
                 if (now.isEmpty() || now.get().state() == GuestState.PAUSED) {

@@ -15,7 +15,7 @@ import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ShutdownProgress;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +119,7 @@ public final class VmPower {
     }
 
     private boolean isSoonOff(String guid) {
-        return Poll.until(() -> isIn(inventory.one(guid), GuestState.OFF), PROMPT, SOON);
+        return calls.timer().until(() -> isIn(inventory.one(guid), GuestState.OFF), PROMPT, SOON);
     }
 
     static CimInvocation stateChange(String guid, int requested) {
@@ -179,13 +179,13 @@ public final class VmPower {
 
     /** Returns the VM once it is in the requested state or the host has had time to start the change. */
     private Optional<SystemFacts> awaited(VmId vm, String guid, GuestState wanted) {
-        long end = System.nanoTime() + HostCalls.STOP_TIMEOUT.toNanos();
+        Deadline end = calls.timer().in(HostCalls.STOP_TIMEOUT);
         while (true) {
             Optional<SystemFacts> now = settled(vm, guid);
-            if (isIn(now, wanted) || System.nanoTime() >= end) {
+            if (isIn(now, wanted) || end.isOver()) {
                 return now;
             }
-            HostCalls.pause("waiting for the state of VM '" + vm + "'", Long.MAX_VALUE);
+            calls.pause("waiting for the state of VM '" + vm + "'");
         }
     }
 
@@ -195,28 +195,28 @@ public final class VmPower {
 
     /** Returns the VM once its state has settled, or empty if it is not here. */
     private Optional<SystemFacts> settled(VmId vm, String guid) {
-        long end = System.nanoTime() + CHANGE.toNanos();
+        Deadline end = calls.timer().in(CHANGE);
         while (true) {
             Optional<SystemFacts> now = inventory.one(guid);
             if (now.isEmpty() || !now.get().isPassing()) {
                 return now;
             }
-            HostCalls.pause("waiting for the state of VM '" + vm + "'", end);
+            calls.pause("waiting for the state of VM '" + vm + "'", end);
         }
     }
 
     /** Requests a shutdown, and waits for it while that is still wanted. Does not count disk requests. */
     public ShutdownProgress shutDown(VmId vm, String guid, Duration wait, BooleanSupplier isWanted) {
-        long end = System.nanoTime() + wait.toNanos();
+        Deadline end = calls.timer().in(wait);
         boolean isAccepted = false;
         while (isWanted.getAsBoolean()) {
             isAccepted = isAccepted || askToShutDown(guid);
             if (isIn(inventory.one(guid), GuestState.OFF)) {
                 return ShutdownProgress.OFF;
-            } else if (System.nanoTime() >= end) {
+            } else if (end.isOver()) {
                 break;
             }
-            HostCalls.pause("shutting down VM '" + vm + "'", Long.MAX_VALUE);
+            calls.pause("shutting down VM '" + vm + "'");
         }
         return new ShutdownProgress(false, isAccepted, OptionalLong.empty());
     }

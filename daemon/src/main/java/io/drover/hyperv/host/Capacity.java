@@ -13,6 +13,7 @@ import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.vm.Need;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -44,10 +45,10 @@ public final class Capacity {
     private final HostCalls calls;
     private volatile @Nullable Measurement last;
 
-    /** The NUMA nodes, with what the VMs used when they were read, and the {@link System#nanoTime} of that. */
-    private record Measurement(List<NumaNode> nodes, Optional<Map<String, Long>> used, long at) {
+    /** The NUMA nodes, with what the VMs used when they were read, and until when they are kept. */
+    private record Measurement(List<NumaNode> nodes, Optional<Map<String, Long>> used, Deadline kept) {
         boolean holdsFor(Map<String, Long> now) {
-            return System.nanoTime() - at < MEASUREMENT_KEPT.toNanos()
+            return !kept.isOver()
                     && used.filter(then ->
                                     then.keySet().equals(now.keySet()) && Math.abs(sum(then) - sum(now)) < TOLERANCE)
                             .isPresent();
@@ -106,7 +107,7 @@ public final class Capacity {
     public HostLoad load(double busyProcessors, Optional<Map<String, Long>> used) {
         Measurement known = last;
         if (known == null || used.filter(known::holdsFor).isEmpty()) {
-            known = new Measurement(nodes(), used, System.nanoTime());
+            known = new Measurement(nodes(), used, calls.timer().in(MEASUREMENT_KEPT));
             last = known;
         }
         List<NumaNode> nodes = known.nodes();

@@ -13,6 +13,7 @@ import io.drover.hyperv.wsman.CimResult;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.report.DiskAccess;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -98,10 +99,10 @@ public final class DiskReach {
     }
 
     private DiskAccess outcome(String what, CimReference job) {
-        long end = System.nanoTime() + LOOK.toNanos();
+        Deadline end = calls.timer().in(LOOK);
         JobView view = calls.poll(job);
         while (view.stage() == JobView.Stage.RUNNING) {
-            HostCalls.pause(what, end);
+            calls.pause(what, end);
             view = calls.poll(job);
         }
         if (view.stage() != JobView.Stage.FAILED) {

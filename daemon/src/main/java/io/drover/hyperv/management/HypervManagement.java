@@ -69,7 +69,7 @@ public final class HypervManagement implements HostManagement {
     private final Retirement retirement;
     private final Supplier<List<SystemFacts>> lastPoll;
     private final Map<String, VmSpec> records = new ConcurrentHashMap<>();
-    private final QuietGuests quiet = new QuietGuests(System::nanoTime);
+    private final QuietGuests quiet;
     private volatile Optional<List<String>> switches = Optional.empty();
     private final StorageInspector storage;
     private volatile List<HostedVm> surveyed = List.of();
@@ -85,6 +85,7 @@ public final class HypervManagement implements HostManagement {
             Predicate<String> isTestingReplica,
             Supplier<List<SystemFacts>> lastPoll) {
         this.calls = calls;
+        this.quiet = new QuietGuests(calls.timer()::nanos);
         this.connections = connections;
         this.definitions = definitions;
         this.cluster = new FailoverCluster(calls);

@@ -3,6 +3,7 @@ package io.drover.hyperv.management;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.BackOff;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -29,18 +30,16 @@ final class Lookups<V> {
 
     private final Function<String, V> ask;
     private final int atATime;
+    private final MonotonicClock timer;
     private final Map<String, Answer<V>> answers = new ConcurrentHashMap<>();
     private final Set<String> missing = ConcurrentHashMap.newKeySet();
 
-    /** An answer, with the {@link System#nanoTime} at which it is asked for again. */
-    private record Answer<V>(Optional<V> value, long until, int failures) {
-        boolean isOlderThan(Duration overdue) {
-            return System.nanoTime() - until > overdue.toNanos();
-        }
-    }
+    /** An answer, with the {@link MonotonicClock#nanos} at which it is asked for again. */
+    private record Answer<V>(Optional<V> value, long until, int failures) {}
 
     /** Takes the call, which may throw {@link HypervisorException} or {@link CimException}. */
-    Lookups(Function<String, V> ask, int atATime) {
+    Lookups(Function<String, V> ask, int atATime, MonotonicClock timer) {
+        this.timer = timer;
         this.ask = ask;
         this.atATime = atATime;
     }
@@ -71,7 +70,7 @@ final class Lookups<V> {
     /** Notes a key as missing, unless its answer is recent. */
     void want(String key) {
         Answer<V> known = answers.get(key);
-        if (known == null || known.isOlderThan(Duration.ZERO)) {
+        if (known == null || timer.since(known.until()).isPositive()) {
             missing.add(key);
         }
     }
@@ -88,11 +87,11 @@ final class Lookups<V> {
     /** The same, but some keys stay unknown for now. */
     void catchUp(Predicate<String> isSkipped) {
         missing.removeIf(isSkipped);
-        answers.values().removeIf(answer -> answer.isOlderThan(KEPT));
+        answers.values().removeIf(answer -> timer.since(answer.until()).compareTo(KEPT) > 0);
         for (String key : missing.stream().limit(atATime).toList()) {
             missing.remove(key);
             try {
-                answers.put(key, new Answer<>(Optional.of(ask.apply(key)), System.nanoTime() + KEPT.toNanos(), 0));
+                answers.put(key, new Answer<>(Optional.of(ask.apply(key)), timer.nanos() + KEPT.toNanos(), 0));
             } catch (HypervisorException | CimException e) {
                 LOG.debug("{}: {}", key, e.getMessage());
                 Answer<V> last = answers.getOrDefault(key, new Answer<>(Optional.empty(), 0, 0));
@@ -101,7 +100,7 @@ final class Lookups<V> {
                         key,
                         new Answer<>(
                                 last.value(),
-                                System.nanoTime() + RETRY.after(failures).toNanos(),
+                                timer.nanos() + RETRY.after(failures).toNanos(),
                                 failures));
             }
         }

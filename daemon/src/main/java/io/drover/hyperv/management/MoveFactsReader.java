@@ -41,7 +41,8 @@ final class MoveFactsReader {
     /** Takes the most VMs that one survey asks for their processor's features. */
     MoveFactsReader(HostCalls calls, int atATime) {
         this.calls = calls;
-        this.processors = new Lookups<>(guid -> CompatibilityVectors.read(calls, HostCalls.vm(guid)), atATime);
+        this.processors =
+                new Lookups<>(guid -> CompatibilityVectors.read(calls, HostCalls.vm(guid)), atATime, calls.timer());
     }
 
     /** Reads the facts of the host itself, apart from its version of Windows. */

@@ -81,10 +81,10 @@ public final class Surveyor {
         this.inventory = inventory;
         this.connections = connections;
         this.cluster = cluster;
-        this.parents = new Lookups<>(new DiskReach(calls)::parentOf, lookupsAtATime);
-        this.sizes = new Lookups<>(new DiskReach(calls)::sizeOf, lookupsAtATime);
+        this.parents = new Lookups<>(new DiskReach(calls)::parentOf, lookupsAtATime, calls.timer());
+        this.sizes = new Lookups<>(new DiskReach(calls)::sizeOf, lookupsAtATime, calls.timer());
         this.keys = new Guardians(calls);
-        this.guardians = new Lookups<>(keys::of, lookupsAtATime);
+        this.guardians = new Lookups<>(keys::of, lookupsAtATime, calls.timer());
         this.moveFacts = new MoveFactsReader(calls, lookupsAtATime);
         this.replication = new ReplicationReader(calls, sizes, isTesting);
     }
@@ -180,11 +180,11 @@ public final class Surveyor {
     }
 
     private synchronized HostOffers offers() {
-        if (offers == null || System.nanoTime() - offersAt > OFFERS_KEPT.toNanos()) {
+        if (offers == null || calls.timer().nanos() - offersAt > OFFERS_KEPT.toNanos()) {
             Supplier<MoveFacts> facts = ReadAhead.of(moveFacts::ofHost);
             offers = HostOffers.read(calls, keys);
             factsOfHost = facts.get().withWindows(offers.windows());
-            offersAt = System.nanoTime();
+            offersAt = calls.timer().nanos();
         }
         return offers;
     }

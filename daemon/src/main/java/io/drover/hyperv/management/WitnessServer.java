@@ -7,6 +7,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.PartState;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ final class WitnessServer {
      *
      * @param path absent for a witness of another type; empty if Windows does not say
      */
-    private record Share(String witness, Optional<String> path, long readAtNanos) {}
+    private record Share(String witness, Optional<String> path, Deadline kept) {}
 
     /** What has been found among the guests that had these GUIDs. */
     private record Search(Set<String> among, Optional<ObservedPart> found) {}
@@ -70,9 +71,7 @@ final class WitnessServer {
     }
 
     private Optional<String> pathOf(String witness) {
-        if (share == null
-                || !share.witness().equals(witness)
-                || System.nanoTime() - share.readAtNanos() > KEPT.toNanos()) {
+        if (share == null || !share.witness().equals(witness) || share.kept().isOver()) {
             Optional<String> path = new ClusterCalls(calls)
                     .list(SHARES).stream()
                             .filter(row -> ClusterCalls.name(row).equals(witness))
@@ -81,7 +80,7 @@ final class WitnessServer {
                                     .flatMap(own -> own.text("SharePath").stream())
                                     .findFirst()
                                     .orElse(""));
-            share = new Share(witness, path, System.nanoTime());
+            share = new Share(witness, path, calls.timer().in(KEPT));
             search = null;
         }
         return share.path();

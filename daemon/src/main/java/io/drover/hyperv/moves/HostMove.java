@@ -18,7 +18,8 @@ import io.drover.hypervisor.LiveMigration;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.operation.MoveProgress;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,8 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
     final SystemFacts before;
     private final Duration timeout;
     private final Thread thread;
-    private final long began = System.nanoTime();
+    private final MonotonicClock timer;
+    private final long began;
     private volatile boolean isCancelled;
     private volatile boolean isLetGo;
     private volatile boolean isOver;
@@ -61,6 +63,8 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
 
     HostMove(Source source, VmId vm, SystemFacts before, Duration timeout) {
         this.source = source;
+        this.timer = source.calls().timer();
+        this.began = timer.nanos();
         this.vm = vm;
         this.before = before;
         this.timeout = timeout;
@@ -115,7 +119,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
     }
 
     final Duration took() {
-        return Duration.ofNanos(System.nanoTime() - began);
+        return timer.since(began);
     }
 
     @Override
@@ -209,13 +213,13 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
 
     /** Waits for the job to appear after a lost response, since the host may still start the move. */
     private Runnable followWithoutJob() {
-        long end = System.nanoTime() + HostCalls.STOP_TIMEOUT.toNanos();
-        while (System.nanoTime() < end && !hasLeft()) {
+        Deadline end = timer.in(HostCalls.STOP_TIMEOUT);
+        while (!end.isOver() && !hasLeft()) {
             Optional<CimReference> job = ownJob();
             if (job.isPresent()) {
                 return follow(job.get());
             }
-            if (!Poll.pause(POLL_EVERY)) {
+            if (!timer.sleep(POLL_EVERY)) {
                 return unclear(LET_GO);
             }
         }
@@ -256,7 +260,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
                     endIfDue(job, view);
                 }
             }
-            if (!Poll.pause(POLL_EVERY)) {
+            if (!timer.sleep(POLL_EVERY)) {
                 return unclear(LET_GO);
             }
         }
@@ -270,7 +274,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
     }
 
     private void endIfDue(CimReference job, JobView view) {
-        long now = System.nanoTime();
+        long now = timer.nanos();
         isTooLate = isTooLate || now - began > timeout.toNanos();
         if ((!isCancelled && !isTooLate) || !view.isCancellable()) {
             return;

@@ -25,6 +25,7 @@ import io.drover.hypervisor.StorageListener;
 import io.drover.model.VmId;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -150,7 +151,7 @@ public final class HypervMigration implements LiveMigration {
         host.know(vm);
         awaited.put(vm.id(), vm);
         return new HypervReceiving(
-                host, registration, vm, Endpoint.of(name, addresses).text(), () -> awaited.remove(vm.id()));
+                calls, host, registration, vm, Endpoint.of(name, addresses).text(), () -> awaited.remove(vm.id()));
     }
 
     private void checkSwitches(VmSpec vm) {
@@ -230,7 +231,7 @@ public final class HypervMigration implements LiveMigration {
 
     @Override
     public void handOver(VmSpec vm, Supplier<Reception> target, Duration within) {
-        new RegistrationMove(source(), vm, target, System.nanoTime() + within.toNanos()).run();
+        new RegistrationMove(source(), vm, target, calls.timer().in(within)).run();
     }
 
     @Override
@@ -263,8 +264,9 @@ public final class HypervMigration implements LiveMigration {
     @Override
     public List<Objection> check(
             VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within) {
-        long end = System.nanoTime() + within.toNanos();
-        return new MoveCheck(source(), vm, target, plan, counterpart, end).objections();
+        return new MoveCheck(
+                        source(), vm, target, plan, counterpart, calls.timer().in(within))
+                .objections();
     }
 
     @Override
@@ -306,8 +308,8 @@ public final class HypervMigration implements LiveMigration {
         if (now.isEmpty()) {
             return;
         }
-        long end = System.nanoTime() + ENDING.toNanos();
-        long killAt = System.nanoTime() + HostCalls.STOP_TIMEOUT.toNanos();
+        Deadline end = calls.timer().in(ENDING);
+        Deadline killAt = calls.timer().in(HostCalls.STOP_TIMEOUT);
         while (true) {
             List<CimReference> jobs = jobs(now.get().guid());
             boolean isMoving = host.find(vm, now.get().guid())
@@ -316,11 +318,11 @@ public final class HypervMigration implements LiveMigration {
             if (jobs.isEmpty() && !isMoving && !isUnderWay(vm)) {
                 return;
             }
-            int how = System.nanoTime() > killAt ? HostCalls.KILL : HostCalls.TERMINATE;
+            int how = killAt.isOver() ? HostCalls.KILL : HostCalls.TERMINATE;
             for (CimReference job : jobs) {
                 var _ = calls.endJob(job, how);
             }
-            HostCalls.pause("cannot end the sending of VM '" + vm + "'", end);
+            calls.pause("cannot end the sending of VM '" + vm + "'", end);
         }
     }
 

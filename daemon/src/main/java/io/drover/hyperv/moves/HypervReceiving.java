@@ -10,6 +10,7 @@ import io.drover.hypervisor.LiveMigration;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -20,6 +21,7 @@ final class HypervReceiving implements LiveMigration.Incoming {
     /** How long an incoming VM may be absent, since its source checks the move first. */
     private static final Duration ABSENCE = Duration.ofSeconds(15);
 
+    private final HostCalls calls;
     private final LocalVms host;
     private final Registration registration;
     private final VmSpec vm;
@@ -31,7 +33,9 @@ final class HypervReceiving implements LiveMigration.Incoming {
      *
      * @param onOver called when the VM is no longer expected
      */
-    HypervReceiving(LocalVms host, Registration registration, VmSpec vm, String endpoint, Runnable onOver) {
+    HypervReceiving(
+            HostCalls calls, LocalVms host, Registration registration, VmSpec vm, String endpoint, Runnable onOver) {
+        this.calls = calls;
         this.host = host;
         this.registration = registration;
         this.vm = vm;
@@ -46,8 +50,8 @@ final class HypervReceiving implements LiveMigration.Incoming {
 
     @Override
     public void resume() {
-        long end = System.nanoTime() + ARRIVAL.toNanos();
-        long seenAt = System.nanoTime();
+        Deadline end = calls.timer().in(ARRIVAL);
+        Deadline missed = calls.timer().in(ABSENCE);
         while (true) {
             Optional<GuestState> state = host.find(vm.id()).map(SystemFacts::state);
             if (state.filter(GuestState.RUNNING::equals).isPresent()) {
@@ -60,14 +64,15 @@ final class HypervReceiving implements LiveMigration.Incoming {
                 return;
             }
             boolean isSeen = state.isPresent() || registration.hasPlanned(vm.id(), vm.hypervisorId());
-            seenAt = isSeen ? System.nanoTime() : seenAt;
-            if (System.nanoTime() - seenAt > ABSENCE.toNanos()) {
+            if (isSeen) {
+                missed = calls.timer().in(ABSENCE);
+            } else if (missed.isOver()) {
                 throw new HypervisorException(
                         Kind.NO_SUCH_GUEST,
                         "VM '" + vm.id() + "' has not arrived: this host has neither it nor a planned VM for it",
                         "look for it on the source; if it is nowhere, start it from its files");
             }
-            HostCalls.pause("waiting for VM '" + vm.id() + "'", end);
+            calls.pause("waiting for VM '" + vm.id() + "'", end);
         }
     }
 

@@ -8,6 +8,7 @@ import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.model.VmId;
 import io.drover.model.operation.MoveProgress;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -117,10 +118,10 @@ final class HypervSending extends HostMove {
 
     /** Waits for the state to settle: a guest that is stopping can fail a move yet still count as running. */
     private Optional<SystemFacts> settled() {
-        long end = System.nanoTime() + HostCalls.STOP_TIMEOUT.toNanos();
+        Deadline end = source.calls().timer().in(HostCalls.STOP_TIMEOUT);
         Optional<SystemFacts> here = source.host().find(vm, before.guid());
-        while (here.filter(SystemFacts::isPassing).isPresent() && System.nanoTime() < end) {
-            HostCalls.pause("waiting for the state of VM '" + vm + "'", Long.MAX_VALUE);
+        while (here.filter(SystemFacts::isPassing).isPresent() && !end.isOver()) {
+            source.calls().pause("waiting for the state of VM '" + vm + "'");
             here = source.host().find(vm, before.guid());
         }
         return here;

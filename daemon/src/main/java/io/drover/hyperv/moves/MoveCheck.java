@@ -19,6 +19,7 @@ import io.drover.model.event.Severity;
 import io.drover.model.vm.ProcessorVector;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.Deadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,14 +45,13 @@ final class MoveCheck {
     private final List<String> networks;
     private final StoragePlan plan;
     private final Counterpart counterpart;
-    private final long end;
+    private final Deadline end;
 
     /**
      * Creates the check for one move.
      *
      * @param target the target's response; empty if only the files move
      * @param counterpart queries the target host when this host cannot
-     * @param end the deadline, by {@link System#nanoTime}
      */
     MoveCheck(
             HostMove.Source source,
@@ -59,7 +59,7 @@ final class MoveCheck {
             Optional<Reception> target,
             StoragePlan plan,
             Counterpart counterpart,
-            long end) {
+            Deadline end) {
         this.source = source;
         this.vm = vm;
         this.target = target.map(each -> Endpoint.parse(vm.id(), each.endpoint()));
@@ -165,7 +165,7 @@ final class MoveCheck {
                     List<HostError> errors = source.calls().errors(job);
                     return explain(errors.isEmpty() ? view.asErrors() : errors);
                 }
-                case RUNNING -> HostCalls.pause("the check of a move of VM '" + vm.id() + "'", end);
+                case RUNNING -> source.calls().pause("the check of a move of VM '" + vm.id() + "'", end);
             }
         }
     }

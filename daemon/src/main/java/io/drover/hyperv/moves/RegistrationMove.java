@@ -10,6 +10,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.Reception;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -30,19 +31,19 @@ final class RegistrationMove {
     private final HostMove.Source source;
     private final VmSpec vm;
     private final Supplier<Reception> target;
-    private final long end;
+    private final Deadline end;
 
-    /** A {@link System#nanoTime} value. */
-    private long awaitedUntil;
+    /** Until when the target awaits the VM. */
+    private Deadline awaited;
 
     /**
      * Creates the move for one VM.
      *
      * @param target announces the VM to the target and returns the response
-     * @param end the deadline, by {@link System#nanoTime}
      */
-    RegistrationMove(HostMove.Source source, VmSpec vm, Supplier<Reception> target, long end) {
+    RegistrationMove(HostMove.Source source, VmSpec vm, Supplier<Reception> target, Deadline end) {
         this.source = source;
+        this.awaited = source.calls().timer().in(Duration.ZERO);
         this.vm = vm;
         this.target = target;
         this.end = end;
@@ -51,7 +52,7 @@ final class RegistrationMove {
     /** Announces the VM to the target and returns the response. */
     private Reception tell() {
         Reception reception = target.get();
-        awaitedUntil = System.nanoTime() + BEGINNING.toNanos();
+        awaited = source.calls().timer().in(BEGINNING);
         return reception;
     }
 
@@ -123,20 +124,17 @@ final class RegistrationMove {
         MoveRequest request = MoveRequest.plain(source.calls(), guid, Optional.of(endpoint(there)));
         String what = "cannot hand VM '" + vm.id() + "' over " + request.where();
         MoveRequest checked = new MovePreparation(source.calls(), what, BEGINNING)
-                .prepare(request, this::left, () -> refuseIfUnfit(tell()));
+                .prepare(request, end::remaining, () -> refuseIfUnfit(tell()));
         migrate(what, guid, checked);
     }
 
-    private Duration left() {
-        return Duration.ofNanos(end - System.nanoTime());
-    }
-
     private void migrate(String what, String guid, MoveRequest request) {
-        if (System.nanoTime() - awaitedUntil > 0) {
+        if (awaited.isOver()) {
             throw ErrorCodes.exception(what, HypervProblem.TIMEOUT, "");
         }
         try {
-            HostCalls.JobEnd done = source.calls().run(what, request.call("MigrateVirtualSystemToHost"), left());
+            HostCalls.JobEnd done =
+                    source.calls().run(what, request.call("MigrateVirtualSystemToHost"), end.remaining());
             if (!done.isKnown()) {
                 awaitEnd(guid);
             }
@@ -158,7 +156,7 @@ final class RegistrationMove {
     private void awaitEnd(String guid) {
         Optional<SystemFacts> here = source.host().find(vm);
         while (here.isPresent() && isUnderWay(here, guid)) {
-            HostCalls.pause("handing VM '" + vm.id() + "' over", end);
+            source.calls().pause("handing VM '" + vm.id() + "' over", end);
             here = source.host().find(vm);
         }
     }

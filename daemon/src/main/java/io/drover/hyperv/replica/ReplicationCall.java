@@ -8,6 +8,7 @@ import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimResult;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,10 +51,10 @@ public final class ReplicationCall {
         if (job.isEmpty()) {
             return rejection(answer);
         }
-        long end = System.nanoTime() + LIMIT.toNanos();
+        Deadline end = calls.timer().in(LIMIT);
         JobView view = calls.poll(job.get());
         while (view.stage() == JobView.Stage.RUNNING) {
-            HostCalls.pause(what, end);
+            calls.pause(what, end);
             view = calls.poll(job.get());
         }
         if (view.stage() == JobView.Stage.GONE) {

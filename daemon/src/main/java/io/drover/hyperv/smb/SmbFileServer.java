@@ -4,6 +4,8 @@ import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.smb.SrvsvcSession.OpenFile;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.report.HandleAccess;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +82,7 @@ public final class SmbFileServer {
                 () -> FileServerNames.SYSTEM.forWindows(name),
                 node -> () -> NetapiSession.connect(name, node),
                 TIME_LIMIT,
-                System::nanoTime);
+                MonotonicClock.SYSTEM::nanos);
     }
 
     /** Returns a server that is called with a configured account. */
@@ -97,7 +99,7 @@ public final class SmbFileServer {
                 () -> names.addresses(host),
                 node -> () -> SmbjSession.connect(config, node),
                 TIME_LIMIT,
-                System::nanoTime);
+                MonotonicClock.SYSTEM::nanos);
     }
 
     /**
@@ -107,7 +109,7 @@ public final class SmbFileServer {
      * @param isPermitted asked before each handle is closed, on other threads
      */
     public ClosedHandles close(Set<String> shares, Selection selection, BooleanSupplier isPermitted) {
-        long deadline = in(timeLimit);
+        Deadline deadline = MonotonicClock.SYSTEM.in(timeLimit);
         Map<OpenFile, Long> claims = new ConcurrentHashMap<>();
         Map<FileServerNode, CloseRequest> requests = new LinkedHashMap<>();
         nodes().forEach(node -> requests.put(node, new CloseRequest(shares, selection, isPermitted, claims, nanos)));
@@ -122,7 +124,7 @@ public final class SmbFileServer {
 
     /** Finds out whether handles on a share may be closed on every node, and closes none. Blocks for up to 5 s. Does not throw. */
     public HandleAccess access(String share) {
-        long deadline = in(timeLimit.dividedBy(2));
+        Deadline deadline = MonotonicClock.SYSTEM.in(timeLimit.dividedBy(2));
         Map<FileServerNode, Future<HandleAccess>> asked = new LinkedHashMap<>();
         nodes().forEach(node -> asked.put(node, node.access(share)));
         List<HandleAccess> answers = new ArrayList<>();
@@ -149,10 +151,10 @@ public final class SmbFileServer {
 
     /** A standalone server may have further addresses, in networks that this host is not meant to reach. */
     private List<FileServerNode> nodes() {
-        long deadline;
+        Deadline deadline;
         FutureTask<Boolean> running;
         synchronized (this) {
-            deadline = in(lastLookup == null ? FIRST_LOOKUP : LATER_LOOKUP);
+            deadline = MonotonicClock.SYSTEM.in(lastLookup == null ? FIRST_LOOKUP : LATER_LOOKUP);
             running = lastLookup == null || lastLookup.isDone() ? beginLookup() : lastLookup;
             lastLookup = running;
         }
@@ -176,13 +178,9 @@ public final class SmbFileServer {
         return task;
     }
 
-    private static long in(Duration time) {
-        return System.nanoTime() + time.toNanos();
-    }
-
-    private static <T> Optional<T> await(Future<T> answer, long deadlineNanos) {
+    private static <T> Optional<T> await(Future<T> answer, Deadline end) {
         try {
-            return Optional.of(answer.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
+            return Optional.of(answer.get(end.remainingNs(), TimeUnit.NANOSECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();

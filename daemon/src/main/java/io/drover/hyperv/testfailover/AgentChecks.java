@@ -12,7 +12,6 @@ import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.guests.VmPower;
 import io.drover.hyperv.testfailover.AssumptionChecks.Inconclusive;
 import io.drover.model.vm.GuestState;
-import io.drover.platform.polling.Poll;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -188,7 +187,7 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
     }
 
     private void rest() {
-        Poll.pause(POLL);
+        bench.patience.timer().sleep(POLL);
         bench.patience.check();
     }
 

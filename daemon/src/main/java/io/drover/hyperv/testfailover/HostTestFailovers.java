@@ -24,6 +24,7 @@ import io.drover.hypervisor.ScratchRemovals;
 import io.drover.model.vm.ScratchNames;
 import io.drover.model.vm.Shares;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,7 +109,7 @@ public final class HostTestFailovers implements PlannedFailoverHost, AutoCloseab
         this.removals = removals;
         this.limits = limits;
         this.note = new ScratchNote(dataFolder);
-        this.calls = new HostCalls(HypervConnection.open(config, wire));
+        this.calls = new HostCalls(HypervConnection.open(config, wire), parts.timer());
         this.heardAt = parts.clock().instant();
     }
 
@@ -226,8 +227,12 @@ public final class HostTestFailovers implements PlannedFailoverHost, AutoCloseab
         }
     }
 
+    MonotonicClock timer() {
+        return parts.timer();
+    }
+
     private ScratchClearing clearing(BooleanSupplier isOver) {
-        return new ScratchClearing(calls, parts.files(), note, removals, new Patience(parts.clock(), isOver), node);
+        return new ScratchClearing(calls, parts.files(), note, removals, new Patience(parts, isOver), node);
     }
 
     /** Notes that a test failover's leader is still there. Does not block. */
@@ -245,7 +250,7 @@ public final class HostTestFailovers implements PlannedFailoverHost, AutoCloseab
     /** Stops vmms although guests may be in memory. No other agent can ask for that. */
     void stopServiceBesideGuests(Scratch vm) {
         boolean _ = inTurn(vm, () -> {
-            new VmmsControl(calls, note, new Patience(parts.clock(), () -> isGivenUp)).stopBesideGuests();
+            new VmmsControl(calls, note, new Patience(parts, () -> isGivenUp)).stopBesideGuests();
             return true;
         });
     }
@@ -384,7 +389,7 @@ public final class HostTestFailovers implements PlannedFailoverHost, AutoCloseab
     public void close() {
         isGivenUp = true;
         try {
-            new VmmsControl(calls, note, new Patience(parts.clock(), () -> false)).start();
+            new VmmsControl(calls, note, new Patience(parts, () -> false)).start();
         } catch (HypervisorException | TestFailoverFailure e) {
             LOG.error("the service vmms stays stopped until the next agent starts it: {}", e.getMessage());
         }

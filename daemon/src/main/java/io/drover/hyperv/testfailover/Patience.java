@@ -1,9 +1,10 @@
 package io.drover.hyperv.testfailover;
 
+import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,9 +17,10 @@ import java.util.function.Supplier;
 /**
  * Waits for what a host does in its own time.
  *
+ * @param clock tells the times that are reported
  * @param isOver whether the test failover has been given up, which ends every wait
  */
-record Patience(InstantSource clock, BooleanSupplier isOver) {
+public record Patience(InstantSource clock, MonotonicClock timer, BooleanSupplier isOver) {
     static final Duration USUAL = Duration.ofMinutes(1);
 
     /** A slow call may use up the whole time by itself. */
@@ -26,14 +28,18 @@ record Patience(InstantSource clock, BooleanSupplier isOver) {
 
     private static final Duration REST = Duration.ofMillis(250);
 
+    Patience(FailoverParts parts, BooleanSupplier isOver) {
+        this(parts.clock(), parts.timer(), isOver);
+    }
+
     /** Returns whether the condition has come true in time. */
     boolean until(Duration limit, BooleanSupplier condition) {
-        Instant end = clock.instant().plus(limit);
+        Deadline end = timer.in(limit);
         for (int tries = 1; !condition.getAsBoolean(); tries++) {
-            if (tries >= TRIES_MIN && !clock.instant().isBefore(end)) {
+            if (tries >= TRIES_MIN && end.isOver()) {
                 return false;
             }
-            Poll.pause(REST);
+            timer.sleep(REST);
             check();
         }
         return true;
@@ -77,7 +83,7 @@ record Patience(InstantSource clock, BooleanSupplier isOver) {
                     throw e;
                 }
             }
-            Poll.pause(REST);
+            timer.sleep(REST);
             check();
         }
     }

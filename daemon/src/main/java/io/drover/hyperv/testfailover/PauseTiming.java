@@ -4,6 +4,7 @@ import io.drover.hyperv.guests.Inventory;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.ScratchNames;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** Measures the {@link PauseTimes} of this host. It changes only the scratch VMs that it is given. Blocks. */
-record PauseTiming(Hypervisor adapter, Inventory inventory) {
+record PauseTiming(Hypervisor adapter, Inventory inventory, MonotonicClock timer) {
     /** Takes running VMs that the adapter knows, and leaves them running. */
     PauseTimes measure(List<Scratch> vms) {
         long others = inventory.systems().stream()
@@ -30,8 +31,8 @@ record PauseTiming(Hypervisor adapter, Inventory inventory) {
     }
 
     /** Waits for all calls, even if one fails. */
-    private static Duration timeAtOnce(List<Scratch> vms, Consumer<Scratch> call) {
-        long begun = System.nanoTime();
+    private Duration timeAtOnce(List<Scratch> vms, Consumer<Scratch> call) {
+        long begun = timer.nanos();
         try {
             CompletableFuture.allOf(vms.stream()
                             .map(vm -> CompletableFuture.runAsync(() -> call.accept(vm), PauseTiming::inOwnThread))
@@ -40,7 +41,7 @@ record PauseTiming(Hypervisor adapter, Inventory inventory) {
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
-        return Duration.ofNanos(System.nanoTime() - begun);
+        return timer.since(begun);
     }
 
     private static void inOwnThread(Runnable call) {

@@ -1,9 +1,7 @@
 package io.drover.hyperv.testfailover;
 
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -49,10 +47,10 @@ public final class PlannedFailoverTrial {
      * Runs the test failover and clears it away. Both hosts keep a pass, or a failure that is due to one of them.
      *
      * @param tag see {@link Trials#newTag}
-     * @param isCancelled whether to stop after the act that is under way
+     * @param patience says whether to stop after the act that is under way
      */
-    public void run(String tag, InstantSource clock, BooleanSupplier isCancelled, Consumer<TrialStep> listener) {
-        Patience patience = new Patience(clock, isCancelled);
+    public void run(String tag, Patience patience, Consumer<TrialStep> listener) {
+
         TrialLog log = new TrialLog(patience, listener);
         TrialMoves vm = new TrialMoves(tag, 1, patience);
         try {

@@ -80,7 +80,8 @@ public final class RemovalTrials {
         try {
             host.begin(tag, wanted.folder());
             tell.accept(Severity.INFO, "begins, and restarts vmms");
-            if (new RemovalTrial(host, new Patience(clock, () -> false), () -> mayRestart(host, wanted)).run(tag)) {
+            if (new RemovalTrial(host, new Patience(clock, host.timer(), () -> false), () -> mayRestart(host, wanted))
+                    .run(tag)) {
                 results.keepRemovalResult(wanted.share(), build, true);
                 triesInVain = 0;
                 tell.accept(Severity.INFO, "has passed");

@@ -34,7 +34,7 @@ final class ScratchBench {
         this.tag = tag;
         this.calls = calls;
         this.files = parts.files();
-        this.patience = new Patience(parts.clock(), () -> false);
+        this.patience = new Patience(parts, () -> false);
         this.checks = checks;
     }
 

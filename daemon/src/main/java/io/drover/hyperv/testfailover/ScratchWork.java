@@ -72,6 +72,7 @@ final class ScratchWork implements AutoCloseable {
                 new KnownRegistrations(Optional.empty(), shared.clock()),
                 vm -> TestedAbility.PASSED_WITH_CHECKPOINTS,
                 shared.clock(),
+                shared.timer(),
                 Optional.empty());
         this.adapter = HypervHypervisor.of(config, parts, wire);
         this.management = adapter.management().orElseThrow();
@@ -90,7 +91,7 @@ final class ScratchWork implements AutoCloseable {
         VmSpec spec = specOf(vm);
         adapter.learn(spec);
         String text = "";
-        long begun = System.nanoTime();
+        long begun = calls.timer().nanos();
         switch (act) {
             case CREATE -> {
                 parts.files()
@@ -149,7 +150,7 @@ final class ScratchWork implements AutoCloseable {
             case FAIL_OVER -> replication.failOver(vm);
             case REVERSE -> replication.reverse(vm);
         }
-        Duration took = Duration.ofNanos(System.nanoTime() - begun);
+        Duration took = calls.timer().since(begun);
         if (!note.mayServiceBeStopped()) {
             // By its polls an adapter remembers the definitions that a host may stop naming.
             var _ = adapter.guests();
@@ -170,7 +171,7 @@ final class ScratchWork implements AutoCloseable {
             admit(vm);
             adapter.learn(vm.spec(note.folder()));
         }
-        return new PauseTiming(adapter, inventory).measure(vms);
+        return new PauseTiming(adapter, inventory, parts.timer()).measure(vms);
     }
 
     /** Notes a GUID before anything is done with it, unless it is that of somebody else's VM. */

@@ -53,7 +53,7 @@ public final class SingleHostTestFailover implements AutoCloseable {
                 folder -> Optional.empty(),
                 wire);
         this.adapter = HypervHypervisor.of(config, parts, wire);
-        this.calls = new HostCalls(HypervConnection.open(config, wire));
+        this.calls = new HostCalls(HypervConnection.open(config, wire), parts.timer());
         this.parts = parts;
         this.checks = new AssumptionChecks(results);
         this.share = new LoopbackShareChecks(config, parts, checks);
@@ -102,7 +102,7 @@ public final class SingleHostTestFailover implements AutoCloseable {
     private String logIn() {
         try {
             // The first call may have to wait for WMI to load its provider.
-            Patience patience = new Patience(parts.clock(), () -> false);
+            Patience patience = new Patience(parts, () -> false);
             return patience.retrying(e -> e.kind() == HypervisorException.Kind.TIMEOUT, new Inventory(calls)::systems)
                             .size()
                     + " VMs on Windows " + new Capacity(calls).windowsVersion();

@@ -49,10 +49,10 @@ public final class TestVm implements AutoCloseable {
             ScratchRemovals removals) {
         this.clock = parts.clock();
         this.begunAt = clock.instant();
-        this.calls = new HostCalls(HypervConnection.open(config, exchange -> {}));
+        this.calls = new HostCalls(HypervConnection.open(config, exchange -> {}), parts.timer());
         this.note = new ScratchNote(dataFolder, "test-vm");
-        this.clearing = new ScratchClearing(
-                calls, parts.files(), note, removals, new Patience(parts.clock(), () -> false), node);
+        this.clearing =
+                new ScratchClearing(calls, parts.files(), note, removals, new Patience(parts, () -> false), node);
     }
 
     public TestStart start() {

@@ -8,13 +8,11 @@ import io.drover.model.text.DurationText;
 import io.drover.model.vm.ScratchNames;
 import io.drover.model.vm.Shares;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -44,19 +42,14 @@ public final class Trials {
 
     /**
      * @param tag see {@link #newTag}
-     * @param isCancelled whether to stop after the act that is under way, and clear away
+     * @param patience says whether to stop after the act that is under way
      */
-    public Trials(
-            TrialPlan plan,
-            String tag,
-            InstantSource clock,
-            BooleanSupplier isCancelled,
-            Consumer<TrialStep> listener) {
+    public Trials(TrialPlan plan, String tag, Patience patience, Consumer<TrialStep> listener) {
         this.plan = plan;
         this.first = plan.first();
         this.second = plan.second();
         this.tag = tag;
-        this.patience = new Patience(clock, isCancelled);
+        this.patience = patience;
         this.log = new TrialLog(patience, listener);
     }
 

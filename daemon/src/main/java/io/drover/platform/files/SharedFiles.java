@@ -1,6 +1,7 @@
 package io.drover.platform.files;
 
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.function.LongSupplier;
 
 /**
  * Operations on files that another process may be using. Windows refuses some of them while the other process has the
@@ -91,11 +91,11 @@ public final class SharedFiles {
      * @throws IOException the last failure; thrown immediately if the file does not exist
      */
     public static <T> T retrying(Act<T> act) throws IOException {
-        return retrying(act, System::nanoTime);
+        return retrying(act, MonotonicClock.SYSTEM);
     }
 
-    static <T> T retrying(Act<T> act, LongSupplier nanoTime) throws IOException {
-        long end = nanoTime.getAsLong() + RETRY_FOR.toNanos();
+    static <T> T retrying(Act<T> act, MonotonicClock timer) throws IOException {
+        Deadline end = timer.in(RETRY_FOR);
         while (true) {
             try {
                 return act.run();
@@ -103,7 +103,7 @@ public final class SharedFiles {
                 throw e;
             } catch (FileSystemException e) {
                 // There is no signal that the file was closed.
-                if (nanoTime.getAsLong() - end >= 0 || !Poll.pause(PAUSE)) {
+                if (end.isOver() || !timer.sleep(PAUSE)) {
                     throw e;
                 }
             }

@@ -1,4 +1,4 @@
-/** Waits for conditions that no event announces. Every package that may block may use it. */
+/** The one clock for time limits, and the one way to wait for what no event announces. */
 @NullMarked
 package io.drover.platform.polling;
 

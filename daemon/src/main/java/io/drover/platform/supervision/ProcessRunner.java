@@ -1,6 +1,7 @@
 package io.drover.platform.supervision;
 
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +36,7 @@ public final class ProcessRunner {
      */
     public static OptionalInt await(Process process, Duration limit, Consumer<byte[]> output, Consumer<byte[]> errors)
             throws InterruptedException {
-        long begun = System.nanoTime();
+        Deadline end = MonotonicClock.SYSTEM.in(limit);
         try {
             process.getOutputStream().close();
         } catch (IOException e) {
@@ -47,7 +48,7 @@ public final class ProcessRunner {
             drained = drain(process.getInputStream(), output) + drain(process.getErrorStream(), errors);
             if (hasExited) {
                 return OptionalInt.of(process.exitValue());
-            } else if (Duration.ofNanos(System.nanoTime() - begun).compareTo(limit) >= 0) {
+            } else if (end.isOver()) {
                 kill(process);
                 return OptionalInt.empty();
             }
@@ -72,7 +73,7 @@ public final class ProcessRunner {
                 }
                 return bytes.length;
             } catch (IOException e) {
-                if (!Poll.pause(Duration.ofMillis(1))) {
+                if (!MonotonicClock.SYSTEM.sleep(Duration.ofMillis(1))) {
                     break;
                 }
             }

@@ -1,7 +1,7 @@
 package io.drover.platform.supervision;
 
 import io.drover.platform.files.SharedFiles;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public final class StopFile {
         Thread thread = new Thread(
                 () -> {
                     while (!Files.exists(requested)) {
-                        if (!Poll.pause(POLL_EVERY)) {
+                        if (!MonotonicClock.SYSTEM.sleep(POLL_EVERY)) {
                             return;
                         }
                     }

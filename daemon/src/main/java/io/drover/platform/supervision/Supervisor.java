@@ -2,7 +2,7 @@ package io.drover.platform.supervision;
 
 import io.drover.model.TimeOrder;
 import io.drover.platform.files.LogFile;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -181,7 +181,7 @@ public final class Supervisor implements AutoCloseable {
 
     /** Polls, because {@link ProcessHandle#onExit} notices the end of an adopted process up to five seconds late. */
     private static boolean hasEnded(ProcessHandle process, Duration limit) {
-        return Poll.until(() -> !process.isAlive(), limit, POLL_EVERY);
+        return MonotonicClock.SYSTEM.until(() -> !process.isAlive(), limit, POLL_EVERY);
     }
 
     private synchronized void launch() {

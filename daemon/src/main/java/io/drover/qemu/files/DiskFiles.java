@@ -2,7 +2,7 @@ package io.drover.qemu.files;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.vm.DiskSpec;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.qemu.host.HostProgram;
 import io.drover.qemu.qmp.Json;
 import java.io.IOException;
@@ -142,7 +142,7 @@ public final class DiskFiles {
      */
     private static void awaitTurn(FileChannel file) throws IOException {
         for (int attempt = 0; attempt < TURN_ATTEMPTS && file.tryLock(TURN_BYTE, 1, false) == null; attempt++) {
-            if (!Poll.pause(TURN_DELAY)) {
+            if (!MonotonicClock.SYSTEM.sleep(TURN_DELAY)) {
                 return;
             }
         }

@@ -7,7 +7,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmSpec;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.qemu.qmp.QemuFailure;
 import io.drover.qemu.qmp.QmpConnection;
 import io.drover.qemu.qmp.RunState;
@@ -155,7 +155,7 @@ public final class GuestExecution {
     /** Cancels any outgoing migration and waits for it to end. */
     public static void abandonSending(QemuGuest guest) {
         // Another process's migration sends no events here.
-        if (!Poll.until(() -> !cancelIfSending(guest), CANCEL_DEADLINE, POLL_EVERY)) {
+        if (!MonotonicClock.SYSTEM.until(() -> !cancelIfSending(guest), CANCEL_DEADLINE, POLL_EVERY)) {
             throw new HypervisorException(
                     Kind.TIMEOUT,
                     "cannot cancel the migration of VM '" + guest.vm() + "': QEMU is still sending after "

@@ -1,6 +1,7 @@
 package io.drover.qemu.guests;
 
 import io.drover.model.VmId;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,11 +25,11 @@ public final class GuestLoads {
 
     private Map<Long, Long> ticksByProcess = Map.of();
     private Map<VmId, Double> loads = Map.of();
-    private long measuredAt = System.nanoTime() - EVERY;
+    private long measuredAt = MonotonicClock.SYSTEM.nanos() - EVERY;
 
     /** Returns the loads of the last whole period. A process that is younger than that is left out. */
     public synchronized Map<VmId, Double> of(Map<VmId, ProcessHandle> running) {
-        long now = System.nanoTime();
+        long now = MonotonicClock.SYSTEM.nanos();
         long period = now - measuredAt;
         Map<VmId, Double> next = new HashMap<>(loads);
         next.keySet().retainAll(running.keySet());

@@ -3,6 +3,8 @@ package io.drover.qemu.guests;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.drover.model.vm.Vitals;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.qemu.qmp.QmpConnection;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -24,11 +26,11 @@ import org.slf4j.LoggerFactory;
 final class Heartbeat {
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeat.class);
     private static final byte[] PING = "{\"execute\":\"guest-ping\"}\n".getBytes(StandardCharsets.US_ASCII);
-    private static final long EVERY = Duration.ofSeconds(10).toNanos();
-    private static final long PATIENCE = Duration.ofSeconds(3).toNanos();
+    private static final Duration EVERY = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     /** How often to look for an agent that may be starting. Others may be waiting for the guest. */
-    private static final long WHILE_BOOTING = Duration.ofSeconds(2).toNanos();
+    private static final Duration WHILE_BOOTING = Duration.ofSeconds(2);
 
     private static final int BOOTING_LOOKS = 60;
     private static final int MISSES = 3;
@@ -36,7 +38,7 @@ final class Heartbeat {
     private final Path socket;
     private @Nullable SocketChannel ping;
     private boolean isAsking;
-    private long dueAt = System.nanoTime();
+    private Deadline due = MonotonicClock.SYSTEM.in(Duration.ZERO);
     private Vitals vitals = Vitals.UNKNOWN;
     private int looks;
     private int misses;
@@ -51,13 +53,13 @@ final class Heartbeat {
     /** Takes the next step for a running guest, and returns what is known. */
     synchronized Vitals poll(QmpConnection qemu) {
         SocketChannel sent = ping;
-        boolean isDue = System.nanoTime() - dueAt >= 0;
+        boolean isDue = due.isOver();
         if (sent != null && isAnswered(sent)) {
             hangUp();
             vitals = Vitals.BEATING;
             misses = 0;
             requests = -1;
-            dueAt = System.nanoTime() + EVERY;
+            due = MonotonicClock.SYSTEM.in(EVERY);
         } else if (sent != null && isDue) {
             hangUp();
             ask(qemu, true);
@@ -82,7 +84,7 @@ final class Heartbeat {
         rest();
         vitals = Vitals.UNKNOWN;
         looks = 0;
-        dueAt = System.nanoTime();
+        due = MonotonicClock.SYSTEM.in(Duration.ZERO);
     }
 
     private void ask(QmpConnection qemu, boolean isMissed) {
@@ -120,7 +122,7 @@ final class Heartbeat {
         if (!port.path("frontend-open").asBoolean() || (isMissed && vitals == Vitals.UNKNOWN)) {
             rest();
             vitals = Vitals.UNKNOWN;
-            dueAt = System.nanoTime() + (looks++ < BOOTING_LOOKS ? WHILE_BOOTING : EVERY);
+            due = MonotonicClock.SYSTEM.in(looks++ < BOOTING_LOOKS ? WHILE_BOOTING : EVERY);
         } else if (!isMissed) {
             send();
         } else if (isFree) {
@@ -138,7 +140,7 @@ final class Heartbeat {
 
     private void send() {
         hangUp();
-        dueAt = System.nanoTime() + PATIENCE;
+        due = MonotonicClock.SYSTEM.in(PATIENCE);
         try {
             SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
             ping = channel;

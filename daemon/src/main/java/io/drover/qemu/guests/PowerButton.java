@@ -4,6 +4,8 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ShutdownProgress;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.qemu.qmp.QmpConnection;
 import io.drover.qemu.qmp.RunState;
 import java.time.Duration;
@@ -61,9 +63,9 @@ public final class PowerButton {
     private static boolean pressAndWait(QemuGuest guest, Duration wait, BooleanSupplier isWanted) {
         QmpConnection connection = guest.connection();
         guest.ask("system_powerdown");
-        long end = System.nanoTime() + wait.toNanos();
-        for (long left = wait.toNanos(); left > 0 && isWanted.getAsBoolean(); left = end - System.nanoTime()) {
-            if (hasEnded(connection, Math.min(left, ASK_EVERY.toNanos()))) {
+        Deadline end = MonotonicClock.SYSTEM.in(wait);
+        while (!end.isOver() && isWanted.getAsBoolean()) {
+            if (hasEnded(connection, Math.min(end.remainingNs(), ASK_EVERY.toNanos()))) {
                 // A connection can also break while the guest runs on.
                 return guest.observe().isEmpty();
             }

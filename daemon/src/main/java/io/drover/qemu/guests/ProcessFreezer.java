@@ -1,6 +1,8 @@
 package io.drover.qemu.guests;
 
 import io.drover.hypervisor.HypervisorException;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.qemu.host.HostProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,10 +39,10 @@ final class ProcessFreezer {
                     "QEMU process " + process.pid() + " was stopped by another program",
                     "let it continue, or turn its VM off");
         }
-        long end = System.nanoTime() + TIMEOUT.toNanos();
+        Deadline end = MonotonicClock.SYSTEM.in(TIMEOUT);
         while (!isFrozen(process)) {
             List<Path> threads = threads(process);
-            if (threads.size() < 2 || !process.isAlive() || System.nanoTime() - end > 0) {
+            if (threads.size() < 2 || !process.isAlive() || end.isOver()) {
                 throw new HypervisorException(
                         HypervisorException.Kind.TIMEOUT,
                         "cannot freeze QEMU process " + process.pid(),

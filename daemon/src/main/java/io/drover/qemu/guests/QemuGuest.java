@@ -13,7 +13,7 @@ import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmSpecBuilder;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.qemu.files.GuestFolder;
 import io.drover.qemu.qmp.QmpConnection;
 import io.drover.qemu.qmp.RunState;
@@ -73,7 +73,7 @@ public final class QemuGuest {
     /** Set from a thaw until the guest is seen running. A pause that was queued before may still take effect. */
     private volatile boolean isThawing;
 
-    private volatile long answeredAt = System.nanoTime();
+    private volatile long answeredAt = MonotonicClock.SYSTEM.nanos();
     private volatile boolean hasPanicked;
 
     /** The bridge of each network card, while it has a QEMU. */
@@ -104,7 +104,7 @@ public final class QemuGuest {
         held = false;
         hasPanicked = false;
         isThawing = false;
-        answeredAt = System.nanoTime();
+        answeredAt = MonotonicClock.SYSTEM.nanos();
         heartbeat.forget();
     }
 
@@ -277,7 +277,7 @@ public final class QemuGuest {
             } else if (isThawing) {
                 status = status.withVitals(Vitals.STALLED);
             }
-            answeredAt = System.nanoTime();
+            answeredAt = MonotonicClock.SYSTEM.nanos();
             networks = spec.machine().isPresent() ? spec.networks() : List.of();
             if (status.state() == GuestState.RUNNING && !status.isSending()) {
                 status = status.withVitals(heartbeat.poll(asked));
@@ -311,7 +311,8 @@ public final class QemuGuest {
         if (isFrozen || (state == GuestState.PAUSED && asked.isSilentFor(ANSWER_DEADLINE))) {
             return status.withVitals(Vitals.STALLED);
         }
-        boolean isSilent = state == GuestState.RUNNING && System.nanoTime() - answeredAt > SILENT_AFTER.toNanos();
+        boolean isSilent =
+                state == GuestState.RUNNING && MonotonicClock.SYSTEM.nanos() - answeredAt > SILENT_AFTER.toNanos();
         return status.withVitals(isSilent ? Vitals.SILENT : Vitals.UNKNOWN);
     }
 
@@ -349,8 +350,9 @@ public final class QemuGuest {
         }
         isThawing = true;
         processes.get().forEach(ProcessFreezer::thaw);
-        boolean _ = Poll.pause(POLL_EVERY)
-                && Poll.until(() -> !connection().isSilentFor(Duration.ZERO), THAW_DEADLINE, POLL_EVERY);
+        boolean _ = MonotonicClock.SYSTEM.sleep(POLL_EVERY)
+                && MonotonicClock.SYSTEM.until(
+                        () -> !connection().isSilentFor(Duration.ZERO), THAW_DEADLINE, POLL_EVERY);
     }
 
     private boolean hasNoProcess(QmpConnection asked) {

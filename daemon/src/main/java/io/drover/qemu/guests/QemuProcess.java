@@ -2,7 +2,7 @@ package io.drover.qemu.guests;
 
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.platform.supervision.ProcessPriority;
 import io.drover.qemu.host.OwnProcess;
 import io.drover.qemu.qmp.QemuFailure;
@@ -93,7 +93,7 @@ public final class QemuProcess {
     /** Waits for a process to exit. Returns false on timeout. */
     static boolean awaitEnd(ProcessHandle process, Path pidFile, Duration deadline) {
         // Only child processes have an exit event.
-        return Poll.until(() -> !isAlive(process, pidFile), deadline, POLL_EVERY);
+        return MonotonicClock.SYSTEM.until(() -> !isAlive(process, pidFile), deadline, POLL_EVERY);
     }
 
     /** Kills the process and waits for it to exit. */

@@ -7,7 +7,8 @@ import io.drover.model.text.DurationText;
 import io.drover.model.vm.CopyTime;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmSpec;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.qemu.files.GuestFolder;
 import io.drover.qemu.qmp.QemuFailure;
 import io.drover.qemu.qmp.QmpConnection;
@@ -216,12 +217,12 @@ public final class SavedMemory {
     /** A frozen QEMU never finishes, and the agent cannot thaw it while this call lasts. */
     private static String awaitOutcome(QemuGuest guest, CompletableFuture<String> outcome)
             throws InterruptedException, ExecutionException, TimeoutException {
-        long end = System.nanoTime() + limit(guest, COPY_DEADLINE).toNanos();
+        Deadline end = MonotonicClock.SYSTEM.in(limit(guest, COPY_DEADLINE));
         while (!guest.isFrozen()) {
             try {
                 return outcome.get(1, TimeUnit.SECONDS);
             } catch (TimeoutException e) {
-                if (System.nanoTime() - end > 0) {
+                if (end.isOver()) {
                     throw e;
                 }
             }
@@ -232,7 +233,7 @@ public final class SavedMemory {
     /** QEMU finishes once the shell has read everything, but the save is complete only after the rename. */
     private static void awaitFile(QemuGuest guest, Path memory) {
         Duration limit = limit(guest, FLUSH_DEADLINE);
-        if (!Poll.until(() -> Files.exists(memory), limit, POLL_EVERY)) {
+        if (!MonotonicClock.SYSTEM.until(() -> Files.exists(memory), limit, POLL_EVERY)) {
             throw failure("save", guest, "its memory is not on disk after " + DurationText.format(limit));
         }
     }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.operation.MoveProgress;
 import io.drover.model.vm.DiskSpec;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.qemu.files.DiskCopy;
 import io.drover.qemu.files.DiskFiles;
 import io.drover.qemu.guests.GuestExecution;
@@ -33,7 +33,7 @@ final class DiskMirrors {
 
     private final QemuGuest guest;
     private final List<DiskCopy> moves;
-    private final long began = System.nanoTime();
+    private final long began = MonotonicClock.SYSTEM.nanos();
     private int percent;
     private long bytes;
 
@@ -103,7 +103,7 @@ final class DiskMirrors {
         bytes = done;
         // The guest's writes add to the total, but progress should never go backwards.
         percent = Math.max(percent, (int) Math.min(PERCENT_MAX, 100.0 * done / Math.max(1, total)));
-        long rate = Math.round(done * 1e9 / Math.max(1, System.nanoTime() - began));
+        long rate = Math.round(done * 1e9 / Math.max(1, MonotonicClock.SYSTEM.nanos() - began));
         return new Standing(isReady, new MoveProgress(percent, done, total - done, 0, 0, rate));
     }
 
@@ -194,7 +194,7 @@ final class DiskMirrors {
     }
 
     private static void await(DiskCopy move, BooleanSupplier condition) {
-        if (!Poll.until(condition, END_DEADLINE, POLL_EVERY)) {
+        if (!MonotonicClock.SYSTEM.until(condition, END_DEADLINE, POLL_EVERY)) {
             throw failure(move, "the job has not ended after " + END_DEADLINE.toSeconds() + " s");
         }
     }

@@ -6,6 +6,8 @@ import io.drover.hypervisor.StorageListener;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.qemu.files.DiskCopies;
 import io.drover.qemu.files.DiskCopy;
 import io.drover.qemu.files.DiskFiles;
@@ -107,7 +109,7 @@ final class LocalDiskMove implements LiveMigration.Outgoing, Runnable {
     }
 
     private void awaitCopies() throws InterruptedException {
-        long end = System.nanoTime() + timeout.toNanos();
+        Deadline end = MonotonicClock.SYSTEM.in(timeout);
         while (!cancelled.await(PROGRESS_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
             // A guest that was paused for its lease is saved next, which QEMU cannot do during a copy.
             if (GuestExecution.present(guest, "move the disks of").state() != GuestState.RUNNING) {
@@ -118,7 +120,7 @@ final class LocalDiskMove implements LiveMigration.Outgoing, Runnable {
             if (standing.isReady()) {
                 return;
             }
-            if (System.nanoTime() - end > 0) {
+            if (end.isOver()) {
                 throw ended("the copy has not caught up in " + timeout.toSeconds() + " s", "try when it writes less");
             }
         }

@@ -4,6 +4,8 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.model.vm.GuestState;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.qemu.guests.FrameRelay;
 import io.drover.qemu.guests.GuestExecution;
 import io.drover.qemu.guests.QemuGuest;
@@ -77,7 +79,7 @@ final class Receiving implements LiveMigration.Incoming {
 
     private void awaitRunning(QmpConnection connection, Semaphore changes) {
         var unusedEnd = connection.ended().thenRun(changes::release);
-        long end = System.nanoTime() + ARRIVAL_DEADLINE.toNanos();
+        Deadline end = MonotonicClock.SYSTEM.in(ARRIVAL_DEADLINE);
         while (true) {
             Optional<RunState> now = guest.observe();
             if (now.isEmpty()) {
@@ -92,7 +94,7 @@ final class Receiving implements LiveMigration.Incoming {
             }
             if (now.get().runState().equals(RunState.INCOMING)) {
                 await(changes, end);
-            } else if (System.nanoTime() - end < 0) {
+            } else if (!end.isOver()) {
                 guest.ask("cont"); // The command came too early, or the guest was sent while paused.
             } else {
                 throw failure(Kind.FAILED, "it stays " + now.get().runState());
@@ -100,9 +102,9 @@ final class Receiving implements LiveMigration.Incoming {
         }
     }
 
-    private void await(Semaphore changes, long end) {
+    private void await(Semaphore changes, Deadline end) {
         try {
-            if (!changes.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            if (!changes.tryAcquire(end.remainingNs(), TimeUnit.NANOSECONDS)) {
                 throw failure(Kind.TIMEOUT, "its state is not all here after " + ARRIVAL_DEADLINE.toSeconds() + " s");
             }
             changes.drainPermits();

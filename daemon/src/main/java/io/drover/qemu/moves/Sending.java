@@ -7,7 +7,8 @@ import io.drover.hypervisor.SendListener;
 import io.drover.model.TimeOrder;
 import io.drover.model.operation.MoveProgress;
 import io.drover.model.vm.GuestState;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.qemu.guests.GuestExecution;
 import io.drover.qemu.guests.QemuGuest;
 import io.drover.qemu.qmp.QmpConnection;
@@ -53,7 +54,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private final SendListener listener;
     private final BlockingQueue<Runnable> signals = new ArrayBlockingQueue<>(SIGNALS_MAX);
     private final Consumer<QmpEvent> events;
-    private final long began = System.nanoTime();
+    private final long began = MonotonicClock.SYSTEM.nanos();
 
     private QmpConnection connection;
     private boolean isOver;
@@ -87,9 +88,9 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
         long tick = began;
         while (!isOver) {
             try {
-                Runnable signal = signals.poll(Math.max(0, tick - System.nanoTime()), TimeUnit.NANOSECONDS);
+                Runnable signal = signals.poll(Math.max(0, tick - MonotonicClock.SYSTEM.nanos()), TimeUnit.NANOSECONDS);
                 if (signal == null) {
-                    tick = System.nanoTime() + PROGRESS_INTERVAL.toNanos();
+                    tick = MonotonicClock.SYSTEM.nanos() + PROGRESS_INTERVAL.toNanos();
                     onTick();
                 } else {
                     signal.run();
@@ -167,7 +168,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
             fail(e);
             return;
         }
-        if (!timedOut && System.nanoTime() - began > timeout.toNanos()) {
+        if (!timedOut && MonotonicClock.SYSTEM.nanos() - began > timeout.toNanos()) {
             timedOut = true;
             askToCancel();
         } else if (!progressAsked && shipment.isSendingMemory()) {
@@ -222,7 +223,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
 
     /** Handles a broken connection. QEMU may or may not have exited. */
     private void onBroken() {
-        long end = System.nanoTime() + SETTLE_DEADLINE.toNanos();
+        Deadline end = MonotonicClock.SYSTEM.in(SETTLE_DEADLINE);
         while (!isOver) {
             if (guest.isClosed()) {
                 over(() -> listener.unclear("this agent has stopped following it, its QEMU goes on sending"));
@@ -243,7 +244,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
                 }
                 return;
             } catch (HypervisorException e) {
-                if (System.nanoTime() - end > 0 || !Poll.pause(RECONNECT_EVERY)) {
+                if (end.isOver() || !MonotonicClock.SYSTEM.sleep(RECONNECT_EVERY)) {
                     over(() -> listener.unclear(String.valueOf(e.getMessage())));
                 }
             }
@@ -266,7 +267,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private void tellPaused() {
         if (!pausedTold) {
             pausedTold = true;
-            timeout = TimeOrder.shorter(timeout, LONGEST_SWITCH_OVER.plusNanos(System.nanoTime() - began));
+            timeout = TimeOrder.shorter(timeout, LONGEST_SWITCH_OVER.plusNanos(MonotonicClock.SYSTEM.nanos() - began));
             listener.paused();
         }
     }
@@ -274,12 +275,12 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
     private void tellDeparted() {
         shipment.departed();
         tellPaused();
-        Duration time = Duration.ofNanos(System.nanoTime() - began);
-        long end = System.nanoTime() + FIGURES_DEADLINE.toNanos();
+        Duration time = MonotonicClock.SYSTEM.since(began);
+        Deadline end = MonotonicClock.SYSTEM.in(FIGURES_DEADLINE);
         long bytes = 0;
         try {
             JsonNode figures = guest.ask("query-migrate");
-            while (figures.path("total-time").asLong() == 0 && System.nanoTime() - end < 0) {
+            while (figures.path("total-time").asLong() == 0 && !end.isOver()) {
                 figures = guest.ask("query-migrate"); // QEMU fills this in shortly after "completed".
             }
             bytes = shipment.diskBytes()

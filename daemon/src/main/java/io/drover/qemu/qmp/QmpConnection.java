@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -59,7 +60,7 @@ public final class QmpConnection implements AutoCloseable {
     /** Guarded by {@code writing}. */
     private boolean ready;
 
-    private volatile long answeredAtNanos = System.nanoTime();
+    private volatile long answeredAtNanos = MonotonicClock.SYSTEM.nanos();
 
     /** A command awaiting its response. */
     private record Unanswered(String command, CompletableFuture<JsonNode> answer, long sentAtNanos) {}
@@ -95,7 +96,7 @@ public final class QmpConnection implements AutoCloseable {
 
     /** Returns whether a command has been waiting for this long, and no other was answered in that time. */
     public boolean isSilentFor(Duration time) {
-        long since = System.nanoTime() - time.toNanos();
+        long since = MonotonicClock.SYSTEM.nanos() - time.toNanos();
         return answeredAtNanos - since <= 0
                 && unanswered.values().stream().anyMatch(asked -> asked.sentAtNanos() - since <= 0);
     }
@@ -177,7 +178,7 @@ public final class QmpConnection implements AutoCloseable {
             return answer;
         }
         String id = Long.toString(ids.incrementAndGet());
-        unanswered.put(id, new Unanswered(command, answer, System.nanoTime()));
+        unanswered.put(id, new Unanswered(command, answer, MonotonicClock.SYSTEM.nanos()));
         CompletableFuture<JsonNode> unusedCleared = answer.whenComplete((value, failure) -> unanswered.remove(id));
         write(command, id, arguments);
         if (ended.isDone()) { // Pending commands may have been failed just before this one was added.
@@ -257,7 +258,7 @@ public final class QmpConnection implements AutoCloseable {
             listeners.forEach(listener -> listener.accept(event));
             return;
         }
-        answeredAtNanos = System.nanoTime();
+        answeredAtNanos = MonotonicClock.SYSTEM.nanos();
         Unanswered asked = unanswered.remove(message.path("id").asText());
         if (asked == null) {
             return; // Its caller has stopped waiting.

@@ -9,7 +9,7 @@ import io.drover.model.event.Severity;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.ForceEnsembleResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.ServerOffer;
@@ -151,7 +151,7 @@ final class EnsembleRescue {
             try {
                 return store.offers();
             } catch (IOException e) {
-                if (clock.instant().isAfter(end) || !Poll.pause(ASK_AGAIN)) {
+                if (clock.instant().isAfter(end) || !MonotonicClock.SYSTEM.sleep(ASK_AGAIN)) {
                     throw new RequestException(RequestError.of(
                             ErrorKind.FAILED,
                             "ZooKeeper is forced, but does not answer yet",

@@ -8,7 +8,7 @@ import io.drover.model.node.HostEndpoint;
 import io.drover.model.report.DiskUse;
 import io.drover.model.vm.VmSpec;
 import io.drover.node.port.HostProbes;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.runtime.process.Workers;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -50,7 +50,7 @@ public final class NetworkHostProbes implements HostProbes, AutoCloseable {
             try {
                 do {
                     refresh(winRm, advertisedHost);
-                } while (Poll.pause(own.list().isEmpty() ? RETRY_INTERVAL : REFRESH_INTERVAL));
+                } while (MonotonicClock.SYSTEM.sleep(own.list().isEmpty() ? RETRY_INTERVAL : REFRESH_INTERVAL));
             } catch (InterruptedException closed) {
                 Thread.currentThread().interrupt();
             }

@@ -14,7 +14,7 @@ import io.drover.hyperv.guests.WorkerAccess;
 import io.drover.hyperv.guests.WorkerProcess;
 import io.drover.hyperv.testfailover.LocalMachine;
 import io.drover.hyperv.testfailover.TestFailoverFailure;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
@@ -100,7 +100,7 @@ final class WindowsMachine implements LocalMachine {
 
     /** JNA's own methods sleep for up to ten seconds between polls, which would use up the lease. */
     private static boolean change(W32Service service, boolean isRunning) {
-        return Poll.until(() -> hasChanged(service, isRunning), SERVICE_CHANGE, POLL);
+        return MonotonicClock.SYSTEM.until(() -> hasChanged(service, isRunning), SERVICE_CHANGE, POLL);
     }
 
     /** Asks for the change again unless the service is in the middle of one. */

@@ -3,13 +3,14 @@ package io.drover.runtime.integrations;
 import io.drover.api.notify.Notification;
 import io.drover.api.notify.NotificationSender;
 import io.drover.config.FencingConfig;
-import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PowerReading;
 import io.drover.fencing.redfish.RedfishDevice;
 import io.drover.model.NodeId;
 import io.drover.model.node.PowerState;
 import io.drover.model.text.Printable;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.SetIntegrationResponse;
 import java.io.IOException;
 import java.time.Duration;
@@ -61,7 +62,7 @@ public record IntegrationChecks(IntegrationFiles files, IntegrationPeers peers, 
         }
         OpenIntegration open = open(draft);
         FencingConfig.Redfish config = open.reader().bmc();
-        FencingDeadline deadline = FencingDeadline.after(config.timeout());
+        Deadline deadline = MonotonicClock.SYSTEM.in(config.timeout());
         try (RedfishDevice device = open.bmc()) {
             String fingerprint = RedfishDevice.fingerprintOf(config.url(), deadline);
             SetIntegrationResponse.Builder answer =

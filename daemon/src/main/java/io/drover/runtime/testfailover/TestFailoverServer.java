@@ -6,6 +6,7 @@ import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
 import io.drover.hyperv.testfailover.HostTestFailovers;
+import io.drover.hyperv.testfailover.Patience;
 import io.drover.hyperv.testfailover.PlannedFailoverTrial;
 import io.drover.hyperv.testfailover.TestFailoverFailure;
 import io.drover.hyperv.testfailover.TrialPlan;
@@ -22,6 +23,7 @@ import io.drover.model.problem.RequestException;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.node.port.Log;
 import io.drover.platform.messages.Times;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.ListRehearsalsRequest;
 import io.drover.proto.v1.ListRehearsalsResponse;
 import io.drover.proto.v1.RehearsalOutcome;
@@ -120,11 +122,11 @@ public final class TestFailoverServer extends RehearsalServiceGrpc.RehearsalServ
         Consumer<String> trial;
         if (request.getPlannedFailover()) {
             PlannedFailoverTrial planned = PlannedFailoverTrial.of(first, second);
-            trial = tag -> planned.run(tag, clock, isCancelled, steps);
+            trial = tag -> planned.run(tag, new Patience(clock, MonotonicClock.SYSTEM, isCancelled), steps);
         } else {
             TrialPlan plan = plan(request, first, second);
             report.setFolder(plan.folder());
-            trial = tag -> new Trials(plan, tag, clock, isCancelled, steps)
+            trial = tag -> new Trials(plan, tag, new Patience(clock, MonotonicClock.SYSTEM, isCancelled), steps)
                     .run()
                     .forEach((node, result) -> report.addResults(TestFailoverCodec.toProto(node, result)));
         }

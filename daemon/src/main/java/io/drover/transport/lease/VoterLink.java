@@ -1,6 +1,7 @@
 package io.drover.transport.lease;
 
 import io.drover.model.TimeOrder;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.LeaseServiceGrpc;
 import io.drover.proto.v1.LeaseServiceGrpc.LeaseServiceStub;
 import io.grpc.ConnectivityState;
@@ -51,11 +52,11 @@ final class VoterLink {
      * @param limit how long an answer is still of use
      */
     <R> CompletableFuture<R> call(Duration expected, Duration limit, Method<R> method) {
-        long sentAt = System.nanoTime();
+        long sentAt = MonotonicClock.SYSTEM.nanos();
         Duration usual = TimeOrder.shorter(limit, TimeOrder.longer(expected, roundTrip.multipliedBy(2)));
         Deadline due = overdueAt.compareAndExchange(null, Deadline.after(usual.toNanos(), TimeUnit.NANOSECONDS));
         CompletableFuture<R> patient = main.call(limit, method).thenApply(answer -> {
-            roundTrip = Duration.ofNanos(System.nanoTime() - sentAt);
+            roundTrip = MonotonicClock.SYSTEM.since(sentAt);
             overdueAt.set(null);
             return answer;
         });

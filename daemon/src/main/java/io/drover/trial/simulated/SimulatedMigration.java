@@ -14,7 +14,7 @@ import io.drover.model.VmId;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -159,7 +159,7 @@ final class SimulatedMigration implements LiveMigration {
 
         @Override
         public void resume() {
-            if (!Poll.until(this::letRun, ARRIVAL_DEADLINE, POLL_EVERY)) {
+            if (!MonotonicClock.SYSTEM.until(this::letRun, ARRIVAL_DEADLINE, POLL_EVERY)) {
                 throw new HypervisorException(
                         Kind.TIMEOUT,
                         "cannot resume VM '" + vm + "': its state is not all here after " + ARRIVAL_DEADLINE.toSeconds()

@@ -10,6 +10,7 @@ import io.drover.model.VmId;
 import io.drover.model.operation.MoveProgress;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmSpec;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -107,7 +108,7 @@ final class SimulatedSending implements LiveMigration.Outgoing, Runnable {
 
     @Override
     public void run() {
-        long began = System.nanoTime();
+        long began = MonotonicClock.SYSTEM.nanos();
         Runnable outcome;
         try {
             Optional<String> failure = copy(began);
@@ -126,7 +127,7 @@ final class SimulatedSending implements LiveMigration.Outgoing, Runnable {
     private Optional<String> copy(long began) throws InterruptedException {
         long needed = (long) (vm.memory() * NANOS_PER_SECOND / rate);
         while (true) {
-            long passed = System.nanoTime() - began;
+            long passed = MonotonicClock.SYSTEM.nanos() - began;
             if (!copy.isAwaited(vm.id())) {
                 return Optional.of("the target does not wait for it");
             }
@@ -143,7 +144,7 @@ final class SimulatedSending implements LiveMigration.Outgoing, Runnable {
             if (cancelled.await(pause, TimeUnit.NANOSECONDS)) {
                 return Optional.of("cancelled");
             }
-            listener.progress(progress(Math.min(needed, System.nanoTime() - began)));
+            listener.progress(progress(Math.min(needed, MonotonicClock.SYSTEM.nanos() - began)));
         }
     }
 
@@ -157,7 +158,7 @@ final class SimulatedSending implements LiveMigration.Outgoing, Runnable {
         if (!copy.handOver(vm.id())) {
             return stayed("the target does not wait for it");
         }
-        Duration time = Duration.ofNanos(System.nanoTime() - began);
+        Duration time = MonotonicClock.SYSTEM.since(began);
         return () -> listener.departed(time, vm.memory());
     }
 

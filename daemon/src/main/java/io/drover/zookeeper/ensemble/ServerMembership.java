@@ -3,7 +3,7 @@ package io.drover.zookeeper.ensemble;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.EnsembleMembers;
-import io.drover.platform.polling.Poll;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.tls.NodeTls;
 import io.drover.zookeeper.ServerList;
 import java.nio.charset.StandardCharsets;
@@ -108,7 +108,7 @@ final class ServerMembership {
     /** Leaves if the others would otherwise lose their majority. Blocks until it succeeds or gives up. */
     void leave() {
         stopped.countDown();
-        boolean _ = Poll.until(() -> admin.isDone(secret, this::leaveNow), LEAVING_LIMIT, ASK_AGAIN);
+        boolean _ = MonotonicClock.SYSTEM.until(() -> admin.isDone(secret, this::leaveNow), LEAVING_LIMIT, ASK_AGAIN);
     }
 
     private boolean leaveNow(ZooKeeperAdmin own) throws KeeperException, InterruptedException {

@@ -13,7 +13,6 @@ import io.drover.config.HostPort;
 import io.drover.config.HypervisorConfig;
 import io.drover.config.NotificationConfig;
 import io.drover.config.PageConfig;
-import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.redfish.RedfishDevice;
 import io.drover.hyperv.calls.HypervConnection;
 import io.drover.hyperv.wsman.CimSession;
@@ -21,6 +20,7 @@ import io.drover.model.NodeId;
 import io.drover.model.problem.LegacyMessages;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.platform.files.SecretText;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.HostAccess;
 import io.drover.proto.v1.SmokeTestRequest;
 import io.drover.runtime.hostsetup.DroverHostServices;
@@ -198,7 +198,7 @@ class CaSettingsTest {
                         "user",
                         password,
                         new FencingConfig.Trust.CaFile(ca)))) {
-                    device.read(FencingDeadline.after(LIMIT));
+                    device.read(MonotonicClock.SYSTEM.in(LIMIT));
                 }
             }
             case NOTIFICATIONS -> {

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.FencingConfig;
-import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PowerReading;
 import io.drover.model.node.PowerState;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,7 +132,7 @@ class FenceAgentDeviceTest {
                 wait""".formatted(pids));
 
         // The limit is what the three processes need to start, on whatever machine; then there is nothing to wait for.
-        PowerReading reading = device.read(FencingDeadline.after(Duration.ofSeconds(4)));
+        PowerReading reading = device.read(MonotonicClock.SYSTEM.in(Duration.ofSeconds(4)));
 
         assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).isEqualTo("action status: has not ended in time");
@@ -267,8 +268,8 @@ class FenceAgentDeviceTest {
                 1, Duration.ofSeconds(10), program, new TreeMap<>(options), Optional.of(password)));
     }
 
-    private static FencingDeadline limit() {
-        return FencingDeadline.after(Duration.ofSeconds(30));
+    private static Deadline limit() {
+        return MonotonicClock.SYSTEM.in(Duration.ofSeconds(30));
     }
 
     @Test

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.FencingConfig;
-import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingDeviceContract;
 import io.drover.fencing.FencingException;
 import io.drover.model.node.PowerState;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,7 +79,7 @@ class FenceIpmilanTest extends FencingDeviceContract {
 
         controller.die();
 
-        assertThat(device.read(FencingDeadline.after(Duration.ofSeconds(2))).power())
+        assertThat(device.read(MonotonicClock.SYSTEM.in(Duration.ofSeconds(2))).power())
                 .isEqualTo(PowerState.UNKNOWN);
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.drover.config.FencingConfig.Identity;
 import io.drover.config.FencingConfig.Trust;
-import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingDeviceContract;
 import io.drover.fencing.FencingDevices;
@@ -15,6 +14,7 @@ import io.drover.fencing.PowerReading;
 import io.drover.fencing.redfish.FakeRedfish.Computer;
 import io.drover.fencing.redfish.FakeRedfish.Strange;
 import io.drover.model.node.PowerState;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.tls.SelfSigned;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -323,7 +323,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
         Duration deadline = Duration.ofSeconds(how == Strange.REDIRECTS ? 20 : 5);
         long begun = System.nanoTime();
 
-        PowerReading reading = device.read(FencingDeadline.after(deadline));
+        PowerReading reading = device.read(MonotonicClock.SYSTEM.in(deadline));
 
         assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).doesNotContain(FakeRedfish.PASSWORD);

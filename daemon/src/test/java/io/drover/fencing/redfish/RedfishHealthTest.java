@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.config.FencingConfig;
-import io.drover.fencing.FencingDeadline;
 import io.drover.model.text.Words;
 import io.drover.platform.files.PrivateFiles;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.tls.SelfSigned;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ class RedfishHealthTest {
         RedfishClients clients = new RedfishClients(service, certificate, () -> folder.resolve("password"));
         try (RedfishDevice device = (RedfishDevice)
                 clients.at(ROOT + system, new FencingConfig.Identity(Optional.empty(), Optional.of(serial)))) {
-            return device.health(FencingDeadline.after(Duration.ofSeconds(service.hung.isEmpty() ? 60 : 5))).stream()
+            return device.health(MonotonicClock.SYSTEM.in(Duration.ofSeconds(service.hung.isEmpty() ? 60 : 5))).stream()
                     .map(finding -> Words.of(finding.level()) + ": " + finding.text())
                     .toList();
         }

@@ -3,6 +3,8 @@ package io.drover.platform.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.drover.platform.polling.MonotonicClock;
+import io.drover.platform.polling.SkippingClock;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystem;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SharedFilesTest {
     private final AtomicInteger tries = new AtomicInteger();
 
+    private final MonotonicClock timer = new SkippingClock();
+
     @TempDir
     private Path folder;
 
@@ -30,23 +34,18 @@ class SharedFilesTest {
         return "done";
     }
 
-    /** A clock on which each try takes 100 ms. */
-    private long nanoTime() {
-        return Duration.ofMillis(100).multipliedBy(tries.get()).toNanos();
-    }
-
     @Test
     void whatIsRefusedForAMomentIsTriedAgain() throws IOException {
-        assertThat(SharedFiles.retrying(() -> refused(3), this::nanoTime)).isEqualTo("done");
+        assertThat(SharedFiles.retrying(() -> refused(3), timer)).isEqualTo("done");
         assertThat(tries).hasValue(4);
     }
 
     @Test
     void whatIsRefusedForGoodFailsWithTheRefusalAfterASecond() {
 
-        assertThatThrownBy(() -> SharedFiles.retrying(() -> refused(Integer.MAX_VALUE), this::nanoTime))
+        assertThatThrownBy(() -> SharedFiles.retrying(() -> refused(Integer.MAX_VALUE), timer))
                 .isInstanceOf(AccessDeniedException.class);
-        assertThat(Duration.ofNanos(nanoTime())).isEqualTo(Duration.ofSeconds(1));
+        assertThat(timer.since(0)).isEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
