@@ -127,6 +127,7 @@ class LocalCommandTest {
         assertThat(run().drover("status").exit()).as("found without --agents").isZero();
         List<ProcessHandle> processes = processes();
         assertThat(processes).as("two agents").hasSize(2).allMatch(ProcessHandle::isAlive);
+assertEachAgentHasItsOwnConfiguration();
 
         Run.Result again = up();
         assertThat(again.exit()).isEqualTo(3);
@@ -222,11 +223,7 @@ class LocalCommandTest {
                 .containsPattern("node\\d\\.log");
     }
 
-    @Test
-    @Tag("integration")
-    @Tag("extended")
-    void theConfigurationOfEachAgentIsWhatTheAgentReads() throws IOException {
-        assertThat(up("--vms", "1").exit()).isZero();
+    private void assertEachAgentHasItsOwnConfiguration() throws IOException {
         Path directory = home.resolve(".drover/local");
         JsonNode config =
                 new YAMLMapper().readTree(directory.resolve("node2.yaml").toFile());

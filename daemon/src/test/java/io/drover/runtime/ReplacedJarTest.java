@@ -62,8 +62,9 @@ class ReplacedJarTest {
     void pack() throws IOException {
         jar = folder.resolve("drover.jar");
         Path classes = classes();
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
+        try (JarOutputStream out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)));
                 Stream<Path> files = Files.walk(classes)) {
+out.setLevel(Deflater.NO_COMPRESSION);
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 out.putNextEntry(
                         new JarEntry(classes.relativize(file).toString().replace(File.separatorChar, '/')));
@@ -93,8 +94,7 @@ class ReplacedJarTest {
                 .filter(element -> !Path.of(element).equals(classes))
                 .forEach(path::add);
         List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-cp",
+                ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1", "-cp",
                 String.join(File.pathSeparator, path),
                 mainClass));
         command.addAll(List.of(arguments));
