@@ -127,7 +127,7 @@ class LocalCommandTest {
         assertThat(run().drover("status").exit()).as("found without --agents").isZero();
         List<ProcessHandle> processes = processes();
         assertThat(processes).as("two agents").hasSize(2).allMatch(ProcessHandle::isAlive);
-assertEachAgentHasItsOwnConfiguration();
+        assertEachAgentHasItsOwnConfiguration();
 
         Run.Result again = up();
         assertThat(again.exit()).isEqualTo(3);

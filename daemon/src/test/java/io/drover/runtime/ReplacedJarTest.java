@@ -22,6 +22,7 @@ import io.drover.runtime.watchdog.WatchdogProcess;
 import io.drover.transport.Channels;
 import io.drover.transport.lease.LeaseClient;
 import io.drover.trial.simulated.SimulatedHypervisor;
+import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -39,6 +40,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -64,7 +66,7 @@ class ReplacedJarTest {
         Path classes = classes();
         try (JarOutputStream out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)));
                 Stream<Path> files = Files.walk(classes)) {
-out.setLevel(Deflater.NO_COMPRESSION);
+            out.setLevel(Deflater.NO_COMPRESSION);
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 out.putNextEntry(
                         new JarEntry(classes.relativize(file).toString().replace(File.separatorChar, '/')));
@@ -94,7 +96,9 @@ out.setLevel(Deflater.NO_COMPRESSION);
                 .filter(element -> !Path.of(element).equals(classes))
                 .forEach(path::add);
         List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElseThrow(), "-XX:TieredStopAtLevel=1", "-cp",
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
                 String.join(File.pathSeparator, path),
                 mainClass));
         command.addAll(List.of(arguments));

@@ -2,23 +2,39 @@ package io.drover.tls;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.MessageDigest;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** A key with a self-signed certificate, as controllers and WinRM listeners have them. Made by the JDK's keytool. */
+/** A key with a self-signed certificate, as controllers and WinRM listeners have them.  */
 public final class SelfSigned {
     private static final char[] STORE_PASSWORD = "changeit".toCharArray();
 
@@ -36,37 +52,40 @@ public final class SelfSigned {
      * @param names the names that it is for, such as {@code dns:localhost}
      */
     public static SelfSigned of(Path parent, String names) throws IOException, GeneralSecurityException {
+        KeyPair pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry("host", pair.getPrivate(), STORE_PASSWORD, new X509Certificate[] {certify(pair, names)});
         Path file = Files.createTempDirectory(parent, "tls").resolve("store.p12");
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-J-XX:TieredStopAtLevel=1",
-                "-J-XX:+UseSerialGC",
-                "-genkeypair",
-                "-alias",
-                "host",
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=host",
-                "-validity",
-                "2"));
-        command.addAll(
-                List.of("-ext", "san=" + names, "-ext", "bc:c", "-storetype", "PKCS12", "-keystore", file.toString()));
-        command.addAll(List.of("-storepass", new String(STORE_PASSWORD)));
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        try {
-            if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                process.destroyForcibly();
-                throw new IOException("keytool failed");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException(e);
+        try (OutputStream out = Files.newOutputStream(file)) {
+            store.store(out, STORE_PASSWORD);
         }
-        return load(file);
+        return new SelfSigned(store, file);
+    }
+
+    private static X509Certificate certify(KeyPair pair, String names) throws IOException, GeneralSecurityException {
+        X500Principal host = new X500Principal("CN=host");
+        Instant now = Instant.now();
+        GeneralName[] alternatives = Stream.of(names.split(",", -1))
+                .map(name -> name.split(":", 2))
+                .map(name ->
+                        new GeneralName(name[0].equals("ip") ? GeneralName.iPAddress : GeneralName.dNSName, name[1]))
+                .toArray(GeneralName[]::new);
+        try {
+            return new JcaX509CertificateConverter()
+                    .getCertificate(new JcaX509v3CertificateBuilder(
+                                    host,
+                                    new BigInteger(63, new SecureRandom()),
+                                    Date.from(now),
+                                    Date.from(now.plus(Duration.ofDays(2))),
+                                    host,
+                                    pair.getPublic())
+                            .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(alternatives))
+                            .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
+                            .build(new JcaContentSignerBuilder("SHA384withECDSA").build(pair.getPrivate())));
+        } catch (OperatorCreationException e) {
+            throw new GeneralSecurityException(e);
+        }
     }
 
     public static SelfSigned load(Path file) throws IOException, GeneralSecurityException {
