@@ -372,12 +372,7 @@ class ArchitectureTest {
                         // These share their readings with another process.
                         "LeaseWiring",
                         "WatchdogMemory",
-                        "WatchdogProcess",
-                        // These time a socket.
-                        "Deadline",
-                        "HostLogins",
-                        "WsmanSession",
-                        "HostWalk");
+                        "WatchdogProcess");
     }
 
     @Test
@@ -396,11 +391,11 @@ class ArchitectureTest {
                 .check(PRODUCTION);
     }
 
-    /** The other adapters are tested against real programs, whose time no test can hasten. */
+    /** Sockets and the other adapters are tested against real programs, whose time no test can hasten. */
     @Test
     void theHypervAdapterWaitsOnTheClockThatItIsGiven() {
         assertThat(classesWith(access -> is(access, MonotonicClock.class, "SYSTEM")
-                        && access.getOriginOwner().getPackageName().startsWith(inDrover("hyperv"))))
+                        && access.getOriginOwner().getPackageName().matches(inDrover("hyperv(?!.wsman).*"))))
                 .containsExactlyInAnyOrder(
                         // These choose the clock for a real host.
                         "FailoverParts",

@@ -1,6 +1,7 @@
 package io.drover.hyperv.wsman;
 
 import io.drover.hyperv.wsman.CimException.Kind;
+import io.drover.platform.polling.Deadline;
 import io.drover.platform.remote.RemoteText;
 import java.time.Duration;
 import java.util.EnumSet;

@@ -1,5 +1,6 @@
 package io.drover.hyperv.wsman;
 
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

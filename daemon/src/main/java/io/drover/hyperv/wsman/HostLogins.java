@@ -2,6 +2,8 @@ package io.drover.hyperv.wsman;
 
 import io.drover.hyperv.wsman.CimException.Kind;
 import io.drover.hyperv.wsman.HttpExchanges.Answer;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.net.HttpURLConnection;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -37,7 +39,7 @@ final class HostLogins implements Answers {
     private final Optional<HttpExchanges> local;
     private final Duration askEvery;
     private final AtomicBoolean isAsking = new AtomicBoolean();
-    private volatile long askAtNs = System.nanoTime();
+    private volatile Deadline nextAsking = MonotonicClock.SYSTEM.in(Duration.ZERO);
 
     /** Whether requests skip Kerberos, so that none waits for a silent controller. */
     private volatile boolean isLocal;
@@ -89,7 +91,7 @@ final class HostLogins implements Answers {
     }
 
     private void askInBackground() {
-        if (System.nanoTime() - askAtNs >= 0 && isAsking.compareAndSet(false, true)) {
+        if (nextAsking.isOver() && isAsking.compareAndSet(false, true)) {
             Thread thread = new Thread(this::ask, "wsman-kerberos-retry");
             thread.setDaemon(true);
             thread.start();
@@ -98,7 +100,7 @@ final class HostLogins implements Answers {
 
     private void ask() {
         try {
-            usual.tryToProve(Deadline.in(BACKGROUND_WAIT));
+            usual.tryToProve(MonotonicClock.SYSTEM.in(BACKGROUND_WAIT));
             outage.ifPresent(why -> LOG.info("Kerberos gives tickets again"));
             outage = Optional.empty();
             isLocal = false;
@@ -110,7 +112,7 @@ final class HostLogins implements Answers {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            askAtNs = System.nanoTime() + askEvery.toNanos();
+            nextAsking = MonotonicClock.SYSTEM.in(askEvery);
             isAsking.set(false);
         }
     }

@@ -2,6 +2,7 @@ package io.drover.hyperv.wsman;
 
 import com.google.common.base.Ticker;
 import io.drover.hyperv.wsman.CimException.Kind;
+import io.drover.platform.polling.Deadline;
 import io.drover.platform.remote.BoundedBody;
 import io.drover.platform.remote.RemoteText;
 import java.io.IOException;

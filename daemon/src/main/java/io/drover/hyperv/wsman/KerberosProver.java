@@ -2,6 +2,8 @@ package io.drover.hyperv.wsman;
 
 import com.google.common.base.Throwables;
 import io.drover.hyperv.wsman.CimException.Kind;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.net.http.HttpHeaders;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -80,7 +82,7 @@ final class KerberosProver implements Prover {
     public Proof begin(Optional<X509Certificate> certificate, Deadline deadline) throws InterruptedException {
         Future<Proof> made = submit(() -> sspi.isPresent() ? ofWindows(sspi.get(), certificate) : make());
         boolean isBrief = isKdcAway && deadline.remainingNs() > WAIT_WITHOUT_KDC.toNanos();
-        Deadline limit = isBrief ? Deadline.in(WAIT_WITHOUT_KDC) : deadline;
+        Deadline limit = isBrief ? MonotonicClock.SYSTEM.in(WAIT_WITHOUT_KDC) : deadline;
         try {
             Proof proof = made.get(limit.remainingNs(), TimeUnit.NANOSECONDS);
             isKdcAway = false;

@@ -1,5 +1,6 @@
 package io.drover.hyperv.wsman;
 
+import io.drover.platform.polling.Deadline;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package io.drover.hyperv.wsman;
 
+import io.drover.platform.polling.Deadline;
 import java.net.HttpURLConnection;
 import java.net.http.HttpHeaders;
 import java.security.cert.X509Certificate;

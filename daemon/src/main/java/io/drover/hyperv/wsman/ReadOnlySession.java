@@ -1,5 +1,7 @@
 package io.drover.hyperv.wsman;
 
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -28,7 +30,7 @@ public final class ReadOnlySession implements CimSession {
     /** Takes over a session, whose calls all end within the limit. */
     public ReadOnlySession(CimSession session, Duration limit) {
         this.session = session;
-        this.end = Deadline.in(limit);
+        this.end = MonotonicClock.SYSTEM.in(limit);
         this.forCluster = limit.dividedBy(3);
     }
 

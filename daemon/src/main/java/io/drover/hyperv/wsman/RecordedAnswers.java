@@ -1,5 +1,6 @@
 package io.drover.hyperv.wsman;
 
+import io.drover.platform.polling.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;

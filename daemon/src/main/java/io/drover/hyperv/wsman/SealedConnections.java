@@ -8,6 +8,7 @@ import com.google.common.base.Ticker;
 import io.drover.hyperv.wsman.CimException.Kind;
 import io.drover.hyperv.wsman.HttpExchanges.Answer;
 import io.drover.hyperv.wsman.HttpExchanges.Broken;
+import io.drover.platform.polling.Deadline;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;

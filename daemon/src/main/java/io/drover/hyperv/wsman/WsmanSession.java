@@ -1,6 +1,8 @@
 package io.drover.hyperv.wsman;
 
 import io.drover.hyperv.wsman.CimException.Kind;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.platform.remote.RemoteText;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -89,7 +91,7 @@ public final class WsmanSession implements CimSession {
      */
     public static List<String> schemesOf(WsmanSettings settings, Duration within) {
         try (HttpExchanges host = new HttpExchanges(settings, Prover.of(settings))) {
-            return host.schemes(Deadline.in(within));
+            return host.schemes(deadline(within));
         }
     }
 
@@ -106,28 +108,28 @@ public final class WsmanSession implements CimSession {
 
     @Override
     public CimInstance get(CimReference target, Duration within) {
-        Deadline deadline = Deadline.in(within);
+        Deadline deadline = deadline(within);
         XmlElement instance = call(envelopes.get(target, deadline), true, deadline);
         return InstanceXml.instance(instance, target.cimClass().namespace());
     }
 
     @Override
     public void enumerate(CimQuery query, Duration within, Consumer<? super CimInstance> each) {
-        new CimEnumeration(this, envelopes, query, Deadline.in(within))
+        new CimEnumeration(this, envelopes, query, deadline(within))
                 .run(false, item -> each.accept(InstanceXml.instance(item, query.namespace())));
     }
 
     @Override
     public List<CimReference> references(CimQuery query, Duration within) {
         List<CimReference> references = new ArrayList<>();
-        new CimEnumeration(this, envelopes, query, Deadline.in(within))
+        new CimEnumeration(this, envelopes, query, deadline(within))
                 .run(true, item -> references.add(InstanceXml.reference(item)));
         return List.copyOf(references);
     }
 
     @Override
     public CimResult invoke(CimInvocation invocation, Duration within) {
-        Deadline deadline = Deadline.in(within);
+        Deadline deadline = deadline(within);
         XmlElement output = call(envelopes.invoke(invocation, deadline), false, deadline);
         try {
             if (!output.localName().equalsIgnoreCase(invocation.method() + "_OUTPUT")) {
@@ -143,7 +145,7 @@ public final class WsmanSession implements CimSession {
 
     @Override
     public CimIdentity identify(Duration within) {
-        XmlElement identity = call(envelopes.identify(), true, Deadline.in(within));
+        XmlElement identity = call(envelopes.identify(), true, deadline(within));
         if (!identity.is(WsmanNames.IDENTITY, "IdentifyResponse")) {
             throw CimException.protocol("the server at " + settings.endpoint() + " answered with "
                     + RemoteText.of(identity.localName()) + " (expected: IdentifyResponse)");
@@ -154,6 +156,13 @@ public final class WsmanSession implements CimSession {
                 identityText(identity, "ProtocolVersion"));
     }
 
+    private static Deadline deadline(Duration within) {
+        if (!within.isPositive()) {
+            throw new IllegalArgumentException("time for a call " + within + " (expected: > PT0S)");
+        }
+        return MonotonicClock.SYSTEM.in(within);
+    }
+
     private static String identityText(XmlElement identity, String name) {
         return identity.child(WsmanNames.IDENTITY, name)
                 .map(each -> RemoteText.of(each.text()))
@@ -162,14 +171,14 @@ public final class WsmanSession implements CimSession {
 
     /** Sends a request and returns the single element in the response body. */
     XmlElement call(Envelopes.Request request, boolean repeatable, Deadline deadline) {
-        long begun = System.nanoTime();
+        long begun = MonotonicClock.SYSTEM.nanos();
         HttpExchanges.Answer answer = answers.send(request, repeatable, deadline);
         listener.accept(new WsmanExchange(
                 request.what(),
                 request.document(),
                 answer.status(),
                 new String(answer.body(), StandardCharsets.UTF_8),
-                Duration.ofNanos(System.nanoTime() - begun)));
+                MonotonicClock.SYSTEM.since(begun)));
         refusal(answer.status(), request.what() + " at " + settings.endpoint(), settings)
                 .ifPresent(refusal -> {
                     throw refusal;

@@ -10,6 +10,8 @@ import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.ReadOnlySession;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.report.HostReading;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +31,7 @@ final class HostWalk {
     private final List<Address> named;
     private final Function<Address, CimSession> connect;
     private final Progress progress;
-    private final long endNanos;
+    private final Deadline end;
     private final Set<String> known = new ConcurrentSkipListSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> answered = new ConcurrentSkipListSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Queue<Supplier<Optional<HostReading>>> pending = new ConcurrentLinkedQueue<>();
@@ -45,7 +47,7 @@ final class HostWalk {
         this.named = named;
         this.connect = connect;
         this.progress = progress;
-        this.endNanos = System.nanoTime() + limit.toNanos();
+        this.end = MonotonicClock.SYSTEM.in(limit);
         this.introductions = new CountDownLatch(named.size());
     }
 
@@ -88,7 +90,7 @@ final class HostWalk {
     }
 
     private Duration left() {
-        return Duration.ofNanos(Math.max(1, endNanos - System.nanoTime()));
+        return Duration.ofNanos(Math.max(1, end.remainingNs()));
     }
 
     /** Windows gives some names in upper case, for which Kerberos may know no service. */

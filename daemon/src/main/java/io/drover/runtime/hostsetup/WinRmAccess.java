@@ -10,6 +10,8 @@ import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimException.Kind;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.tls.ServerTrust;
 import java.net.URI;
 import java.time.Duration;
@@ -30,7 +32,7 @@ final class WinRmAccess {
     private static final Duration LOGIN_WAIT = Duration.ofSeconds(30);
 
     private final HostLogin login;
-    private final long endNanos;
+    private final Deadline end;
     private final Object passwordTurn = new Object();
     private volatile boolean isPasswordRight;
 
@@ -42,7 +44,7 @@ final class WinRmAccess {
     /** Takes the time for all hosts together. */
     WinRmAccess(HostLogin login, Duration limit) {
         this.login = login;
-        this.endNanos = System.nanoTime() + limit.toNanos();
+        this.end = MonotonicClock.SYSTEM.in(limit);
     }
 
     /**
@@ -189,7 +191,7 @@ final class WinRmAccess {
 
     /** Returns the wait, or less if the limit is near. Throws {@link CimException} once that is over. */
     private Duration atMost(Duration wait) {
-        Duration left = Duration.ofNanos(endNanos - System.nanoTime());
+        Duration left = end.remaining();
         if (!left.isPositive()) {
             throw CimException.of(Kind.TIMED_OUT, "no answer within the time limit")
                     .build();

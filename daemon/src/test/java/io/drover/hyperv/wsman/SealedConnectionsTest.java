@@ -15,6 +15,8 @@ import com.sun.jna.ptr.IntByReference;
 import com.sun.net.httpserver.HttpExchange;
 import io.drover.hyperv.wsman.CimException.Kind;
 import io.drover.hyperv.wsman.WsmanAuthentication.Negotiate;
+import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
@@ -130,7 +132,7 @@ class SealedConnectionsTest {
 
     private static HttpExchanges.Answer send(HttpExchanges exchanges, boolean isRead) {
         String id = "uuid:" + UUID.randomUUID();
-        Deadline deadline = Deadline.in(LONG);
+        Deadline deadline = MonotonicClock.SYSTEM.in(LONG);
         String document = "<s:Envelope><a:MessageID>" + id + "</a:MessageID></s:Envelope>";
         return exchanges.send(new Envelopes.Request("asking", id, document), isRead, deadline, deadline);
     }

@@ -53,6 +53,14 @@ class MonotonicClockTest {
     }
 
     @Test
+    void aDeadlineIsCappedButNeverExtended() {
+        Deadline end = new SkippingClock().in(LONG);
+
+        assertThat(end.atMost(SHORT).remaining()).isEqualTo(SHORT);
+        assertThat(end.atMost(LONG.plus(SHORT)).remaining()).isEqualTo(LONG);
+    }
+
+    @Test
     void anInterruptedThreadDoesNotSpin() {
         Thread.currentThread().interrupt();
         boolean holds = clock.until(() -> checks.incrementAndGet() < 0, LONG, SHORT);
