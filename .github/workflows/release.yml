@@ -2,74 +2,106 @@ name: Release
 
 on:
   push:
+    branches: [main]
     tags: ['v*']
+  pull_request:
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 jobs:
-  test:
+  version:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
-    # The tests need Debian's packages, and root for network namespaces, mounts and containers.
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v7
+        with: {persist-credentials: false}
+      - name: Check that the tag names the version in pom.xml
+        if: github.ref_type == 'tag'
+        run: |
+          version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
+          [[ $GITHUB_REF_NAME == "v$version" ]] || { echo "::error::pom.xml has the version $version"; exit 1; }
+
+  windows:
+    needs: version
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2022, windows-2025]
+    runs-on: ${{ matrix.os }}
+    # Only the zip of Server 2025 is published. Whether the runners of 2022 can start VMs is unknown.
+    continue-on-error: ${{ matrix.os == 'windows-2022' }}
+    timeout-minutes: 60
+    defaults:
+      run:
+        # Windows PowerShell 5.1, which is what a fresh server has.
+        shell: powershell
+    steps:
+      - uses: actions/checkout@v7
+        with: {persist-credentials: false}
+      - uses: ./.github/actions/tools
+      - name: Build the zip
+        run: mvn --batch-mode --no-transfer-progress -Pquick -Pwindows-zip -pl daemon -am package
+      - uses: actions/upload-artifact@v7
+        with:
+          name: zip-${{ matrix.os }}
+          path: target/drover-*-windows.zip
+          if-no-files-found: error
+      - name: Unpack it, inspect the runner with both logins, and run the self-test
+        run: .\deploy\windows\check\Test-Zip.ps1 -OutputFolder target\results -SummaryFile $env:GITHUB_STEP_SUMMARY
+      - if: always()
+        uses: actions/upload-artifact@v7
+        with:
+          name: results-${{ matrix.os }}
+          path: target/results
+
+  linux:
+    if: github.ref_type == 'tag'
+    needs: version
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
+    # The gate needs Debian's packages, and root for network namespaces, mounts and containers.
     container:
       image: debian:12
       options: --privileged --init
     steps:
-      - run: apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates curl git maven procps python3
-      - uses: actions/checkout@v5
+      - run: apt-get update -q && apt-get install -y -q --no-install-recommends bzip2 ca-certificates curl git maven procps python3
+      - uses: actions/checkout@v7
         # The upgrade builds the latest release.
         with: {persist-credentials: false, fetch-depth: 0}
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: ./.github/actions/tools
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
-      - run: .ci/run
-      - run: deploy/test -Dtest.tags='extended&!campaign'
-      - run: deploy/test ShippingIT
+      - run: deploy/test --all
       - if: failure()
-        uses: actions/upload-artifact@v6
-        with:
-          name: test-reports
-          path: '*/target/surefire-reports'
+        uses: actions/upload-artifact@v7
+        with: {name: test-reports, path: '*/target/surefire-reports'}
+      - run: deploy/package && deploy/check-packages
+      - uses: actions/upload-artifact@v7
+        with: {name: linux-packages, path: target/packages/drover*, if-no-files-found: error}
 
-  # jlink builds the zip's runtime on Linux, from a Windows JDK of its own version.
-  windows-jdk:
-    runs-on: windows-2025
-    timeout-minutes: 15
-    outputs:
-      version: ${{ steps.java.outputs.version }}
-    steps:
-      - id: java
-        uses: actions/setup-java@v5
-        with: {distribution: zulu, java-version: '25'}
-      - uses: actions/upload-artifact@v6
-        with:
-          name: windows-jdk
-          path: ${{ steps.java.outputs.path }}
-          retention-days: 1
-
-  packages:
-    needs: [test, windows-jdk]
+  publish:
+    needs: [windows, linux]
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 15
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v5
-        with: {persist-credentials: false}
-      - uses: ./.github/actions/tools
-        with:
-          java-version: ${{ needs.windows-jdk.outputs.version }}
-      - uses: actions/download-artifact@v7
-        with:
-          name: windows-jdk
-          path: ${{ runner.temp }}/windows-jdk
-      - run: sudo apt-get update -q && sudo apt-get install -y -q rpm go-md2man
-      - run: deploy/package --windows-jdk "$RUNNER_TEMP/windows-jdk"
-      - name: Check that the tag names the version in pom.xml
-        run: ls "target/packages/drover-${GITHUB_REF_NAME#v}-windows.zip"
-      - name: Draft a release with the packages and their checksums
-        run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes 'See CHANGELOG.md.' target/packages/*
+      - uses: actions/download-artifact@v8
+        with: {name: zip-windows-2025, path: release}
+      - uses: actions/download-artifact@v8
+        with: {name: linux-packages, path: release}
+      - uses: actions/download-artifact@v8
+        with: {name: results-windows-2025, path: results}
+      - name: Publish the packages, the self-test's report and their checksums
+        working-directory: release
         env:
           GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          cp ../results/report.md self-test.md
+          sha256sum drover* self-test.md >SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --verify-tag --prerelease --title "Drover ${GITHUB_REF_NAME#v}" \
+            --notes "See [the changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md)." ./*

@@ -13,10 +13,10 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/tools
       - run: mvn --batch-mode --no-transfer-progress verify -Prelease -DskipITs -Darchive.skip
       - run: deploy/check-shell && deploy/check-javascript
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with: {name: test-reports, path: '*/target/surefire-reports'}

@@ -1,18 +1,14 @@
 name: Tools
 description: Puts a JDK, Maven and Node.js of the versions that the build needs on the PATH.
-inputs:
-  java-version:
-    description: The version of the JDK.
-    default: '25'
 runs:
   using: composite
   steps:
     - uses: actions/setup-java@v5
       with:
-        # The Windows zip is linked from jmods, which Temurin leaves out.
+        # The packages' runtimes are linked from jmods, which Temurin leaves out.
         distribution: zulu
-        java-version: ${{ inputs.java-version }}
-    - uses: actions/setup-node@v5
+        java-version: '25'
+    - uses: actions/setup-node@v7
       with: {node-version: '26'}
     # The runner's Maven may be older. Outside the checkout, it can still fetch its successor.
     - shell: bash

@@ -1,9 +1,10 @@
 <#
 .SYNOPSIS
-Unpacks the Windows zip and runs its self-test without asking. Meant for a disposable machine, such as a CI runner.
+Unpacks the Windows zip, inspects this machine, and runs the self-test without asking. Meant for a disposable machine,
+such as a CI runner.
 
 .DESCRIPTION
-Exits with the self-test's code. The unpacked folder stays.
+Exits with the self-test's code, or with 1 if only the inspection failed. The unpacked folder stays.
 
 .PARAMETER Zip
 The zip. A wildcard must match exactly one file.
@@ -33,6 +34,15 @@ Expand-Archive -LiteralPath $found[0].FullName -DestinationPath $Destination
 $unpacked = Join-Path $Destination ($found[0].BaseName -replace '-windows$')
 $output = (New-Item -ItemType Directory -Path $OutputFolder -Force).FullName
 
+# This comes first, because the self-test changes WinRM. A failure here must not hide the self-test's results.
+$inspected = $true
+try {
+    & (Join-Path $PSScriptRoot 'Test-Logins.ps1') -Drover (Join-Path $unpacked 'bin/drover.cmd') -OutputFolder $output
+} catch {
+    $inspected = $false
+    Write-Host "FAILED  $_"
+}
+
 # A process of its own always has an exit code, and does not inherit this script's preferences.
 $shell = (Get-Process -Id $PID).Path
 & $shell -NoProfile -File (Join-Path $unpacked 'windows/Test-DroverHost.ps1') -SelfTest -Force -OutputFolder $output
@@ -41,5 +51,8 @@ $code = $LASTEXITCODE
 $report = Join-Path $output 'report.md'
 if ($SummaryFile -and (Test-Path -LiteralPath $report)) {
     [IO.File]::AppendAllText($SummaryFile, [IO.File]::ReadAllText($report))
+}
+if ($code -eq 0 -and -not $inspected) {
+    exit 1
 }
 exit $code
