@@ -42,6 +42,7 @@ public final class Packager {
             usage, in the root of a built checkout: java deploy/java/Packager.java COMMAND
               documents FOLDER               writes the manual and the licenses of the libraries
               modules                        prints the Java modules that a runtime needs
+              windows-modules                prints those of a runtime for Windows
               windows-runtime JDK            links daemon/target/windows-runtime from a Windows JDK
               windows-zip FOLDER [RUNTIME]   writes the zip, and prints its path""";
 
@@ -72,8 +73,12 @@ public final class Packager {
     private static final String ZIP_README = """
             # Drover
 
-            Begin with [Install](manual/docs/install.md).
-            The rest of [the manual](manual/README.md#manual) is beside it.
+            To see whether your hosts could be patched now, run this here. It installs nothing, and only reads:
+
+                bin\\drover inspect HOST --html report.html
+
+            [Inspect](manual/docs/inspect.md) explains the logins and the report, and
+            [Install](manual/docs/install.md) sets up agents. [The manual](manual/README.md#manual) has the rest.
             """;
 
     /** The package's files by their paths, which use slashes. Sorted, so that the zip is reproducible. */
@@ -86,6 +91,8 @@ public final class Packager {
             new Packager().writeDocuments(paths.get(0));
         } else if (command.equals("modules") && paths.isEmpty()) {
             System.out.println(modules());
+        } else if (command.equals("windows-modules") && paths.isEmpty()) {
+            System.out.println(windowsModules());
         } else if (command.equals("windows-runtime") && paths.size() == 1) {
             linkWindowsRuntime(paths.get(0));
         } else {
@@ -234,6 +241,11 @@ public final class Packager {
                 + ",java.logging,java.security.sasl,jdk.naming.dns,jdk.security.auth,jdk.unsupported";
     }
 
+    /** Adds Windows' certificate stores and code pages. */
+    private static String windowsModules() {
+        return modules() + ",jdk.crypto.mscapi,jdk.charsets";
+    }
+
     private static void linkWindowsRuntime(Path jdk) throws IOException {
         // jlink writes classes of its own into the runtime, so the Windows JDK must have exactly its version.
         String version = System.getProperty("java.version");
@@ -251,8 +263,7 @@ public final class Packager {
             require(Files.exists(jdk.resolve("jmods/java.base.jmod")), jdk + " lacks jmods" + remedy);
             Collections.addAll(arguments, "--module-path", jdk.resolve("jmods").toString());
         }
-        // Windows adds its certificate stores and code pages.
-        Collections.addAll(arguments, "--add-modules", modules() + ",jdk.crypto.mscapi,jdk.charsets");
+        Collections.addAll(arguments, "--add-modules", windowsModules());
         Collections.addAll(arguments, "--strip-java-debug-attributes", "--no-header-files", "--no-man-pages");
         Collections.addAll(arguments, "--output", WINDOWS_RUNTIME.toString());
         deleteTree(WINDOWS_RUNTIME);

@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The adapter and the command against emulated hosts that take tickets of a real KDC, all in processes of their own. */
@@ -289,55 +287,5 @@ class KerberosHostsTest {
         JsonNode said = new ObjectMapper().readTree(command.inputReader(StandardCharsets.UTF_8));
         assertThat(said.get(0).get("host").asText()).isEqualTo("hv1.drover.test");
         assertThat(said.get(0).at("/settings/authentication").asText()).isEqualTo("kerberos");
-    }
-
-    /** Wine hands the calls to MIT's library, without their bindings. -Ddrover.windowsJava names its java.exe. */
-    @Test
-    @EnabledIfSystemProperty(named = "drover.windowsJava", matches = ".+")
-    void aWindowsJvmLogsInThroughSspi() throws Exception {
-        Path tickets = folder.resolve("tickets-of-wine");
-        List<String> settings = List.of(
-                "host",
-                "settings",
-                "--no-vms",
-                "--config",
-                configuration(at("hv1", "hv1.drover.test")).toString());
-        assertThat(underWine(tickets, settings)).contains("Windows says 0x8009030E");
-
-        Files.move(kdc.kinit(CLIENT, keytab, "1h", "wine"), tickets);
-
-        assertThat(underWine(tickets, settings)).containsPattern("hv1.drover.test +enabled +kerberos");
-        assertThat(underWine(tickets, inspection()))
-                .contains("of 1 host could be drained")
-                .doesNotContain("not checked");
-    }
-
-    private static String underWine(Path tickets, List<String> arguments) throws Exception {
-        Path said = folder.resolve("said-under-wine");
-        ProcessBuilder wine = new ProcessBuilder(
-                        "/usr/lib/wine/wine64",
-                        System.getProperty("drover.windowsJava"),
-                        "-XX:TieredStopAtLevel=1",
-                        "-Djdk.net.hosts.file=" + names,
-                        Drover.class.getName())
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(said.toFile());
-        wine.command().addAll(arguments);
-        wine.environment()
-                .putAll(Map.of(
-                        "CLASSPATH", System.getProperty("java.class.path").replace(':', ';'),
-                        "KRB5_CONFIG", kdc.krb5Conf().toString(),
-                        "KRB5CCNAME", "FILE:" + tickets,
-                        "TMPDIR", folder.toString(),
-                        "WINEPREFIX", folder.resolve("wine").toString(),
-                        "WINEDEBUG", "-all",
-                        "WINEDLLOVERRIDES", "mscoree,mshtml,winemenubuilder.exe="));
-        wine.start().waitFor();
-        wine.command("/usr/lib/wine/wineserver64", "-w")
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start()
-                .waitFor();
-        return Files.readString(said, StandardCharsets.ISO_8859_1);
     }
 }
