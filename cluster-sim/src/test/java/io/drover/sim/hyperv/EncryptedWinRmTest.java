@@ -183,7 +183,8 @@ class EncryptedWinRmTest {
                 fronts.get(0).address(),
                 fronts.get(1).address(),
                 fronts.get(2).address(),
-                "http://" + name(4) + ":" + behind.endpoint("hv1").getPort());
+                "http://" + name(4) + ":" + behind.endpoint("hv1").getPort(),
+                name(5));
 
         assertThat(ended.code()).as(ended.toString()).isEqualTo(6);
         assertThat(ended.notChecked())
@@ -192,7 +193,10 @@ class EncryptedWinRmTest {
                         text -> assertThat(text).contains("hv2", "the answer is refused: it was changed on its way"),
                         text -> assertThat(text)
                                 .contains("hv3", "the answer is refused: it belongs to another request"),
-                        text -> assertThat(text).contains("hv4", "the login failed", "Kerberos code 7"));
+                        text -> assertThat(text).contains("hv4", "the login failed", "Kerberos code 7"),
+                        text -> assertThat(text).contains("hv5", "its name is not known"));
+        assertThat(ended.json().get("notChecked").findValuesAsText("remedy").getLast())
+                .startsWith("check its name");
     }
 
     @Test

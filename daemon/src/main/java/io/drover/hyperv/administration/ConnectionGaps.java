@@ -6,6 +6,7 @@ import io.drover.hyperv.wsman.CimException;
 import io.drover.model.report.HostReading.Gap;
 import io.drover.model.report.HostReading.Part;
 import io.drover.tls.ServerTrust;
+import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,12 +25,14 @@ final class ConnectionGaps {
                         part,
                         "it cannot be reached: "
                                 + ServerTrust.explain(Objects.requireNonNullElse(call.getCause(), call)),
-                        "check that it is up, and that its firewall lets WinRM in: Test-WSMan HOST");
+                        isCausedBy(call, UnresolvedAddressException.class)
+                                ? "check its name, or name it by one that this machine resolves"
+                                : "check that it is up, and that its firewall lets WinRM in: Test-WSMan HOST");
             case TLS ->
                 gap(
                         part,
                         "no trusted connection: " + why,
-                        Throwables.getCausalChain(call).stream().anyMatch(CertificateException.class::isInstance)
+                        isCausedBy(call, CertificateException.class)
                                 ? "use the name in its certificate, and give its CA with --trusted-certificates"
                                 : "check its listener for HTTPS; name one for HTTP as http://HOST:PORT");
             case LOGIN_NOT_OFFERED ->
@@ -61,6 +64,10 @@ final class ConnectionGaps {
             case KERBEROS_OTHER -> gap(part, login, "");
             default -> Optional.empty();
         };
+    }
+
+    private static boolean isCausedBy(CimException call, Class<? extends Exception> type) {
+        return Throwables.getCausalChain(call).stream().anyMatch(type::isInstance);
     }
 
     private static Optional<Gap> gap(Part part, String why, String remedy) {

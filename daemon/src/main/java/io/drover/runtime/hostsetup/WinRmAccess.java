@@ -1,5 +1,6 @@
 package io.drover.runtime.hostsetup;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
 import io.drover.cli.command.HostLogin;
 import io.drover.config.HypervisorConfig.Hyperv;
@@ -14,6 +15,7 @@ import io.drover.platform.polling.Deadline;
 import io.drover.platform.polling.MonotonicClock;
 import io.drover.tls.ServerTrust;
 import java.net.URI;
+import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -118,6 +120,10 @@ final class WinRmAccess {
                 HypervConnection.requireLoginOffered(at(address), within);
                 return at(address);
             } catch (CimException e) {
+                if (Throwables.getRootCause(e) instanceof UnresolvedAddressException) {
+                    // No other port can do better.
+                    throw e;
+                }
                 failures.put(address, e);
             }
         }
