@@ -2,6 +2,7 @@ package io.drover.cli;
 
 import io.drover.cli.command.Quiet;
 import io.drover.cli.command.RootCommand;
+import io.drover.cli.output.PluginLine;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
 import io.drover.shell.CommandException;
@@ -28,8 +29,12 @@ public final class Drover {
 
     private final RootCommand program;
 
-    private Drover(RootCommand program) {
+    /** A monitoring system would take the exit code of a mistyped option for a critical finding. */
+    private final boolean isPlugin;
+
+    private Drover(RootCommand program, boolean isPlugin) {
         this.program = program;
+        this.isPlugin = isPlugin;
     }
 
     /** Runs a command and exits with its code. */
@@ -44,7 +49,7 @@ public final class Drover {
     /** Runs a command in the given environment and returns its exit code. */
     public static int run(Surroundings surroundings, String... typed) {
         RootCommand program = new RootCommand(surroundings);
-        Drover drover = new Drover(program);
+        Drover drover = new Drover(program, List.of(typed).contains(PluginLine.OPTION));
         CommandLine root = new CommandLine(program);
         String[] args = CommandTree.withTodaysNames(root, typed);
         CommandLine commandLine = CommandTree.of(root, args);
@@ -100,8 +105,7 @@ public final class Drover {
             remedies(unmatched).forEach(remedy -> text.append("\n  to do: ").append(remedy));
         }
         text.append("\n  help:  ").append(at.getCommandSpec().qualifiedName()).append(" --help");
-        program.note(text.toString());
-        return ExitCode.USAGE.number();
+        return complain(text.toString(), ExitCode.USAGE);
     }
 
     /** Lists the commands in place of picocli's guesses, which go by pairs of letters and are mostly wrong. */
@@ -126,16 +130,25 @@ public final class Drover {
         if (e instanceof CommandException failure) {
             return complain(failure);
         }
-        program.note("drover: " + at.getCommandSpec().qualifiedName() + " failed with an internal error" + "\n  why:   "
-                + e + "\n  to do: run the command again with DROVER_DEBUG=1, and include the output in a bug report");
+        int code = complain(
+                "drover: " + at.getCommandSpec().qualifiedName() + " failed with an internal error" + "\n  why:   " + e
+                        + "\n  to do: run the command again with DROVER_DEBUG=1, and include the output in a bug report",
+                ExitCode.FAILED);
         if (program.surroundings().variable("DROVER_DEBUG").isPresent()) {
             e.printStackTrace(program.surroundings().err());
         }
-        return ExitCode.FAILED.number();
+        return code;
     }
 
     private int complain(CommandException failure) {
-        program.note(failure.text());
-        return failure.code().number();
+        return complain(failure.text(), failure.code());
+    }
+
+    private int complain(String text, ExitCode code) {
+        if (isPlugin) {
+            return PluginLine.failed(text).print(program.surroundings().out());
+        }
+        program.note(text);
+        return code.number();
     }
 }

@@ -54,6 +54,7 @@ final class HelpSections {
             "drover uptime sql1 --since 30d",
             "drover validate sql1 web1",
             "drover inspect hv1.corp.example --html report.html",
+            "drover inspect hv1.corp.example --accept not_an_owner:sql1 --nagios",
             "drover inspect --replay answers.jsonl",
             "drover support-bundle support.zip --config agent.yaml",
             "drover node drain hv1 --dry-run",

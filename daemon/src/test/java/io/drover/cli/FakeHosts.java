@@ -3,6 +3,8 @@ package io.drover.cli;
 import io.drover.cli.command.HostLogin;
 import io.drover.cli.command.HostServices;
 import io.drover.cli.command.InspectionRequest;
+import io.drover.cli.output.Inspected;
+import io.drover.model.inspection.Acceptances;
 import io.drover.proto.v1.HostChange;
 import io.drover.proto.v1.HostChangeState;
 import io.drover.proto.v1.HostFinding;
@@ -13,7 +15,6 @@ import io.drover.proto.v1.HostRequest;
 import io.drover.proto.v1.HostState;
 import io.drover.proto.v1.HostStates;
 import io.drover.proto.v1.HostVerification;
-import io.drover.proto.v1.Inspection;
 import io.drover.proto.v1.SmokeTestRequest;
 import io.drover.proto.v1.SmokeTestResult;
 import io.drover.proto.v1.SmokeTestStep;
@@ -150,12 +151,12 @@ public final class FakeHosts implements HostServices {
     }
 
     @Override
-    public Inspection inspect(InspectionRequest request, InspectionRequest.Progress progress) {
+    public Inspected inspect(InspectionRequest request, Acceptances acceptances, InspectionRequest.Progress progress) {
         throw new UnsupportedOperationException("InspectTest inspects emulated hosts");
     }
 
     @Override
-    public Inspection replay(Path recording) {
+    public Inspected replay(Path recording, Acceptances acceptances) {
         throw new UnsupportedOperationException("InspectTest inspects emulated hosts");
     }
 

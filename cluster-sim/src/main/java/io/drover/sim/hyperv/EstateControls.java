@@ -10,6 +10,7 @@ import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.Refit;
 import io.drover.sim.hyperv.host.ReplicaServer;
 import io.drover.sim.hyperv.host.RolePolicy;
+import io.drover.sim.hyperv.host.Servicing;
 import io.drover.sim.hyperv.host.Vm;
 import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.hyperv.host.WindowsSetup;
@@ -54,6 +55,7 @@ final class EstateControls {
                         .equipment()
                         .setUsedPercent(query.text("drive"), Long.parseLong(query.text("used"))));
         all.put("/host/setup", this::setUp);
+        all.put("/host/update", this::update);
         all.put(
                 "/vm/settings",
                 query -> new WindowsSetup(host(query))
@@ -111,6 +113,17 @@ final class EstateControls {
                 .ifPresent(host(query).replicaServer()::accept);
         query.flag("fibre-channel").ifPresent(equipment::setFibreChannel);
         query.list("keys-of").forEach(other -> equipment.copyKeysOf(hosts.host(other)));
+    }
+
+    private void update(ControlQuery query) {
+        host(query)
+                .equipment()
+                .servicing()
+                .install(
+                        query.text("id"),
+                        query.text("on"),
+                        Long.parseLong(query.text("revision")),
+                        query.find("awaits").map(word -> ControlQuery.choice("key", word, Servicing.Reboot.values())));
     }
 
     private void log(ControlQuery query) {

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.drover.engine.coordinator.status.Inspection;
-import io.drover.engine.coordinator.status.Inspection.Answer;
 import io.drover.model.Grade;
+import io.drover.model.inspection.GradedAnswer;
+import io.drover.model.inspection.JudgedHost;
 import io.drover.model.vm.MoveCondition;
 import io.drover.sim.estates.EmulatedEstate.Outcome;
 import java.io.IOException;
@@ -79,7 +80,7 @@ class GeneratedEstatesTest {
             Path files = folder.resolve("files");
             try (EmulatedEstate emulated = new EmulatedEstate(estate, files)) {
                 inspection = inspection == null ? emulated.inspect() : inspection;
-                Answer answer = ask(inspection, question, estate, emulated);
+                GradedAnswer answer = ask(inspection, question, estate, emulated);
                 Outcome outcome = emulated.play(question);
                 grades.merge(answer.grade(), 1, Integer::sum);
                 mistake(estate, question, answer, outcome)
@@ -90,8 +91,8 @@ class GeneratedEstatesTest {
         }
     }
 
-    private static Answer ask(Inspection inspection, Question question, Estate estate, EmulatedEstate emulated) {
-        Inspection.Host source = inspection.hosts().stream()
+    private static GradedAnswer ask(Inspection inspection, Question question, Estate estate, EmulatedEstate emulated) {
+        JudgedHost source = inspection.hosts().stream()
                 .filter(host -> host.name().equals(emulated.name(0)))
                 .findFirst()
                 .orElseThrow();
@@ -102,7 +103,7 @@ class GeneratedEstatesTest {
         };
     }
 
-    private Optional<String> mistake(Estate estate, Question question, Answer answer, Outcome outcome) {
+    private Optional<String> mistake(Estate estate, Question question, GradedAnswer answer, Outcome outcome) {
         Optional<Grade> expected = estate.expected(question);
         boolean namesSave = answer.causes().contains(MoveCondition.SAVED_MOVE);
         if (answer.grade() == Grade.YES && !holds(question, outcome, namesSave)) {
@@ -132,7 +133,7 @@ class GeneratedEstatesTest {
         return Optional.empty();
     }
 
-    private static boolean isLeftToTheOrder(Estate estate, Answer answer) {
+    private static boolean isLeftToTheOrder(Estate estate, GradedAnswer answer) {
         return answer.causes().equals(Set.of(MoveCondition.MEMORY))
                 && estate.causes().stream().anyMatch(planted -> planted.cause() == Cause.CROWD);
     }

@@ -291,7 +291,7 @@ class InspectTest {
 
         Ended ended = inspect(at("hv1"), "--html=report.html");
 
-        assertThat(ended.out()).containsPattern("role1\\S* is no role of a Windows cluster");
+        assertThat(ended.out()).containsPattern("role1( \\(\\w+\\))? is no role of a Windows cluster");
         assertThat(Files.readString(folder.resolve("report.html")))
                 .contains("Degraded: 2 of 3 hosts", "&lt;script&gt;alert(1)&lt;/script&gt;", "File Share Witness")
                 .doesNotContain("<script", "src=", "href=");

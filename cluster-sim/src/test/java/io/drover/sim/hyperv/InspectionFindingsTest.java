@@ -4,16 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.drover.engine.coordinator.status.Inspection;
-import io.drover.engine.coordinator.status.Inspection.Verdict;
-import io.drover.engine.coordinator.status.InspectionFindings;
-import io.drover.engine.coordinator.status.InspectionFindings.Finding;
-import io.drover.engine.coordinator.status.InspectionFindings.Level;
 import io.drover.hyperv.administration.HostReader;
 import io.drover.hyperv.wsman.ReadOnlySession;
 import io.drover.hyperv.wsman.WsmanSession;
+import io.drover.model.inspection.Acceptances;
+import io.drover.model.inspection.EstateFinding;
+import io.drover.model.inspection.EstateFinding.Level;
+import io.drover.model.inspection.EstateReport;
+import io.drover.model.inspection.EstateVerdict;
+import io.drover.model.inspection.InspectionCheck;
+import io.drover.model.inspection.InspectionReport;
+import io.drover.model.inspection.JudgedHost;
 import io.drover.model.report.HostReading;
 import io.drover.sim.hypervadapter.Emulated;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,12 +54,67 @@ class InspectionFindingsTest extends ControlFixture {
     }
 
     /** Plays requests that are separated by spaces, and inspects all hosts. */
-    private Inspection after(String requests) throws Exception {
+    private InspectionReport after(String requests) throws Exception {
         post(requests.split(" +", -1));
-        return new Inspection(
-                hosts.hostNames().stream().map(this::read).toList(),
-                0,
-                hosts.site().timeline().instant());
+        return judged(hosts.hostNames().stream().map(this::read));
+    }
+
+    private InspectionReport judged(Stream<HostReading> readings) {
+        return Inspection.report(
+                Inspection.apart(readings.toList(), 0, hosts.site().timeline().instant()), Acceptances.NONE);
+    }
+
+    private HostReading inDomain(String name, String domain) {
+        HostReading host = read(name);
+        return new HostReading(
+                name + domain,
+                host.guests(),
+                host.memoryFree(),
+                host.cpus(),
+                host.switches(),
+                host.surveyed(),
+                host.abilities(),
+                host.windows(),
+                host.checks(),
+                host.patches(),
+                host.gaps());
+    }
+
+    @Test
+    void twoDomainsMayHaveClustersAndHostsOfTheSameNames() throws Exception {
+        List<HostReading> sound = List.of(inDomain("hv1", ".a.test"), inDomain("hv2", ".a.test"));
+        post("cluster/witness?state=failed");
+
+        InspectionReport report = judged(
+                Stream.concat(sound.stream(), Stream.of(inDomain("hv1", ".b.test"), inDomain("hv2", ".b.test"))));
+
+        assertThat(report.estates())
+                .extracting(EstateReport::name, EstateReport::verdict)
+                .containsExactly(
+                        tuple("WINCLUSTER.a.test", EstateVerdict.HEALTHY),
+                        tuple("WINCLUSTER.b.test", EstateVerdict.DEGRADED));
+        assertThat(report.hosts())
+                .filteredOn(JudgedHost::isReady)
+                .map(JudgedHost::name)
+                .containsExactly("hv1.a.test", "hv2.a.test");
+    }
+
+    @Test
+    void aNodeThatWasNotReadStaysInItsClusterWhichPassesNoCheckOfEachHost() {
+        HostReading.Gap gap = new HostReading.Gap(HostReading.Part.HOST, "it cannot be reached", "");
+
+        InspectionReport report =
+                judged(Stream.of(read("hv1"), HostReading.unread("hv2", gap), HostReading.unread("other", gap)));
+
+        assertThat(report.estates())
+                .extracting(EstateReport::name, EstateReport::verdict)
+                .containsExactly(
+                        tuple("WINCLUSTER", EstateVerdict.INCOMPLETE), tuple("other", EstateVerdict.UNREACHABLE));
+        assertThat(report.estates().getFirst().checks().entrySet())
+                .filteredOn(check -> check.getValue() == InspectionCheck.Outcome.PASSED)
+                .map(Map.Entry::getKey)
+                .containsExactly(
+                        InspectionCheck.NODES, InspectionCheck.QUORUM, InspectionCheck.NETWORKS, InspectionCheck.ROLES);
     }
 
     @ParameterizedTest
@@ -87,12 +149,12 @@ class InspectionFindingsTest extends ControlFixture {
 
     @Test
     void whatEndangersNoVmIsNoProblem() throws Exception {
-        Inspection inspection = after(
+        InspectionReport inspection = after(
                 "host/volume?host=hv3&drive=C:&used=99 host/volume?host=hv1&drive=C:&used=99 host/volume?host=hv3&drive=D:&used=90"
                         + " vm/checkpoint?vm=erp vm/backup?vm=web&step=merge cluster/pool?used=50&thin=true");
 
         assertThat(inspection.findings())
-                .extracting(InspectionFindings.Finding::level, InspectionFindings.Finding::text)
+                .extracting(EstateFinding::level, EstateFinding::text)
                 .containsExactly(tuple(
                         Level.ADVICE, "role web cannot leave hv1 in a drain: it has to wait for a merge of its disks"));
     }
@@ -107,9 +169,9 @@ class InspectionFindingsTest extends ControlFixture {
         cluster/network?name=a&state=up cluster/network?name=b&state=up cluster/interface?host=hv2&state=failed | DEGRADED | YES YES
         cluster/witness?share=%5C%5Chv2%5Cq | DEGRADED | YES NO
         """)
-    void aFaultHoldsUpOnlyTheRebootsThatItEndangers(String requests, Verdict verdict, String mayGoDown)
+    void aFaultHoldsUpOnlyTheRebootsThatItEndangers(String requests, EstateVerdict verdict, String mayGoDown)
             throws Exception {
-        Inspection inspection = after(requests);
+        InspectionReport inspection = after(requests);
 
         assertThat(inspection.verdict()).isEqualTo(verdict);
         assertThat(inspection.hosts().subList(0, 2))
@@ -124,14 +186,14 @@ class InspectionFindingsTest extends ControlFixture {
         "class?name=MSCluster_Node&fault=absent, INCOMPLETE, Get-ClusterNode",
         "misbehave?name=cluster-silent, NO_CLUSTER, Get-ClusterNode"
     })
-    void onlyTheSilenceOfItsServiceSpeaksAgainstAClustersQuorum(String request, Verdict verdict, String remedy)
+    void onlyTheSilenceOfItsServiceSpeaksAgainstAClustersQuorum(String request, EstateVerdict verdict, String remedy)
             throws Exception {
-        Inspection inspection = after(request);
+        InspectionReport inspection = after(request);
 
         assertThat(inspection.verdict()).isEqualTo(verdict);
         assertThat(inspection.findings())
                 .filteredOn(finding -> finding.kind().equals("windows_cluster"))
-                .extracting(Finding::remedy)
+                .extracting(EstateFinding::remedy)
                 .hasSize(2)
                 .allMatch(text -> text.contains(remedy));
     }

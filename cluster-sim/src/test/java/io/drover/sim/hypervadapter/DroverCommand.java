@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Runs the command line as a script would. */
-final class DroverCommand {
+public final class DroverCommand {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private DroverCommand() {}
 
     /** What a command printed, and how it ended. */
-    record Ended(int code, String out, String err) {
-        JsonNode json() throws IOException {
+    public record Ended(int code, String out, String err) {
+        public JsonNode json() throws IOException {
             return DroverCommand.json(out);
         }
     }
@@ -31,7 +31,7 @@ final class DroverCommand {
         return JSON.readTree(text);
     }
 
-    static Ended run(Path home, Map<String, String> environment, String... args) {
+    public static Ended run(Path home, Map<String, String> environment, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int code = Drover.run(

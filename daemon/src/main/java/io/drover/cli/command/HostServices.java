@@ -1,9 +1,10 @@
 package io.drover.cli.command;
 
+import io.drover.cli.output.Inspected;
+import io.drover.model.inspection.Acceptances;
 import io.drover.proto.v1.HostRequest;
 import io.drover.proto.v1.HostStates;
 import io.drover.proto.v1.HostVerification;
-import io.drover.proto.v1.Inspection;
 import io.drover.proto.v1.SmokeTestRequest;
 import io.drover.proto.v1.SmokeTestResult;
 import io.drover.proto.v1.SmokeTestStep;
@@ -42,14 +43,15 @@ public interface HostServices {
      *
      * @throws IOException if the recording cannot be written
      */
-    Inspection inspect(InspectionRequest request, InspectionRequest.Progress progress) throws IOException;
+    Inspected inspect(InspectionRequest request, Acceptances acceptances, InspectionRequest.Progress progress)
+            throws IOException;
 
     /**
      * Judges the hosts of a recording.
      *
      * @throws IOException if the file cannot be read, or is no recording of an inspection
      */
-    Inspection replay(Path recording) throws IOException;
+    Inspected replay(Path recording, Acceptances acceptances) throws IOException;
 
     /** The parts of the self-test, in the order in which Test-DroverHost.ps1 runs them. */
     enum SelfTestPart {

@@ -1,12 +1,14 @@
 package io.drover.cli.host;
 
-import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.InspectionRequest;
 import io.drover.cli.command.RootCommand;
+import io.drover.cli.output.Inspected;
+import io.drover.cli.output.InspectionJson;
 import io.drover.cli.output.InspectionPage;
 import io.drover.cli.output.InspectionView;
-import io.drover.platform.json.ProtoJson;
-import io.drover.proto.v1.Inspection;
+import io.drover.cli.output.PluginLine;
+import io.drover.model.inspection.Acceptances;
+import io.drover.model.inspection.EstateVerdict;
 import io.drover.shell.CommandException;
 import io.drover.shell.Durations;
 import io.drover.shell.ExitCode;
@@ -17,11 +19,15 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 
 /** {@code drover inspect}. */
 @Command(
@@ -34,7 +40,10 @@ import picocli.CommandLine.Parameters;
             "Exit code 0: healthy; 1: there is a problem, or something was not checked; 4: the Windows cluster does"
                     + " not answer; 6: no host could be read."
         })
-public final class InspectCommand extends BaseCommand {
+public final class InspectCommand implements Callable<Integer> {
+    @ParentCommand
+    private @Nullable RootCommand program;
+
     @Parameters(
             paramLabel = "HOST",
             arity = "0..*",
@@ -44,6 +53,15 @@ public final class InspectCommand extends BaseCommand {
 
     @Option(names = "--html", paramLabel = "FILE", description = "Also save the report as one self-contained page.")
     private Optional<Path> page = Optional.empty();
+
+    @Option(
+            names = PluginLine.OPTION,
+            description =
+                    "Print one line, and exit as a monitoring plugin does. 0: OK; 1: WARNING; 2: CRITICAL; 3: UNKNOWN.")
+    private boolean isPlugin;
+
+    @Mixin
+    private AcceptOptions accepted = new AcceptOptions();
 
     @Option(names = "--record", paramLabel = "FILE", description = "Also save the hosts' answers, in anonymised form.")
     private Optional<Path> record = Optional.empty();
@@ -62,36 +80,52 @@ public final class InspectCommand extends BaseCommand {
     @Mixin
     private LoginOptions login = new LoginOptions();
 
+    private RootCommand program() {
+        return Objects.requireNonNull(program);
+    }
+
+    /** Returns the exit code, which for a monitoring plugin is no {@link ExitCode}. */
     @Override
-    protected ExitCode run() {
+    public Integer call() {
         if (replay.isPresent() ? !hosts.isEmpty() || record.isPresent() : hosts.isEmpty()) {
             throw usage("name at least one host, or give --replay without hosts and --record");
         }
-        Inspection inspection = replay.map(InspectCommand::replayed).orElseGet(this::read);
+        if (isPlugin && !program().printer().forPeople()) {
+            throw usage("give either " + PluginLine.OPTION + " or --output");
+        }
+        Acceptances acceptances = accepted.read();
+        Inspected inspected = replay.map(file -> replayed(file, acceptances)).orElseGet(() -> read(acceptances));
         InspectionView view =
-                new InspectionView(inspection, program().surroundings().zone());
+                new InspectionView(inspected, program().surroundings().zone());
+        if (isPlugin) {
+            // A failure to save takes the place of the line.
+            page.ifPresent(file -> save(file, view));
+            return PluginLine.of(view).print(program().surroundings().out());
+        }
         program()
                 .printer()
                 .print(
-                        () -> ProtoJson.tree(inspection),
+                        () -> InspectionJson.of(inspected),
                         () -> view.lines(program().colours()));
-        page.ifPresent(file -> save(file, InspectionPage.of(view)));
-        return switch (inspection.getVerdict()) {
-            case INSPECTION_VERDICT_HEALTHY -> ExitCode.DONE;
-            case INSPECTION_VERDICT_NO_CLUSTER -> ExitCode.NO_COORDINATOR;
-            case INSPECTION_VERDICT_UNREACHABLE -> ExitCode.UNREACHABLE;
-            case INSPECTION_VERDICT_INCOMPLETE,
-                    INSPECTION_VERDICT_DEGRADED,
-                    INSPECTION_VERDICT_UNSPECIFIED,
-                    UNRECOGNIZED -> ExitCode.FAILED;
+        page.ifPresent(file -> save(file, view));
+        return exitCode(inspected.report().verdict()).number();
+    }
+
+    private static ExitCode exitCode(EstateVerdict verdict) {
+        return switch (verdict) {
+            case HEALTHY -> ExitCode.DONE;
+            case INCOMPLETE, DEGRADED -> ExitCode.FAILED;
+            case NO_CLUSTER -> ExitCode.NO_COORDINATOR;
+            case UNREACHABLE -> ExitCode.UNREACHABLE;
         };
     }
 
-    private Inspection read() {
+    private Inspected read(Acceptances acceptances) {
         InspectionRequest request =
                 new InspectionRequest(hosts, login.read(program().surroundings()), limit, record);
         try (HostProgress progress = new HostProgress(program())) {
-            return RootCommand.hostServices().inspect(request, progress);
+            return RootCommand.hostServices()
+                    .inspect(request, acceptances, isPlugin ? InspectionRequest.Progress.NONE : progress);
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -99,17 +133,17 @@ public final class InspectCommand extends BaseCommand {
         }
     }
 
-    private static Inspection replayed(Path file) {
+    private static Inspected replayed(Path file, Acceptances acceptances) {
         try {
-            return RootCommand.hostServices().replay(file);
+            return RootCommand.hostServices().replay(file, acceptances);
         } catch (IOException e) {
             throw failure(ExitCode.USAGE, "the recording " + file + " cannot be read", e);
         }
     }
 
-    private static void save(Path file, String html) {
+    private static void save(Path file, InspectionView view) {
         try {
-            Files.writeString(file, html);
+            Files.writeString(file, InspectionPage.of(view));
         } catch (IOException e) {
             throw failure(ExitCode.FAILED, "the page " + file + " cannot be written", e);
         }
@@ -119,7 +153,7 @@ public final class InspectCommand extends BaseCommand {
         return CommandException.of(ExitCode.USAGE, what, "", "drover inspect --help");
     }
 
-    private static CommandException failure(ExitCode code, String what, IOException cause) {
+    static CommandException failure(ExitCode code, String what, IOException cause) {
         String why = cause instanceof NoSuchFileException
                 ? "there is no such file or folder"
                 : cause instanceof AccessDeniedException ? "access is denied" : String.valueOf(cause.getMessage());

@@ -1,133 +1,166 @@
 package io.drover.cli.output;
 
+import io.drover.cli.output.Table.Cell;
+import io.drover.model.inspection.Acceptances;
+import io.drover.model.inspection.EstateFinding;
+import io.drover.model.inspection.EstateFinding.Level;
+import io.drover.model.inspection.EstateReport;
+import io.drover.model.inspection.EstateVerdict;
+import io.drover.model.inspection.InspectionReport;
+import io.drover.model.inspection.JudgedHost;
 import io.drover.model.text.Printable;
-import io.drover.proto.v1.InspectedHost;
-import io.drover.proto.v1.Inspection;
-import io.drover.proto.v1.InspectionFinding;
-import io.drover.proto.v1.InspectionVerdict;
+import io.drover.model.text.Summaries;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.WindowsCluster;
-import io.drover.proto.v1.WindowsRuling;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
-/** The report of {@code drover inspect}, in the parts that the console and {@link InspectionPage} both show. */
-public record InspectionView(Inspection inspection, ZoneId zone) {
-    /** A finding under the word for its weight. */
-    record Entry(Table.Cell weight, String text, String remedy) {}
+/** Words the report of {@code drover inspect} for the console, and its headlines for every other form too. */
+public record InspectionView(Inspected inspected, ZoneId zone) {
+    InspectionReport report() {
+        return inspected.report();
+    }
 
-    Table.Cell verdict() {
-        long ready = inspection.getHostsList().stream()
-                .filter(InspectedHost::getReady)
-                .count();
-        String answer = ready + " of " + Quantities.count(inspection.getHostsCount(), "host")
-                + " could be drained and rebooted now" + (ready > 1 ? ", one at a time" : "");
-        return switch (inspection.getVerdict()) {
-            case INSPECTION_VERDICT_HEALTHY -> new Table.Cell("Healthy: " + answer, Colour.GREEN);
-            case INSPECTION_VERDICT_INCOMPLETE -> new Table.Cell("Incomplete: " + answer, Colour.YELLOW);
-            case INSPECTION_VERDICT_NO_CLUSTER ->
-                new Table.Cell("The Windows cluster does not answer, and may have lost its quorum", Colour.RED);
-            case INSPECTION_VERDICT_UNREACHABLE -> new Table.Cell("No host could be read", Colour.RED);
-            case INSPECTION_VERDICT_DEGRADED, INSPECTION_VERDICT_UNSPECIFIED, UNRECOGNIZED ->
-                new Table.Cell("Degraded: " + answer, Colour.RED);
+    /** Returns the verdict on all estates. */
+    Cell headline() {
+        return headline(report().verdict(), report().hosts());
+    }
+
+    static Cell headline(EstateReport estate) {
+        return headline(estate.verdict(), estate.hosts());
+    }
+
+    private static Cell headline(EstateVerdict verdict, List<JudgedHost> hosts) {
+        long ready = hosts.stream().filter(JudgedHost::isReady).count();
+        String answer = ready + " of " + Quantities.count(hosts.size(), "host") + " could be drained and rebooted now"
+                + (ready > 1 ? ", one at a time" : "");
+        return switch (verdict) {
+            case HEALTHY -> new Cell("Healthy: " + answer, Colour.GREEN);
+            case INCOMPLETE -> new Cell("Incomplete: " + answer, Colour.YELLOW);
+            case DEGRADED -> new Cell("Degraded: " + answer, Colour.RED);
+            case NO_CLUSTER ->
+                new Cell("The Windows cluster does not answer, and may have lost its quorum", Colour.RED);
+            case UNREACHABLE -> new Cell("No host could be read", Colour.RED);
         };
     }
 
-    String counts() {
-        int unchecked = inspection.getNotCheckedCount();
-        return Quantities.count(inspection.getProblemsCount(), "problem") + " found"
-                + (unchecked == 0 ? "" : ", " + unchecked + " not checked") + ", at "
-                + Quantities.date(inspection.getAt(), zone) + " (" + zone + ")";
+    static String title(EstateReport estate) {
+        return Printable.line(switch (estate.kind()) {
+                    case WINDOWS_CLUSTER -> "Windows cluster ";
+                    case REPLICA_PAIR -> estate.hosts().size() == 2 ? "Replica pair " : "Replica hosts ";
+                    case HOST -> "Host ";
+                }
+                + estate.name());
     }
 
-    /** Returns the findings, the worst first. */
-    List<Entry> entries() {
-        return Stream.of(
-                        inspection.getProblemsList().stream()
-                                .map(each -> each.getCritical()
-                                        ? entry("critical", Colour.RED, each)
-                                        : entry("warning", Colour.YELLOW, each)),
-                        inspection.getNotCheckedList().stream().map(each -> entry("not checked", Colour.YELLOW, each)),
-                        inspection.getAdviceList().stream().map(each -> entry("advice", Colour.PLAIN, each)))
-                .flatMap(entries -> entries)
-                .toList();
+    static String counts(List<EstateFinding> findings) {
+        long unchecked = count(findings, Level.NOT_CHECKED);
+        long accepted = findings.stream().filter(EstateFinding::isAccepted).count();
+        return Quantities.count(count(findings, Level.CRITICAL, Level.WARNING), "problem") + " found"
+                + (unchecked == 0 ? "" : ", " + unchecked + " not checked")
+                + (accepted == 0 ? "" : ", " + accepted + " accepted");
     }
 
-    private static Entry entry(String weight, Colour colour, InspectionFinding finding) {
-        return new Entry(
-                new Table.Cell(weight, colour), Printable.line(finding.getText()), Printable.line(finding.getRemedy()));
+    static long count(List<EstateFinding> findings, Level... levels) {
+        return findings.stream().filter(finding -> finding.countsAs(levels)).count();
     }
 
-    Table hosts() {
-        Table table = new Table()
-                .column("HOST")
-                .column("STATE")
-                .numbers("RUNNING VMS")
-                .column("DRAIN")
-                .column("REBOOT ONCE EMPTY")
-                .column("WHY NOT");
-        for (InspectedHost host : inspection.getHostsList()) {
-            List<String> reasons = Stream.of(host.getDrain(), host.getMayGoDown())
-                    .flatMap(ruling -> ruling.getReasonsList().stream())
-                    .distinct()
-                    .toList();
-            table.row(
-                    host.getName(),
-                    host.getState(),
-                    host.hasRunningVms() ? host.getRunningVms() : "",
-                    WindowsView.answer(host.getDrain()),
-                    WindowsView.answer(host.getMayGoDown()),
-                    first(reasons));
-        }
+    /** Returns when the hosts were read. */
+    String time() {
+        return Quantities.date(Times.toProto(report().at()), zone) + " (" + zone + ")";
+    }
+
+    static Cell weight(EstateFinding finding) {
+        Cell own = switch (finding.level()) {
+            case CRITICAL -> new Cell("critical", Colour.RED);
+            case WARNING -> new Cell("warning", Colour.YELLOW);
+            case NOT_CHECKED -> new Cell("not checked", Colour.YELLOW);
+            case ADVICE -> new Cell("advice", Colour.PLAIN);
+        };
+        return finding.isAccepted() ? new Cell("accepted (" + own.text() + ")", Colour.PLAIN) : own;
+    }
+
+    /** Returns the entries that would accept a finding; empty if it does not count against the verdict anyway. */
+    static String keys(EstateFinding finding) {
+        return finding.countsAs(Level.CRITICAL, Level.WARNING, Level.NOT_CHECKED)
+                ? Summaries.names(finding.keys())
+                : "";
+    }
+
+    /** Has one row for each estate. */
+    Table overview() {
+        Table table = new Table().column("ESTATE").column("VERDICT").column("FINDINGS");
+        report().estates().forEach(estate -> table.row(title(estate), headline(estate), counts(estate.findings())));
         return table;
     }
 
-    Table losses() {
-        Table table = new Table()
-                .column("LOSS OF")
-                .column("ROLES FAIL OVER")
-                .numbers("MEMORY LEFT")
-                .column("WHY NOT");
-        for (InspectedHost host : inspection.getHostsList()) {
-            if (host.hasFailOver()) {
-                WindowsRuling ruling = host.getFailOver();
-                long left = host.getMemoryLeft();
-                String memory = host.hasMemoryLeft() ? (left < 0 ? "-" : "") + Quantities.bytes(Math.abs(left)) : "";
-                table.row(host.getName(), WindowsView.answer(ruling), memory, first(ruling.getReasonsList()));
-            }
-        }
-        return table;
+    Optional<WindowsCluster> cluster(EstateReport estate) {
+        return Optional.ofNullable(inspected.clusters().get(estate.name()))
+                .filter(_ -> estate.kind() == EstateReport.Kind.WINDOWS_CLUSTER);
     }
 
-    private static String first(List<String> reasons) {
-        return reasons.size() <= 1
-                ? String.join("", reasons)
-                : reasons.get(0) + " (and " + (reasons.size() - 1) + " more)";
+    Optional<String> unusedAcceptances() {
+        return Optional.of(report().unusedAcceptances().stream()
+                        .map(Acceptances.Entry::key)
+                        .toList())
+                .filter(keys -> !keys.isEmpty())
+                .map(keys -> Printable.line("accepted, but not found: " + Summaries.all(keys)));
     }
 
-    /** Returns the lines for a console. Only the page lists the parts that are well. */
+    /** Returns the lines for a console. Only the page lists the VMs, the checks and the parts that are well. */
     public List<String> lines(boolean colours) {
         List<String> lines =
-                new ArrayList<>(List.of(verdict().colour().paint(verdict().text(), colours), counts()));
-        for (WindowsCluster cluster : inspection.getWindowsClustersList()) {
-            lines.add(Printable.line("Windows cluster " + WindowsView.summary(cluster)));
-        }
-        if (!entries().isEmpty()) {
+                new ArrayList<>(List.of(painted(headline(), colours), counts(report().findings()) + ", at " + time()));
+        boolean hasSeveral = report().estates().size() > 1;
+        if (hasSeveral) {
             lines.add("");
+            lines.addAll(overview().lines(colours));
         }
-        for (Entry entry : entries()) {
-            lines.add(entry.weight().colour().paint(entry.weight().text(), colours) + ": " + entry.text());
-            if (!entry.remedy().isEmpty()) {
-                lines.add("  to do: " + entry.remedy());
+        for (EstateReport estate : report().estates()) {
+            Optional<String> summary = cluster(estate)
+                    .map(cluster -> Printable.line("Windows cluster "
+                            + WindowsView.summary(
+                                    cluster.toBuilder().setName(estate.name()).build())));
+            if (hasSeveral) {
+                lines.addAll(List.of("", Colour.BOLD.paint("== " + summary.orElse(title(estate)), colours)));
+            } else {
+                summary.ifPresent(lines::add);
             }
+            lines.addAll(lines(estate, colours));
         }
-        for (Table table : List.of(hosts(), losses())) {
-            if (!table.isEmpty() && inspection.getVerdict() != InspectionVerdict.INSPECTION_VERDICT_UNREACHABLE) {
+        unusedAcceptances().ifPresent(line -> lines.addAll(List.of("", line)));
+        return lines;
+    }
+
+    private List<String> lines(EstateReport estate, boolean colours) {
+        List<String> lines = new ArrayList<>(estate.findings().isEmpty() ? List.of() : List.of(""));
+        for (EstateFinding finding : estate.findings()) {
+            lines.add(painted(weight(finding), colours) + ": " + Printable.line(finding.text()));
+            addDetail(
+                    lines,
+                    finding.isAccepted() ? "reason" : "to do",
+                    finding.isAccepted() ? finding.reason() : finding.remedy());
+            addDetail(lines, "to accept", keys(finding));
+        }
+        InspectionTables tables = new InspectionTables(estate, zone);
+        for (Table table : List.of(tables.hosts(), tables.losses(), tables.patches())) {
+            if (!table.isEmpty() && estate.verdict() != EstateVerdict.UNREACHABLE) {
                 lines.add("");
                 lines.addAll(table.lines(colours));
             }
         }
         return lines;
+    }
+
+    private static void addDetail(List<String> lines, String label, String text) {
+        if (!text.isEmpty()) {
+            lines.add("  " + label + ": " + Printable.line(text));
+        }
+    }
+
+    private static String painted(Cell cell, boolean colours) {
+        return cell.colour().paint(cell.text(), colours);
     }
 }

@@ -91,6 +91,16 @@ public final class WindowsView {
         return table;
     }
 
+    /** Has one row for each part that is neither a node nor a role. */
+    static Table equipment(WindowsCluster cluster) {
+        return table(
+                        "",
+                        Stream.concat(as(VOLUME, cluster.getVolumesList()), cluster.getOthersList().stream())
+                                .toList())
+                .without("WINDOWS CLUSTER")
+                .without("OWNER");
+    }
+
     /** Renders what the loss of each node would mean for its roles. */
     public static List<String> losses(List<WindowsNodeLoss> losses, boolean colours) {
         Table table = new Table()
@@ -109,12 +119,17 @@ public final class WindowsView {
     }
 
     public static Table.Cell answer(WindowsRuling ruling) {
-        Colour colour = switch (Grade.parse(ruling.getAnswer())) {
+        return new Table.Cell(
+                ruling.getAnswer(), answer(Grade.parse(ruling.getAnswer())).colour());
+    }
+
+    static Table.Cell answer(Grade grade) {
+        Colour colour = switch (grade) {
             case YES -> Colour.GREEN;
             case NOT_CHECKED -> Colour.YELLOW;
             case NO -> Colour.RED;
         };
-        return new Table.Cell(ruling.getAnswer(), colour);
+        return new Table.Cell(grade.text(), colour);
     }
 
     /** Returns the first reason, and counts the others. */

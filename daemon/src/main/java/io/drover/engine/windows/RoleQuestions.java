@@ -67,7 +67,7 @@ public final class RoleQuestions {
     }
 
     /** Asks whether a drain could move a role. An unread kind is judged as the one that asks most. */
-    MoveQuestion inDrain(Role role) {
+    public MoveQuestion inDrain(Role role) {
         Optional<MoveKind> kind = kindInDrain(role);
         return question(role, kind.orElse(MoveKind.LIVE), kind.isPresent() || areOwnersIgnored());
     }

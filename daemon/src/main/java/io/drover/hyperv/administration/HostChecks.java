@@ -56,6 +56,7 @@ final class HostChecks {
         return GuestReportBuilder.builder(
                         new GuestReport(vm.vm(), vm.state(), vm.memory(), vm.trouble(), Optional.empty()))
                 .identifier(vm.guid())
+                .nameOnHost(vm.name())
                 .awaited(GuestWait.onHost(vm.busyWith()))
                 .vitals(vm.vitals() == Vitals.SILENT ? Vitals.DOUBTFUL : vm.vitals())
                 .build();

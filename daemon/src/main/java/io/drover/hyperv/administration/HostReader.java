@@ -73,6 +73,7 @@ public final class HostReader {
     public HostReading read(Names names, Consumer<String> others) {
         Supplier<Capacity.Room> room = ahead(Part.MEMORY, new Capacity(calls)::room, new Capacity.Room(0, 0));
         HostChecks checks = new HostChecks(calls, gaps::add);
+        PatchReader patches = new PatchReader(calls);
         List<SystemFacts> guests = attempt(Part.VMS, this::guests, List.of());
         Map<String, String> byGuid = guests.stream()
                 .collect(Collectors.toMap(SystemFacts::guid, vm -> vm.vm().value(), (one, other) -> one));
@@ -94,6 +95,7 @@ public final class HostReader {
                         .withFailover(new FailoverFacts(Duration.ZERO, false, storage)),
                 windows.get(),
                 checks.findings(guests),
+                patches.level(),
                 gaps.stream().sorted(Comparator.comparing(Gap::part)).toList());
     }
 

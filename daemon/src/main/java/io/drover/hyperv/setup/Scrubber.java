@@ -44,6 +44,9 @@ public final class Scrubber {
     /** These elements hold the value of the element around them. */
     static final Pattern WRAPPER = Pattern.compile("VALUE|VALUE\\.ARRAY|KEYVALUE|Base64Binary");
 
+    /** This answer has a number in the field in which others have bytes. */
+    private static final String NUMBER_OF_REGISTRY = "GetDWORDValue_OUTPUT";
+
     private static final String CDATA = "<!\\[CDATA\\[(?<data>(?s:.*?))]]>";
     private static final Pattern TAG = Pattern.compile(
             CDATA + "|<[/?]?(?:[\\w-]+:)?(?<element>[\\w.-]+)(?:\\s+[\\w:.-]+=(?:\"[^\"]*\"|'[^']*'))*+\\s*[/?]?>");
@@ -81,7 +84,10 @@ public final class Scrubber {
             if (tag.startsWith("</")) {
                 fields.poll();
             } else if (!tag.endsWith("/>")) {
-                fields.push(WRAPPER.matcher(element).matches() ? field : fieldOf(element, tag));
+                fields.push(
+                        WRAPPER.matcher(element).matches() || field.equals(NUMBER_OF_REGISTRY)
+                                ? field
+                                : fieldOf(element, tag));
             }
         }
         return result.append(escapedValue(Objects.requireNonNullElse(fields.peek(), ""), xml.substring(end)))

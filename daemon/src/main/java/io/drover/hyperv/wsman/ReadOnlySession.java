@@ -19,7 +19,8 @@ public final class ReadOnlySession implements CimSession {
             "Msvm_VirtualSystemManagementService.GetSummaryInformation",
             "Msvm_VirtualSystemMigrationService.GetSystemCompatibilityVectors",
             "StdRegProv.EnumKey",
-            "StdRegProv.GetBinaryValue");
+            "StdRegProv.GetBinaryValue",
+            "StdRegProv.GetDWORDValue");
 
     private final CimSession session;
     private final Deadline end;

@@ -28,6 +28,7 @@ public record HostReading(
         HostAbilities abilities,
         Optional<WindowsMembership> windows,
         Map<HostAspect, List<HostFinding>> checks,
+        PatchLevel patches,
         List<Gap> gaps) {
 
     /** What is read, and can fail, apart from the rest. */
@@ -68,6 +69,7 @@ public record HostReading(
                 HostAbilities.UNKNOWN,
                 Optional.empty(),
                 Map.of(),
+                PatchLevel.UNREAD,
                 List.of(gap));
     }
 

@@ -3,6 +3,7 @@ package io.drover.runtime.hostsetup;
 import io.drover.cli.command.HostLogin;
 import io.drover.cli.command.HostServices;
 import io.drover.cli.command.InspectionRequest;
+import io.drover.cli.output.Inspected;
 import io.drover.config.HypervisorConfig;
 import io.drover.config.MigrationSettings;
 import io.drover.config.SettingDifference;
@@ -19,6 +20,7 @@ import io.drover.hyperv.setup.Verification;
 import io.drover.hyperv.testfailover.LocalMachine;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.model.inspection.Acceptances;
 import io.drover.model.report.HostReading;
 import io.drover.proto.v1.HostAccess;
 import io.drover.proto.v1.HostChangeState;
@@ -26,7 +28,6 @@ import io.drover.proto.v1.HostRequest;
 import io.drover.proto.v1.HostState;
 import io.drover.proto.v1.HostStates;
 import io.drover.proto.v1.HostVerification;
-import io.drover.proto.v1.Inspection;
 import io.drover.proto.v1.SmokeTestRequest;
 import io.drover.proto.v1.SmokeTestResult;
 import io.drover.proto.v1.SmokeTestStep;
@@ -271,13 +272,14 @@ public final class DroverHostServices implements HostServices {
     }
 
     @Override
-    public Inspection inspect(InspectionRequest request, InspectionRequest.Progress progress) throws IOException {
-        return Inspections.ofHosts(request, progress, clock);
+    public Inspected inspect(InspectionRequest request, Acceptances acceptances, InspectionRequest.Progress progress)
+            throws IOException {
+        return Inspections.ofHosts(request, acceptances, progress, clock);
     }
 
     @Override
-    public Inspection replay(Path recording) throws IOException {
-        return Inspections.ofRecording(recording);
+    public Inspected replay(Path recording, Acceptances acceptances) throws IOException {
+        return Inspections.ofRecording(recording, acceptances);
     }
 
     @Override

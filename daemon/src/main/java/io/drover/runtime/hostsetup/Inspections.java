@@ -4,9 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.io.ByteStreams;
 import io.drover.api.InspectionResponses;
 import io.drover.cli.command.InspectionRequest;
 import io.drover.cli.command.InspectionRequest.Progress;
+import io.drover.cli.output.Inspected;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
 import io.drover.engine.coordinator.status.Inspection;
@@ -15,6 +17,7 @@ import io.drover.hyperv.calls.OptionalFeatures;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hyperv.wsman.WsmanSession;
+import io.drover.model.inspection.Acceptances;
 import io.drover.runtime.hostsetup.HostWalk.Address;
 import io.drover.runtime.process.LogSetup;
 import java.io.IOException;
@@ -45,7 +48,7 @@ final class Inspections {
 
     private Inspections() {}
 
-    static io.drover.proto.v1.Inspection ofHosts(InspectionRequest request, Progress progress, InstantSource clock)
+    static Inspected ofHosts(InspectionRequest request, Acceptances acceptances, Progress progress, InstantSource clock)
             throws IOException {
         WinRmAccess access = new WinRmAccess(request.login(), request.limit());
         Map<Address, List<URI>> named = new LinkedHashMap<>();
@@ -67,18 +70,18 @@ final class Inspections {
         List<Address> hosts = List.copyOf(named.keySet());
         if (request.record().isEmpty()) {
             Function<Address, CimSession> connect = address -> HypervConnection.open(reach.apply(address));
-            return judged(new HostWalk(hosts, connect, request.limit(), progress), clock.instant());
+            return judged(new HostWalk(hosts, connect, request.limit(), progress), acceptances, clock.instant());
         }
         try (WireRecording recording =
                 new WireRecording(request.record().get(), hosts.getFirst().host(), clock)) {
             Function<Address, CimSession> connect = address ->
                     HypervConnection.open(reach.apply(address), recording.of(address.host() + ":" + address.port()));
-            return judged(new HostWalk(hosts, connect, request.limit(), progress), clock.instant());
+            return judged(new HostWalk(hosts, connect, request.limit(), progress), acceptances, clock.instant());
         }
     }
 
     /** Every recorded host counts as named. Its address is only a key, because the port is anonymised too. */
-    static io.drover.proto.v1.Inspection ofRecording(Path file) throws IOException {
+    static Inspected ofRecording(Path file, Acceptances acceptances) throws IOException {
         Map<String, List<WsmanExchange>> byAddress = new LinkedHashMap<>();
         Instant at = read(file, byAddress);
         List<Address> hosts = new ArrayList<>();
@@ -86,14 +89,18 @@ final class Inspections {
         byAddress.keySet().forEach(key -> hosts.add(new Address(key.replaceFirst(":[^:]*$", ""), hosts.size())));
         Function<Address, CimSession> connect =
                 address -> WsmanSession.replaying(hosts.contains(address) ? answers.get(address.port()) : List.of());
-        return judged(new HostWalk(hosts, connect, REPLAY_LIMIT, Progress.NONE), at);
+        return judged(new HostWalk(hosts, connect, REPLAY_LIMIT, Progress.NONE), acceptances, at);
     }
 
     /** Returns when the recording began. */
     private static Instant read(Path file, Map<String, List<WsmanExchange>> byAddress) throws IOException {
         Optional<Instant> begun = Optional.empty();
         int count = 1;
-        try (InputStream in = Files.newInputStream(file);
+        if (Files.size(file) > WireRecording.BYTES_MAX) {
+            throw new IOException("it is larger than " + WireRecording.LIMIT);
+        }
+        // A pipe has no size.
+        try (InputStream in = ByteStreams.limit(Files.newInputStream(file), WireRecording.BYTES_MAX);
                 MappingIterator<JsonNode> records =
                         new JsonMapper().readerFor(JsonNode.class).readValues(in)) {
             for (; records.hasNextValue(); count++) {
@@ -115,8 +122,9 @@ final class Inspections {
         return begun.orElseThrow(() -> new IOException("it has no records"));
     }
 
-    private static io.drover.proto.v1.Inspection judged(HostWalk walk, Instant at) {
+    private static Inspected judged(HostWalk walk, Acceptances acceptances, Instant at) {
         LogSetup.silence(OptionalFeatures.class);
-        return InspectionResponses.of(new Inspection(walk.readAll(), AgentConfig.DEFAULT_MEMORY_RESERVE, at));
+        List<Inspection> inspections = Inspection.apart(walk.readAll(), AgentConfig.DEFAULT_MEMORY_RESERVE, at);
+        return new Inspected(Inspection.report(inspections, acceptances), InspectionResponses.clusters(inspections));
     }
 }

@@ -6,11 +6,13 @@ import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.administration.SmokeTest;
 import io.drover.hyperv.setup.Scrubber;
 import io.drover.hyperv.wsman.WsmanExchange;
+import io.drover.model.text.SizeText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -26,6 +28,10 @@ import java.util.function.Consumer;
 final class WireRecording implements Consumer<WsmanExchange>, Closeable {
     static final String FILE = "records.jsonl";
 
+    /** A replay holds all answers in memory, within the launcher's heap of 256 MiB. */
+    static final long BYTES_MAX = 100L << 20;
+
+    static final String LIMIT = SizeText.format(BYTES_MAX) + ", the limit of a recording";
     private static final JsonFactory JSON = new JsonFactory();
 
     private final Path path;
@@ -39,6 +45,7 @@ final class WireRecording implements Consumer<WsmanExchange>, Closeable {
 
     private String test = "";
     private int sequence;
+    private long bytes;
 
     /** Appends to the smoke test's file. Asks the host for its name, and creates the folder. */
     WireRecording(HypervisorConfig.Hyperv host, Path folder, InstantSource clock) throws IOException {
@@ -79,6 +86,9 @@ final class WireRecording implements Consumer<WsmanExchange>, Closeable {
     }
 
     private synchronized void write(Optional<String> host, WsmanExchange exchange) {
+        if (bytes > BYTES_MAX) {
+            return;
+        }
         StringWriter line = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(line)) {
             json.writeStartObject();
@@ -98,8 +108,11 @@ final class WireRecording implements Consumer<WsmanExchange>, Closeable {
             json.writeStringField("xml", scrubber.scrub(exchange.answer()));
             json.writeEndObject();
             json.flush();
-            file.write(line.append('\n').toString());
-            file.flush();
+            bytes += line.append('\n').toString().getBytes(StandardCharsets.UTF_8).length;
+            if (bytes <= BYTES_MAX) {
+                file.write(line.toString());
+                file.flush();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("records cannot be written: " + e.getMessage(), e);
         }
@@ -108,7 +121,9 @@ final class WireRecording implements Consumer<WsmanExchange>, Closeable {
     @Override
     public synchronized void close() throws IOException {
         file.close();
-        if (file.checkError()) {
+        if (bytes > BYTES_MAX) {
+            throw new IOException("the answers are larger than " + LIMIT + "; it has only the first of them");
+        } else if (file.checkError()) {
             throw new IOException(path + " could not be written completely");
         }
     }

@@ -5,6 +5,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -12,33 +13,25 @@ import java.util.stream.Stream;
 final class CertificateStore {
     private static final String KEY =
             "SOFTWARE\\Microsoft\\SystemCertificates\\Shielded VM Local Certificates\\Certificates";
-    private static final long NO_SUCH_KEY = 2;
-
     private final EmulatedHost host;
 
     CertificateStore(EmulatedHost host) {
         this.host = host;
     }
 
-    void addTo(HostMethods methods) {
-        methods.add(
-                "StdRegProv",
-                "EnumKey",
-                (target, inputs) -> HostMethods.text(inputs, "sSubKeyName").equalsIgnoreCase(KEY)
-                        ? MethodResult.done(
-                                "sNames",
-                                certificates().map(CertificateStore::thumbprint).toList())
-                        : MethodResult.of(NO_SUCH_KEY));
-        methods.add(
-                "StdRegProv",
-                "GetBinaryValue",
-                (target, inputs) -> certificates()
-                        .filter(each -> HostMethods.text(inputs, "sSubKeyName")
-                                        .equalsIgnoreCase(KEY + "\\" + thumbprint(each))
-                                && HostMethods.text(inputs, "sValueName").equals("Blob"))
-                        .map(each -> MethodResult.done("uValue", entry(each)))
-                        .findFirst()
-                        .orElse(MethodResult.of(NO_SUCH_KEY)));
+    /** Returns the keys in a key of the registry; empty if that is not the store. */
+    Optional<List<String>> keysIn(String key) {
+        return key.equalsIgnoreCase(KEY)
+                ? Optional.of(certificates().map(CertificateStore::thumbprint).toList())
+                : Optional.empty();
+    }
+
+    /** Returns a binary value of the registry; empty if it is no certificate. */
+    Optional<List<Long>> bytes(String key, String name) {
+        return certificates()
+                .filter(each -> key.equalsIgnoreCase(KEY + "\\" + thumbprint(each)) && name.equals("Blob"))
+                .map(CertificateStore::entry)
+                .findFirst();
     }
 
     private Stream<byte[]> certificates() {

@@ -471,6 +471,7 @@ public final class EmulatedHost implements Repository, Methods {
             isUp = true;
             bootedAt = now();
             boots++;
+            equipment().servicing().boot();
             site.fileServer().welcome(shape.name());
             isServiceStopped = false;
             restartService();

@@ -31,6 +31,12 @@ public final class Equipment {
             return Integer.toString(build);
         }
 
+        String caption() {
+            return this == AZURE_LOCAL
+                    ? "Microsoft Azure Stack HCI"
+                    : "Microsoft Windows Server " + name().substring("SERVER_".length()) + " Datacenter";
+        }
+
         /** Returns the OperatingSystemSKU of Azure Local, or of Windows Server Datacenter. */
         long sku() {
             return this == AZURE_LOCAL ? 406 : 8;
@@ -50,6 +56,7 @@ public final class Equipment {
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
     private final Set<String> switchesWithoutLink = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> usedPercents = new ConcurrentHashMap<>();
+    private final Servicing servicing = new Servicing();
     private volatile Release release = Release.SERVER_2022;
     private volatile String processorMaker = "GenuineIntel";
     private volatile boolean hasGpu;
@@ -62,6 +69,10 @@ public final class Equipment {
 
     public void install(Release wanted) {
         release = wanted;
+    }
+
+    public Servicing servicing() {
+        return servicing;
     }
 
     public void setProcessorMaker(String maker) {

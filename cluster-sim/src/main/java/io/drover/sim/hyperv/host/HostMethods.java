@@ -48,7 +48,7 @@ final class HostMethods {
         new Checkpoints(host).addTo(this);
         new ImageMethods(host).addTo(this);
         new KeyProtectors(host).addTo(this);
-        new CertificateStore(host).addTo(this);
+        RegistryMethods.addTo(this, host);
         new ClusterMethods(host).addTo(this);
         new GuestDevices(host, new VmObjects(host)).addTo(this);
         new MigrationMethods(host).addTo(this);

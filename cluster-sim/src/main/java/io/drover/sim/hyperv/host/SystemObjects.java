@@ -29,6 +29,9 @@ final class SystemObjects {
         sources.put("Win32_Processor", this::processors);
         sources.put("Win32_ComputerSystemProcessor", this::processorsOfComputer);
         sources.put("Win32_ComputerSystemProduct", this::product);
+        sources.put(
+                "Win32_QuickFixEngineering",
+                type -> host.equipment().servicing().updates(type, host.shape().name()));
         sources.put("Win32_DeviceGuard", this::deviceGuard);
         sources.put("Win32_NTLogEvent", host.healthRecords()::events);
         sources.put("MSFT_PhysicalDisk", host.healthRecords()::disks);
@@ -100,7 +103,7 @@ final class SystemObjects {
                 .with("BuildType", "Multiprocessor Free")
                 .with("CSCreationClassName", "Win32_ComputerSystem")
                 .with("CSName", shape.name())
-                .with("Caption", "Microsoft Windows Server 2022 Datacenter")
+                .with("Caption", release.caption())
                 .with("CreationClassName", type.name())
                 .with("CurrentTimeZone", 0L)
                 .with("FreePhysicalMemory", freeMib << 10)
@@ -141,7 +144,11 @@ final class SystemObjects {
                     .with("Family", 179L)
                     .with("Manufacturer", host.equipment().processorMaker())
                     .with("MaxClockSpeed", 2600L)
-                    .with("Name", "Emulated Xeon 2600")
+                    .with(
+                            "Name",
+                            host.equipment().processorMaker().equals("AuthenticAMD")
+                                    ? "Emulated EPYC 2600"
+                                    : "Emulated Xeon 2600")
                     .with("NumberOfCores", Math.max(1, perSocket / 2))
                     .with("NumberOfLogicalProcessors", perSocket)
                     .with("ProcessorType", 3L)

@@ -11,6 +11,12 @@ import io.drover.engine.windows.RoleFit;
 import io.drover.model.Grade;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.inspection.Acceptances;
+import io.drover.model.inspection.EstateFinding;
+import io.drover.model.inspection.EstateReport;
+import io.drover.model.inspection.GradedAnswer;
+import io.drover.model.inspection.InspectionReport;
+import io.drover.model.inspection.JudgedHost;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.HostReading;
 import io.drover.model.report.HostReading.Part;
@@ -32,6 +38,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,209 +47,229 @@ import java.util.stream.Stream;
  * have of them, and asks what the status and {@link Validation} ask. Pure.
  */
 public final class Inspection {
+    static final GradedAnswer WITHOUT_CLUSTER = notChecked("its Windows cluster does not answer it");
+    private static final Comparator<JudgedHost> BY_NAME = Comparator.comparing(JudgedHost::name, NameOrder::compare);
+
     private final List<HostReading> all;
     private final ReadHosts read;
     private final ClusterView view;
     private final WindowsClusters windows;
-    private final List<InspectionFindings.Finding> findings;
+    private final Set<String> namesakes;
+    private final OwnNames names;
 
-    /** From the best to the worst. */
-    public enum Verdict {
-        HEALTHY,
-        INCOMPLETE,
-        DEGRADED,
-        NO_CLUSTER,
-        UNREACHABLE
-    }
-
-    /**
-     * An answer with its reasons, which are empty for a yes.
-     *
-     * @param causes the conditions of moves that the reasons are about; for a yes, whether a role would be saved
-     */
-    public record Answer(Grade grade, List<String> reasons, Set<MoveCondition> causes) {
-
-        private static final Answer YES = new Answer(Grade.YES, List.of());
-
-        private Answer(Grade grade, List<String> reasons) {
-            this(grade, reasons, Set.of());
-        }
-
-        /** Takes the roles that the ruling is about. */
-        private static Answer of(Ruling ruling, List<RoleFit> roles) {
-            Set<String> parts = ruling.reasons().stream().map(Concern::part).collect(Collectors.toSet());
-            Set<MoveCondition> causes = EnumSet.noneOf(MoveCondition.class);
-            roles.stream()
-                    .filter(fit -> parts.contains(PartLabels.role(fit.role().group())))
-                    .forEach(fit -> causes.addAll(fit.causes().keySet()));
-            return new Answer(
-                    ruling.grade(),
-                    ruling.reasons().stream().map(InspectionFindings::why).toList(),
-                    causes);
-        }
-
-        private Answer with(MoveCondition cause, boolean holds) {
-            return holds ? and(new Answer(grade, List.of(), Set.of(cause))) : this;
-        }
-
-        private static Answer unless(boolean isKnown, String why) {
-            return isKnown ? YES : new Answer(Grade.NOT_CHECKED, List.of(why));
-        }
-
-        /** Returns the worse of the two. */
-        private Answer and(Answer other) {
-            if (grade != other.grade) {
-                return grade.compareTo(other.grade) > 0 ? this : other;
-            }
-            return new Answer(
-                    grade,
-                    Stream.concat(reasons.stream(), other.reasons.stream()).toList(),
-                    Stream.concat(causes.stream(), other.causes.stream()).collect(Collectors.toSet()));
-        }
-    }
-
-    /**
-     * The answers for one host.
-     *
-     * @param state in its Windows cluster
-     * @param memoryLeft the bytes that the other nodes would have free once they ran its roles
-     */
-    public record Host(
-            String name,
-            Optional<WindowsNodeState> state,
-            Answer drain,
-            Answer mayGoDown,
-            Optional<Answer> failOver,
-            OptionalLong runningVms,
-            OptionalLong memoryLeft) {
-        public boolean isReady() {
-            return drain.grade() == Grade.YES && mayGoDown.grade() == Grade.YES;
-        }
-    }
-
-    /** Takes the bytes of each host's memory that an agent would never give to VMs. */
+    /** Judges hosts together. Takes the bytes of each host's memory that an agent would never give to VMs. */
     public Inspection(List<HostReading> hosts, long memoryReserve, Instant now) {
+        this(hosts, namesakes(hosts, HostGroups.neighbourhoods(hosts)), memoryReserve, now);
+    }
+
+    private Inspection(List<HostReading> hosts, Set<String> namesakes, long memoryReserve, Instant now) {
         all = List.copyOf(hosts);
-        read = new ReadHosts(hosts, memoryReserve, now);
+        this.namesakes = namesakes;
+        read = new ReadHosts(hosts, namesakes, memoryReserve, now);
         view = read.view(Map.of());
         windows = new WindowsClusters(view);
-        findings = new InspectionFindings(all, read, view, windows).all();
+        names = new OwnNames(read.readings());
+    }
+
+    /** Returns one inspection for each of the hosts' {@linkplain HostGroups#neighbourhoods neighbourhoods}. */
+    public static List<Inspection> apart(List<HostReading> hosts, long memoryReserve, Instant now) {
+        List<List<HostReading>> groups = HostGroups.neighbourhoods(hosts);
+        Set<String> namesakes = namesakes(hosts, groups);
+        return groups.stream()
+                .map(group -> new Inspection(group, namesakes, memoryReserve, now))
+                .toList();
+    }
+
+    /** Returns the names that two computers have, or two Windows clusters. */
+    private static Set<String> namesakes(List<HostReading> hosts, List<List<HostReading>> groups) {
+        Stream<String> computers =
+                hosts.stream().filter(host -> host.has(Part.HOST)).map(HostGroups::computerOf);
+        Stream<String> clusters = groups.stream()
+                .flatMap(group -> group.stream()
+                        .flatMap(host -> host.windows().stream())
+                        .map(windows -> windows.cluster().name())
+                        .distinct());
+        Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        Set<String> twice = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        Stream.concat(computers, clusters).filter(name -> !seen.add(name)).forEachOrdered(twice::add);
+        return twice;
+    }
+
+    /** Returns the report of some inspections of the same moment: their clusters first, then pairs, then lone hosts. */
+    public static InspectionReport report(List<Inspection> inspections, Acceptances acceptances) {
+        List<EstateReport> estates = inspections.stream()
+                .flatMap(each -> each.estates().stream().map(estate -> each.report(estate, acceptances)))
+                .sorted(Comparator.comparing(EstateReport::kind).thenComparing(EstateReport::name, NameOrder::compare))
+                .toList();
+        return new InspectionReport(inspections.getFirst().view.now(), estates, acceptances);
     }
 
     public ClusterView view() {
         return view;
     }
 
-    /** Returns the findings, the worst first. */
-    public List<InspectionFindings.Finding> findings() {
-        return findings;
+    public OwnNames names() {
+        return names;
     }
 
-    public Verdict verdict() {
-        if (view.nodes().isEmpty()) {
-            return Verdict.UNREACHABLE;
-        } else if (windows.all().isEmpty()
-                && all.stream().flatMap(host -> host.gaps().stream()).anyMatch(HostReading.Gap::isServiceDown)) {
-            return Verdict.NO_CLUSTER;
-        }
-        return findings.stream()
-                .findFirst()
-                .map(worst -> switch (worst.level()) {
-                    case CRITICAL, WARNING -> Verdict.DEGRADED;
-                    case NOT_CHECKED -> Verdict.INCOMPLETE;
-                    case ADVICE -> Verdict.HEALTHY;
-                })
-                .orElse(Verdict.HEALTHY);
+    /** Returns the name that the estate of one of its Windows clusters has. */
+    public String estateOf(String cluster) {
+        return namesakes.contains(cluster)
+                ? all.stream()
+                        .filter(host -> host.windows()
+                                .filter(its -> its.cluster().name().equals(cluster))
+                                .isPresent())
+                        .map(host -> cluster + HostGroups.domainOf(host.name()))
+                        .findFirst()
+                        .orElse(cluster)
+                : cluster;
     }
 
     /** Returns the hosts by name, also those that were not read. */
-    public List<Host> hosts() {
+    public List<JudgedHost> hosts() {
+        return estates().stream().flatMap(this::hosts).sorted(BY_NAME).toList();
+    }
+
+    private List<EstateHosts> estates() {
+        return EstateHosts.among(all, read, windows);
+    }
+
+    private Stream<JudgedHost> hosts(EstateHosts estate) {
         return Stream.concat(
-                        read.readings().entrySet().stream().map(host -> judged(host.getKey(), host.getValue())),
-                        all.stream().filter(host -> !host.has(Part.HOST)).map(this::unread))
-                .sorted(Comparator.comparing(Host::name, NameOrder::compare))
-                .toList();
+                        estate.read().entrySet().stream().map(host -> judged(host.getKey(), host.getValue())),
+                        estate.unread().stream().map(this::unread))
+                .sorted(BY_NAME);
+    }
+
+    private EstateReport report(EstateHosts estate, Acceptances acceptances) {
+        List<JudgedHost> hosts = hosts(estate).toList();
+        List<EstateFinding> findings = new InspectionFindings(read, view, windows, names, acceptances).of(estate);
+        InspectedVms vms = new InspectedVms(view, windows, names);
+        return new EstateReport(
+                estate.kind(),
+                estate.cluster()
+                        .map(cluster -> estateOf(cluster.name()))
+                        .orElseGet(() -> Summaries.all(
+                                hosts.stream().map(JudgedHost::name).toList())),
+                estate.verdict(findings),
+                hosts,
+                findings,
+                estate.checks(findings, windows),
+                estate.read().entrySet().stream()
+                        .flatMap(host -> vms.on(host.getKey(), host.getValue()).stream())
+                        .toList());
     }
 
     /** Returns whether a VM could migrate live from its host to another. */
-    public Answer liveMove(String host, String vm, String target) {
+    public GradedAnswer liveMove(String host, String vm, String target) {
         Optional<NodeView> from = view.node(NodeId.ofComputer(host));
         Optional<NodeView> to = view.node(NodeId.ofComputer(target));
         if (from.isEmpty() || to.isEmpty()) {
-            return Answer.unless(false, (from.isEmpty() ? host : target) + " was not read");
+            return notChecked((from.isEmpty() ? host : target) + " was not read");
         }
-        MoveVerdict verdict = new LiveMoves(view, windows).live(from.get(), VmId.of(vm), to.get());
-        return new Answer(
+        return answer(new LiveMoves(view, windows).live(from.get(), VmId.of(vm), to.get()));
+    }
+
+    private static GradedAnswer notChecked(String why) {
+        return GradedAnswer.of(Grade.NOT_CHECKED, why);
+    }
+
+    /** Takes the roles that the ruling is about. */
+    private GradedAnswer answer(Ruling ruling, List<RoleFit> roles) {
+        Set<String> parts = ruling.reasons().stream().map(Concern::part).collect(Collectors.toSet());
+        Set<MoveCondition> causes = EnumSet.noneOf(MoveCondition.class);
+        roles.stream()
+                .filter(fit -> parts.contains(PartLabels.role(fit.role().group())))
+                .forEach(fit -> causes.addAll(fit.causes().keySet()));
+        return names.in(new GradedAnswer(
+                ruling.grade(),
+                ruling.reasons().stream().map(InspectionFindings::why).toList(),
+                causes));
+    }
+
+    static GradedAnswer answer(MoveVerdict verdict) {
+        return new GradedAnswer(
                 verdict.grade(),
                 verdict.causes().values().stream().map(MoveAnswer::why).toList(),
                 verdict.causes().keySet());
     }
 
-    private Host unread(HostReading host) {
-        String computer = host.name().split("[.:]", 2)[0];
+    private JudgedHost unread(HostReading host) {
+        String computer = HostGroups.computerOf(host);
         Optional<WindowsNodeState> state = windows.all().stream()
                 .flatMap(cluster -> cluster.nodes().stream())
                 .filter(node -> node.name().equalsIgnoreCase(computer))
                 .map(WindowsCluster.Node::state)
                 .findFirst();
-        Answer unknown = Answer.unless(false, "it was not read");
-        return new Host(
+        GradedAnswer unknown = notChecked("it was not read");
+        return new JudgedHost(
                 host.name(),
                 state,
                 unknown,
                 unknown,
                 state.map(_ -> unknown),
                 OptionalLong.empty(),
-                OptionalLong.empty());
+                OptionalLong.empty(),
+                host.patches());
     }
 
-    private Host judged(NodeId id, HostReading host) {
+    private JudgedHost judged(NodeId id, HostReading host) {
         NodeView node = view.node(id).orElseThrow();
-        Answer known = Answer.unless(host.has(Part.VMS), "its VMs were not read");
+        GradedAnswer known = host.has(Part.VMS) ? GradedAnswer.YES : notChecked("its VMs were not read");
         OptionalLong running = host.has(Part.VMS)
                 ? OptionalLong.of(
                         host.guests().stream().filter(GuestReport::isInMemory).count())
                 : OptionalLong.empty();
         if (!host.has(Part.WINDOWS_CLUSTER)) {
-            Answer unknown = Answer.unless(false, "its Windows cluster does not answer it");
-            return new Host(
-                    id.value(),
+            GradedAnswer unknown = WITHOUT_CLUSTER;
+            return new JudgedHost(
+                    names.of(id),
                     windows.stateOf(node),
                     unknown,
                     unknown,
                     Optional.of(unknown),
                     running,
-                    OptionalLong.empty());
+                    OptionalLong.empty(),
+                    host.patches());
         }
-        Answer ofVms = OtherVms.outside(view, id).isEmpty()
+        GradedAnswer ofVms = OtherVms.outside(view, id).isEmpty()
                 ? known
-                : new Answer(Grade.NO, List.of("a reboot would stop " + Summaries.names(OtherVms.outside(view, id))));
+                : GradedAnswer.of(
+                        Grade.NO, names.in("a reboot would stop " + Summaries.names(OtherVms.outside(view, id))));
         Optional<WindowsCluster> cluster = windows.of(node).filter(_ -> WindowsClusters.isMember(node));
         if (cluster.isEmpty()) {
-            return new Host(
-                    id.value(), Optional.empty(), ofVms, Answer.YES, Optional.empty(), running, OptionalLong.empty());
+            return new JudgedHost(
+                    names.of(id),
+                    Optional.empty(),
+                    ofVms,
+                    GradedAnswer.YES,
+                    Optional.empty(),
+                    running,
+                    OptionalLong.empty(),
+                    host.patches());
         }
         Clearance clearance = windows.clearance(node).orElseThrow();
         OptionalLong free = freeElsewhere(cluster.get(), node);
         boolean areRolesKnown =
                 clearance.roles().stream().noneMatch(fit -> fit.memoryBytes() == 0 && fit.is(ConcernKind.ROLE_UNKNOWN));
         long needed = clearance.roles().stream().mapToLong(RoleFit::memoryBytes).sum();
-        Answer drain = Answer.of(clearance.canBeEmptied(), clearance.roles())
+        GradedAnswer drain = answer(clearance.canBeEmptied(), clearance.roles())
                 .with(
                         MoveCondition.PAUSE,
                         !clearance.onDrain(ConcernKind.Effect.BLOCKS).isEmpty())
                 .with(MoveCondition.SAVED_MOVE, !clearance.stoppedByDrain().isEmpty());
-        return new Host(
-                id.value(),
+        return new JudgedHost(
+                names.of(id),
                 windows.stateOf(node),
                 drain.and(ofVms),
-                Answer.of(clearance.mayGoDown(), List.of()),
-                Optional.of(Answer.of(clearance.allFailOver(), clearance.failovers())),
+                answer(clearance.mayGoDown(), List.of()),
+                Optional.of(answer(clearance.allFailOver(), clearance.failovers())),
                 running,
                 free.stream()
                         .filter(_ -> areRolesKnown)
                         .map(bytes -> bytes - needed)
-                        .findFirst());
+                        .findFirst(),
+                host.patches());
     }
 
     /** Returns the free bytes of the other nodes that take roles, if all of them have told. */

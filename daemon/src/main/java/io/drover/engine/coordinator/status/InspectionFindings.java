@@ -7,8 +7,14 @@ import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.windows.Clearance;
 import io.drover.engine.windows.ClusterConcerns;
 import io.drover.engine.windows.RoleFit;
+import io.drover.model.Labelled;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.inspection.Acceptances;
+import io.drover.model.inspection.EstateFinding;
+import io.drover.model.inspection.EstateFinding.Level;
+import io.drover.model.inspection.EstateFinding.OwnKind;
+import io.drover.model.inspection.InspectionCheck;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.HostAspect;
 import io.drover.model.node.HostFinding;
@@ -18,12 +24,17 @@ import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.SignalFaults;
+import io.drover.model.problem.WindowsFaults;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.report.FoundVm;
 import io.drover.model.report.HostReading;
 import io.drover.model.report.HostReading.Gap;
 import io.drover.model.report.HostReading.Part;
 import io.drover.model.report.HostedVm;
+import io.drover.model.report.PatchLevel;
+import io.drover.model.settings.Signal;
 import io.drover.model.text.Summaries;
+import io.drover.model.text.Words;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationFindingKind;
@@ -32,6 +43,7 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.Concern;
 import io.drover.model.windows.ConcernKind;
+import io.drover.model.windows.PartLabels;
 import io.drover.model.windows.WindowsCluster;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,48 +57,37 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Collects what the status and {@code validate} would say of inspected hosts, in words that need no Drover. Pure. */
-public final class InspectionFindings {
-    private final List<HostReading> hosts;
+/** Collects what the status and {@code validate} would say of one inspected estate, in words that need no Drover. Pure. */
+final class InspectionFindings {
     private final ReadHosts read;
     private final ClusterView view;
     private final WindowsClusters windows;
-    private final List<Finding> found = new ArrayList<>();
+    private final OwnNames names;
+    private final Acceptances acceptances;
+    private final List<EstateFinding> found = new ArrayList<>();
 
-    /** From the worst to the least. */
-    public enum Level {
-        CRITICAL,
-        WARNING,
-        NOT_CHECKED,
-        ADVICE
-    }
-
-    /** One finding. Its kind is a label, and its remedy may be empty. */
-    public record Finding(Level level, String kind, String subject, String text, String remedy) {}
-
-    InspectionFindings(List<HostReading> hosts, ReadHosts read, ClusterView view, WindowsClusters windows) {
-        this.hosts = hosts;
+    InspectionFindings(
+            ReadHosts read, ClusterView view, WindowsClusters windows, OwnNames names, Acceptances acceptances) {
         this.read = read;
         this.view = view;
         this.windows = windows;
+        this.names = names;
+        this.acceptances = acceptances;
     }
 
-    List<Finding> all() {
-        hosts.stream()
-                .filter(host -> !host.has(Part.HOST))
-                .forEach(host -> host.gaps().forEach(gap -> addGap(host.name(), gap)));
+    /** Returns the findings in their {@link EstateFinding#ORDER}. Call it once. */
+    List<EstateFinding> of(EstateHosts estate) {
+        estate.unread().forEach(host -> host.gaps().forEach(gap -> addGap(host.name(), gap)));
         // A cluster that does not answer a host is among that host's gaps.
-        Stream.concat(WindowsProblems.of(view, windows).stream(), GuestProblems.of(view).stream())
-                .filter(fault -> fault.kind() != FaultKind.WINDOWS_CLUSTER)
-                .forEach(fault -> add(fault, (fault.cause() == Cause.NONE ? fault.kind() : fault.cause()).label()));
-        windows.all().forEach(this::addConcerns);
-        Set<String> withPrimary = hosts.stream()
+        estate.cluster().ifPresent(this::addCluster);
+        Set<String> withPrimary = read.readings().values().stream()
                 .flatMap(host -> host.abilities().replications().entrySet().stream())
                 .filter(copy -> copy.getValue().role() == ReplicationRole.PRIMARY)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        read.readings().forEach((id, host) -> {
+        estate.read().forEach((id, host) -> {
             host.gaps().forEach(gap -> addGap(id.value(), gap));
+            addGuests(id);
             host.checks().forEach((aspect, findings) -> findings.forEach(finding -> addCheck(id, aspect, finding)));
             Map<VmId, VmRecord> replicated = replicated(id, host, withPrimary);
             addReplication(replicated);
@@ -97,27 +98,68 @@ public final class InspectionFindings {
                         .ifPresent(its -> addRoles(id, its));
                 addOtherVms(id, replicated.keySet());
             }
+            addPatches(id, host.patches(), estate);
         });
-        Advice.onCheckpoints(view)
-                .ifPresent(advice -> add(Level.ADVICE, "old_checkpoints", "", advice.withoutActions(), ""));
-        Advice.onUnmergedDisks(view)
-                .ifPresent(advice -> add(Level.ADVICE, "unmerged_disks", "", advice.withoutActions(), ""));
-        return found.stream()
-                .distinct()
-                .sorted(Comparator.comparing(Finding::level))
-                .toList();
+        ClusterView own = read.viewOf(estate.read().keySet());
+        Advice.onCheckpoints(own).ifPresent(advice -> addOfEstate(OwnKind.OLD_CHECKPOINTS, advice));
+        Advice.onUnmergedDisks(own).ifPresent(advice -> addOfEstate(OwnKind.UNMERGED_DISKS, advice));
+        return found.stream().distinct().sorted(EstateFinding.ORDER).toList();
     }
 
-    private void add(Level level, String kind, Object subject, String text, String remedy) {
-        found.add(new Finding(level, kind, subject.toString(), text, remedy));
+    private void add(Level level, InspectionCheck check, Labelled kind, Object subject, String text, String remedy) {
+        add(level, check, kind, subject, List.of(subject), text, remedy);
     }
 
-    private void add(Fault fault, String kind) {
-        Level level = fault.isCritical() ? Level.CRITICAL : Level.WARNING;
-        add(level, kind, fault.subject(), fault.text(), fault.toDo().withoutActions());
+    private void add(
+            Level level,
+            InspectionCheck check,
+            Labelled kind,
+            Object subject,
+            List<?> about,
+            String text,
+            String remedy) {
+        List<String> ownNames =
+                about.stream().map(name -> names.in(name.toString())).toList();
+        found.add(new EstateFinding(
+                level,
+                check,
+                kind.label(),
+                names.in(subject.toString()),
+                ownNames,
+                names.in(text),
+                names.inRemedy(remedy),
+                acceptances.accepting(kind.label(), ownNames)));
+    }
+
+    /** Returns the entries that would accept a finding about one VM. VMs share a finding only if these are the same. */
+    private List<Acceptances.Entry> accepting(Labelled kind, VmId vm) {
+        return acceptances.accepting(kind.label(), List.of(names.of(vm)));
+    }
+
+    private void add(InspectionCheck check, Fault fault, List<?> about) {
+        add(
+                fault.isCritical() ? Level.CRITICAL : Level.WARNING,
+                check,
+                fault.cause() == Cause.NONE ? fault.kind() : fault.cause(),
+                fault.subject(),
+                about,
+                fault.text(),
+                fault.toDo().withoutActions());
+    }
+
+    private void add(InspectionCheck check, Fault fault) {
+        add(check, fault, List.of(fault.subject()));
+    }
+
+    private void addOfEstate(OwnKind kind, Remedy advice) {
+        add(Level.ADVICE, InspectionCheck.CHECKPOINTS, kind, "", List.of("*"), advice.withoutActions(), "");
     }
 
     private void addGap(String host, Gap gap) {
+        addGap(InspectionCheck.READING, host, gap);
+    }
+
+    private void addGap(InspectionCheck check, String host, Gap gap) {
         String what = switch (gap.part()) {
             case HOST -> "";
             case VMS -> "the VMs of ";
@@ -131,22 +173,120 @@ public final class InspectionFindings {
             case SWITCHES -> "the switches of ";
             case VOLUMES -> "the local volumes of ";
         };
-        add(Level.NOT_CHECKED, gap.part().label(), host, what + host + ": " + gap.why(), gap.remedy());
+        add(Level.NOT_CHECKED, check, gap.part(), host, what + host + ": " + gap.why(), gap.remedy());
     }
 
-    /** Adds the concerns of which {@link WindowsProblems} makes no problem. */
-    private void addConcerns(WindowsCluster cluster) {
-        for (Concern concern : new ClusterConcerns(windows.picture(cluster)).all()) {
-            ConcernKind kind = concern.kind();
-            if (kind == ConcernKind.NODE_PAUSED) {
-                String remedy = "when the work on it is done, run there: Resume-ClusterNode -Failback Immediate";
-                add(Level.WARNING, "node_paused", concern.part(), why(concern), remedy);
-            } else if (kind == ConcernKind.SIGNAL_UNKNOWN || kind == ConcernKind.NEEDED_SIGNAL_UNKNOWN) {
-                add(Level.NOT_CHECKED, "signal", concern.part(), concern.why(), "");
-            } else if (!SignalFaults.isToldElsewhere(kind)
-                    && SignalFaults.of(concern, cluster, false).isEmpty()) {
-                add(Level.ADVICE, "notice", concern.part(), concern.why(), "");
-            }
+    private void addCluster(WindowsCluster cluster) {
+        cluster.nodes().stream()
+                .filter(node -> node.state().isOut())
+                .forEach(
+                        node -> add(InspectionCheck.NODES, WindowsFaults.nodeOut(cluster, node), List.of(node.name())));
+        WindowsFaults.ofRoles(cluster).forEach(fault -> add(InspectionCheck.ROLES, fault, fault.vms()));
+        new ClusterConcerns(windows.picture(cluster)).all().forEach(concern -> addConcern(concern, cluster));
+    }
+
+    private void addConcern(Concern concern, WindowsCluster cluster) {
+        ConcernKind kind = concern.kind();
+        InspectionCheck check = checkOf(concern);
+        Optional<Fault> fault = SignalFaults.of(concern, cluster, false);
+        List<String> about = List.of(PartLabels.subject(concern.part(), cluster));
+        fault.ifPresent(its -> add(check, its));
+        if (kind == ConcernKind.NODE_PAUSED) {
+            String remedy = "when the work on it is done, run there: Resume-ClusterNode -Failback Immediate";
+            List<String> node = cluster.nodes().stream()
+                    .map(WindowsCluster.Node::name)
+                    .filter(name -> PartLabels.node(name).equals(concern.part()))
+                    .toList();
+            add(Level.WARNING, check, OwnKind.NODE_PAUSED, concern.part(), node, why(concern), remedy);
+        } else if (kind == ConcernKind.SIGNAL_UNKNOWN || kind == ConcernKind.NEEDED_SIGNAL_UNKNOWN) {
+            add(Level.NOT_CHECKED, check, OwnKind.SIGNAL, concern.part(), about, concern.why(), "");
+        } else if (!SignalFaults.isToldElsewhere(kind) && fault.isEmpty()) {
+            add(Level.ADVICE, check, OwnKind.NOTICE, concern.part(), about, concern.why(), "");
+        }
+    }
+
+    private static InspectionCheck checkOf(Concern concern) {
+        return switch (concern.kind()) {
+            case STORAGE_INACCESSIBLE,
+                    REDUNDANCY_LOST,
+                    REDUNDANCY_REDUCED,
+                    REPAIR_STALLED,
+                    POOL_DISK_LOST,
+                    DISKS_LEFT_IN_MAINTENANCE,
+                    POOL_WARNING,
+                    POOL_FULL,
+                    POOL_WITHOUT_RESERVE -> InspectionCheck.STORAGE;
+            case NEEDED_WITNESS_FAILED,
+                    WITNESS_FAILED,
+                    NO_WITNESS,
+                    NEEDED_WITNESS_ON_NODE,
+                    NEEDED_WITNESS_ON_VM,
+                    WITNESS_INSIDE,
+                    QUORUM_FORCED -> InspectionCheck.QUORUM;
+            case VOLUME_WITHOUT_ACCESS, VOLUME_FULL -> InspectionCheck.SHARED_VOLUMES;
+            case NETWORK_FAULT, SPARE_NETWORK_LOST, NETWORK_NEVER_UP, UNUSED_NETWORK_DOWN -> InspectionCheck.NETWORKS;
+            case GROUP_FAILED -> InspectionCheck.ROLES;
+            case NODE_OUT, NODE_PAUSED -> InspectionCheck.NODES;
+            case ROLE_PINNED, ROLE_WITHOUT_MEMORY, ROLE_HELD_UP, ROLE_BUSY, ROLE_UNKNOWN -> InspectionCheck.MOVES;
+            // The only unknown part that is no signal is the server of the witness.
+            case SIGNAL_UNKNOWN, NEEDED_SIGNAL_UNKNOWN ->
+                checkOf(Stream.of(Signal.values())
+                        .filter(signal -> PartLabels.of(signal).equals(concern.part()))
+                        .findFirst()
+                        .orElse(Signal.WITNESS));
+        };
+    }
+
+    private static InspectionCheck checkOf(Signal signal) {
+        return switch (signal) {
+            case STORAGE, POOL -> InspectionCheck.STORAGE;
+            case WITNESS -> InspectionCheck.QUORUM;
+            case VOLUMES -> InspectionCheck.SHARED_VOLUMES;
+            case NETWORKS -> InspectionCheck.NETWORKS;
+            case GROUPS -> InspectionCheck.ROLES;
+            case OWNERS -> InspectionCheck.MOVES;
+        };
+    }
+
+    private void addGuests(NodeId id) {
+        GuestProblems.of(read.viewOf(Set.of(id)))
+                .forEach(fault -> add(
+                        fault.kind() == FaultKind.LOCAL_VOLUME_FULL
+                                ? InspectionCheck.LOCAL_VOLUMES
+                                : InspectionCheck.GUESTS,
+                        fault));
+    }
+
+    /** None of this keeps a host from a drain, and hosts differ during every patch night, so it is all advice. */
+    private void addPatches(NodeId host, PatchLevel own, EstateHosts estate) {
+        estate.read().entrySet().stream()
+                .filter(other -> own.isOlderThan(other.getValue().patches()))
+                .max(Comparator.comparing(other -> other.getValue().patches(), PatchLevel.PROGRESS))
+                .ifPresent(newest -> add(
+                        Level.ADVICE,
+                        InspectionCheck.PATCHES,
+                        OwnKind.OLDER_BUILD,
+                        host,
+                        host + " has build " + own.buildText() + " of Windows, and " + newest.getKey() + " has "
+                                + newest.getValue().patches().buildText(),
+                        "bring " + host + " to the same build"));
+        if (own.isRebootPending().orElse(false)) {
+            add(
+                    Level.ADVICE,
+                    InspectionCheck.PATCHES,
+                    OwnKind.REBOOT_PENDING,
+                    host,
+                    host + " needs a reboot to complete an update",
+                    "");
+        }
+        if (!own.troubles().isEmpty()) {
+            add(
+                    Level.ADVICE,
+                    InspectionCheck.PATCHES,
+                    OwnKind.PATCH_LEVEL,
+                    host,
+                    "the patch level of " + host + " is not fully known: " + Summaries.names(own.troubles(), 1),
+                    "");
         }
     }
 
@@ -157,7 +297,8 @@ public final class InspectionFindings {
 
     /** Roles of which the same is said share a finding. */
     private void addRoles(NodeId host, Clearance clearance) {
-        record Fate(boolean isKnown, boolean leaves, boolean failsOver, String why) {}
+        record Fate(
+                boolean isKnown, boolean leaves, boolean failsOver, String why, List<Acceptances.Entry> acceptedBy) {}
         Map<WindowsCluster.Role, RoleFit> failovers =
                 clearance.failovers().stream().collect(Collectors.toMap(RoleFit::role, fit -> fit));
         Map<Fate, List<RoleFit>> byFate = new LinkedHashMap<>();
@@ -167,13 +308,20 @@ public final class InspectionFindings {
             worse.concern()
                     .filter(_ -> !drain.role().state().isAtRest())
                     .ifPresent(concern -> byFate.computeIfAbsent(
-                                    new Fate(isRefused(worse), !isRefused(drain), !isRefused(failover), concern.why()),
+                                    new Fate(
+                                            isRefused(worse),
+                                            !isRefused(drain),
+                                            !isRefused(failover),
+                                            concern.why(),
+                                            accepting(
+                                                    kindOf(worse), drain.role().vm())),
                                     _ -> new ArrayList<>())
                             .add(worse));
         }
         byFate.forEach((fate, fits) -> {
             Obstacle obstacle = fits.getFirst().obstacle().orElseThrow();
             String roles = roles(fits.stream().map(RoleFit::role).toList());
+            List<VmId> vms = fits.stream().map(fit -> fit.role().vm()).toList();
             String cannot = fate.leaves()
                     ? " cannot fail over from " + host
                     : fate.failsOver()
@@ -183,15 +331,19 @@ public final class InspectionFindings {
                 // A nightly backup is no fault, although the host could not be drained at once.
                 add(
                         fits.getFirst().is(ConcernKind.ROLE_BUSY) ? Level.ADVICE : Level.WARNING,
-                        obstacle.kind().label(),
+                        InspectionCheck.MOVES,
+                        obstacle.kind(),
                         host,
+                        vms,
                         roles + cannot + ": " + fate.why(),
                         obstacle.remedy().withoutActions());
             } else {
                 add(
                         Level.NOT_CHECKED,
-                        "signal",
+                        InspectionCheck.MOVES,
+                        OwnKind.SIGNAL,
                         host,
+                        vms,
                         "whether " + roles + " can leave " + host + ": " + fate.why(),
                         "");
             }
@@ -199,12 +351,20 @@ public final class InspectionFindings {
         if (!clearance.stoppedByDrain().isEmpty()) {
             add(
                     Level.ADVICE,
-                    ObstacleKind.NOT_LIVE.label(),
+                    InspectionCheck.MOVES,
+                    ObstacleKind.NOT_LIVE,
                     host,
+                    clearance.stoppedByDrain().stream()
+                            .map(WindowsCluster.Role::vm)
+                            .toList(),
                     "a drain of " + host + " would save or stop " + roles(clearance.stoppedByDrain())
                             + " instead of migrating it live, which disconnects users",
                     "raise the role's priority, or see MoveTypeThreshold and DefaultMoveType: Get-ClusterParameter");
         }
+    }
+
+    private static Labelled kindOf(RoleFit misfit) {
+        return isRefused(misfit) ? misfit.obstacle().orElseThrow().kind() : OwnKind.SIGNAL;
     }
 
     private static boolean isRefused(RoleFit fit) {
@@ -217,8 +377,14 @@ public final class InspectionFindings {
     }
 
     private void addCheck(NodeId host, HostAspect aspect, HostFinding finding) {
+        InspectionCheck check = switch (aspect) {
+            case SWITCHES -> InspectionCheck.SWITCHES;
+            case GUESTS -> InspectionCheck.GUESTS;
+            default -> InspectionCheck.HARDWARE;
+        };
         if (finding.isUnanswered()) {
             addGap(
+                    check,
                     host.value(),
                     new Gap(aspect == HostAspect.SWITCHES ? Part.SWITCHES : Part.HARDWARE, finding.text(), ""));
         } else if (finding.level() != HealthLevel.HEALTHY) {
@@ -232,8 +398,10 @@ public final class InspectionFindings {
             };
             add(
                     isCritical ? Level.CRITICAL : Level.WARNING,
-                    (isCritical && aspect.isOfHardware() ? Cause.HARDWARE_FAULT : Cause.FAILING_PROBE).label(),
+                    check,
+                    isCritical && aspect.isOfHardware() ? Cause.HARDWARE_FAULT : Cause.FAILING_PROBE,
                     host,
+                    List.of(Words.of(aspect) + " of " + host),
                     host + ": " + finding.text(),
                     remedy);
         }
@@ -241,17 +409,23 @@ public final class InspectionFindings {
 
     /** As in {@code validate}, it is no fault that a replicated VM stays: its host is patched with downtime. */
     private void addOtherVms(NodeId host, Set<VmId> replicated) {
+        record Fate(boolean hasReplica, List<Acceptances.Entry> acceptedBy) {}
         OtherVms.outside(view, host).stream()
-                .collect(Collectors.groupingBy(replicated::contains, TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        vm -> new Fate(replicated.contains(vm), accepting(ObstacleKind.NOT_CLUSTERED, vm)),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
                 .forEach(
-                        (hasReplica, vms) -> add(
-                                hasReplica ? Level.ADVICE : Level.WARNING,
-                                ObstacleKind.NOT_CLUSTERED.label(),
+                        (fate, vms) -> add(
+                                fate.hasReplica() ? Level.ADVICE : Level.WARNING,
+                                InspectionCheck.OTHER_VMS,
+                                ObstacleKind.NOT_CLUSTERED,
                                 host,
+                                vms,
                                 Summaries.names(vms) + (vms.size() == 1 ? " is no role" : " are no roles")
                                         + " of a Windows cluster, and would stop with " + host
-                                        + (hasReplica ? "" : prospects(host, vms)),
-                                hasReplica
+                                        + (fate.hasReplica() ? "" : prospects(host, vms)),
+                                fate.hasReplica()
                                         ? "accept that downtime, or make a planned failover in Hyper-V Manager before the reboot"
                                         : "move or shut down before the reboot; in a Windows cluster: Add-ClusterVirtualMachineRole"));
     }
@@ -292,7 +466,8 @@ public final class InspectionFindings {
                 String remedy = finding.remedy().withoutActions();
                 add(
                         isUnread ? Level.NOT_CHECKED : level,
-                        (isUnread ? Part.REPLICATION : finding.kind()).label(),
+                        InspectionCheck.REPLICATION,
+                        isUnread ? Part.REPLICATION : finding.kind(),
                         vm.id(),
                         "the replication of " + vm.id() + ": " + finding.text(),
                         remedy.isEmpty()

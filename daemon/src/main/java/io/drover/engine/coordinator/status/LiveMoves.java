@@ -42,15 +42,19 @@ final class LiveMoves {
             return MoveRule.judge(
                     questions.of(role.get(), MoveKind.LIVE), questions.host(WindowsClusters.nameOf(target)));
         }
-        Optional<GuestReport> guest = source.guest(vm);
+        return byPerson(source, vm, source.guest(vm).map(GuestReport::memory).orElse(0L), MoveKind.LIVE, target);
+    }
+
+    /** Judges a VM that is no role, and needs this many bytes of memory. */
+    MoveVerdict byPerson(NodeView source, VmId vm, long memory, MoveKind kind, NodeView target) {
         MoveQuestion move = MoveQuestion.ofReadings(
                 vm,
-                guest.map(GuestReport::memory).orElse(0L),
-                MoveKind.LIVE,
+                memory,
+                kind,
                 areInOneCluster(source, target)
                         ? MoveQuestion.Standalone.PERSON_BETWEEN_NODES
                         : MoveQuestion.Standalone.PERSON,
-                MoveQuestion.Source.of(source.id(), source.abilities(), guest));
+                MoveQuestion.Source.of(source.id(), source.abilities(), source.guest(vm)));
         return MoveRule.judge(move, Host.of(target.report().orElseThrow()));
     }
 

@@ -34,16 +34,14 @@ final class ReadHosts {
     private final SortedMap<NodeId, NodeView> nodes = new TreeMap<>();
     private final Instant now;
 
-    /** Leaves out those that have told nothing. The reserve is the memory that an agent never gives to VMs. */
-    ReadHosts(List<HostReading> all, long memoryReserve, Instant now) {
+    /** Leaves out those that have told nothing. The reserve is the memory that an agent never gives to VMs. A host whose
+     * computer name is among the namesakes goes by its full name. */
+    ReadHosts(List<HostReading> all, Set<String> namesakes, long memoryReserve, Instant now) {
         this.now = now;
         for (HostReading host : all) {
             if (host.has(HostReading.Part.HOST)) {
                 String computer = host.abilities().computer();
-                long namesakes = all.stream()
-                        .filter(other -> other.abilities().computer().equalsIgnoreCase(computer))
-                        .count();
-                String name = namesakes > 1 ? host.name() : computer;
+                String name = namesakes.contains(computer) ? host.name() : computer;
                 NodeId id = NodeId.ofComputer(name);
                 readings.put(id, host);
                 nodes.put(id, node(id, host, copies(host, all), memoryReserve));
@@ -57,8 +55,19 @@ final class ReadHosts {
 
     /** Returns the view of a cluster with the default settings, and with these VMs. */
     ClusterView view(Map<VmId, VmRecord> vms) {
+        return view(nodes, vms);
+    }
+
+    /** Returns the view of some hosts alone. */
+    ClusterView viewOf(Set<NodeId> hosts) {
+        SortedMap<NodeId, NodeView> some = new TreeMap<>(nodes);
+        some.keySet().retainAll(hosts);
+        return view(some, Map.of());
+    }
+
+    private ClusterView view(SortedMap<NodeId, NodeView> hosts, Map<VmId, VmRecord> vms) {
         return new ClusterView(
-                1, now, now, ClusterSettings.DEFAULTS, nodes, vms, new TreeMap<>(), VoterSet.NONE, new TreeMap<>());
+                1, now, now, ClusterSettings.DEFAULTS, hosts, vms, new TreeMap<>(), VoterSet.NONE, new TreeMap<>());
     }
 
     /** Returns the VMs that run on other hosts, and of which this host has a replica or a restored backup. */
