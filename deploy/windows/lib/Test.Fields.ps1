@@ -114,7 +114,8 @@ $recordedFields = @{
         '-Regeneration', '-Repair', 'Regeneration', 'Repair', 'VirtualMachineIsClustered'
         '2016', '2019', '2022', '2025', 'Auto'
         'Based', 'Component', 'CurrentVersion', 'RebootPending', 'RebootRequired'
-        'Servicing', 'UBR', 'Update', 'WindowsUpdate'
+        'Servicing', 'UBR', 'Update', 'WindowsUpdate', 'Microsoft-Windows-FailoverClustering'
+        'Microsoft-Windows-Hyper-V-'
     )
 }
 $recordedPatterns = @{

@@ -76,7 +76,7 @@ class InspectionReportTest extends ControlFixture {
         post(
                 "vm/create?vm=files&host=hv3&folder=D:%5Cfiles",
                 "vm/copy?vm=files&as=replica&to=hv4",
-                "vm/replication?vm=files&seconds=7200",
+                "vm/replication?vm=files&seconds=7200", "vm/checkpoint?vm=web",
                 "class?name=Win32_NTLogEvent&host=hv5&fault=denied");
 
         Ended ended = inspect(5, "-o=json", "--html=" + file("report.html"));
@@ -89,7 +89,7 @@ class InspectionReportTest extends ControlFixture {
         assertThat(all(estates, "checks/replication")).containsExactly("", "failed", "");
         assertThat(all(ended.json().get("problems"), "estate")).containsOnly("hv3, hv4");
         assertThat(estates.at("/0/vms/0").toString())
-                .contains("\"memory\":2147483648,\"processors\":2,\"targets\":[\"hv2\"]");
+                .contains("\"memory\":2147483648,\"processors\":2,\"notes\":[\"checkpoint\"],\"targets\":[\"hv2\"]");
         assertThat(all(estates.at("/1/vms"), "move/answer")).containsExactly("no");
         assertThat(file("report.html"))
                 .content()

@@ -127,7 +127,8 @@ public final class InspectionJson {
                 .put("memory", vm.memory())
                 .put("processors", vm.processors());
         vm.replica().ifPresent(replica -> tree.put("replicaServer", replica.server()));
-        vm.targets().forEach(tree.putArray("targets")::add);
+        vm.notes().forEach(tree.putArray("notes")::add);
+vm.targets().forEach(tree.putArray("targets")::add);
         return tree.set("move", ProtoJson.tree(of(vm.move())));
     }
 }

@@ -144,7 +144,7 @@ record InspectionTables(EstateReport estate, ZoneId zone) {
                 .numbers("MEMORY")
                 .numbers("CPUS")
                 .numbers("DISKS")
-                .column("REPLICA")
+                .column("NOTES")
                 .column("COULD MOVE TO");
         boolean hasCluster = estate.kind() == EstateReport.Kind.WINDOWS_CLUSTER;
         for (JudgedVm vm : estate.vms()) {
@@ -159,20 +159,19 @@ record InspectionTables(EstateReport estate, ZoneId zone) {
                     vm.disks() == 0
                             ? ""
                             : vm.disks() + (vm.diskBytes() > 0 ? " (" + Quantities.bytes(vm.diskBytes()) + ")" : ""),
-                    vm.replica().map(InspectionTables::replica).orElse(""),
+                    String.join(", ", Stream.concat(vm.replica().map(InspectionTables::replica).stream(), vm.notes().stream()).toList()),
                     targets(vm));
         }
-        return estate.vms().stream().anyMatch(vm -> vm.replica().isPresent()) ? table : table.without("REPLICA");
-    }
+        return table;
+}
 
-    private static String replica(JudgedVm.Replica replica) {
-        return (replica.server().isEmpty() ? "server unknown" : replica.server())
+private static String replica(JudgedVm.Replica replica) {
+        return "replicated" + (replica.server().isEmpty() ? "" : " with " + replica.server())
                 + replica.age()
-                        .map(age -> ", "
-                                + (age.toMinutes() < 1
+                        .map(age -> " (" + (age.toMinutes() < 1
                                         ? "under 1 min"
                                         : Quantities.duration(age.truncatedTo(ChronoUnit.MINUTES)))
-                                + " old")
+                                + " ago)")
                         .orElse("");
     }
 

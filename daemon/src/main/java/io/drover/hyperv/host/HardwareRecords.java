@@ -119,8 +119,8 @@ public final class HardwareRecords {
         return findings;
     }
 
-    /** Events are dated by the host's clock, which need not be the agent's. */
-    private Instant hostTime() {
+    /** Returns the time by the host's clock, which dates its events and need not be the agent's. */
+    public Instant hostTime() {
         return calls
                 .list("the time of the host", CimQuery.all(CimNamespace.CIMV2.cimClass("Win32_OperatingSystem")))
                 .stream()

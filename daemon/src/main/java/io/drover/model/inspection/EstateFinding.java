@@ -38,7 +38,8 @@ public record EstateFinding(
         NOTICE,
         OLD_CHECKPOINTS,
         UNMERGED_DISKS,
-        OLDER_BUILD,
+        RECENT_ERRORS,
+OLDER_BUILD,
         REBOOT_PENDING,
         PATCH_LEVEL
     }

@@ -19,10 +19,11 @@ public enum InspectionCheck implements Labelled {
     GUESTS("No VM is paused for its storage, silent, or in critical health", Part.VMS),
     REPLICATION("The replicas are current, and could take over", Part.VMS, Part.SETTINGS, Part.REPLICATION),
     HARDWARE("No hardware error in the last hour, and no failing disk", Part.HARDWARE),
-    SWITCHES("The virtual switches have a link", Part.SWITCHES),
+    EVENTS("Hyper-V and the Windows cluster have logged no error in the last day"),
+SWITCHES("The virtual switches have a link", Part.SWITCHES),
     LOCAL_VOLUMES("The local volumes of VMs have room", Part.VMS, Part.SETTINGS, Part.VOLUMES),
     CHECKPOINTS("No checkpoint is older than seven days, or left unmerged", Part.VMS, Part.SETTINGS, Part.CHECKPOINTS),
-    PATCHES("No host has an older build than the others, or waits for a reboot", Part.HOST);
+    PATCHES("No host has an older build than the others, or waits for a reboot");
 
     /** From the worst to the best. */
     public enum Outcome implements Labelled {
@@ -50,6 +51,6 @@ public enum InspectionCheck implements Labelled {
 
     /** Returns whether a host has told all that the check needs of each host. */
     public boolean isAnsweredBy(HostReading host) {
-        return parts.stream().allMatch(host::has);
+        return parts.stream().allMatch(host::has) && (this != PATCHES || host.patches().isKnown()) && (this != EVENTS || host.recentErrors().isPresent());
     }
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param cpus its logical processors
  * @param abilities has its computer name, unless it was not read at all
  * @param checks what an agent's health checks would find
+ * @param recentErrors the source and number of each error of Hyper-V or the cluster in the last day; empty if unread
  * @param gaps the parts that were not read, and are therefore empty or 0
  */
 public record HostReading(
@@ -28,7 +29,7 @@ public record HostReading(
         HostAbilities abilities,
         Optional<WindowsMembership> windows,
         Map<HostAspect, List<HostFinding>> checks,
-        PatchLevel patches,
+        PatchLevel patches, Optional<List<String>> recentErrors,
         List<Gap> gaps) {
 
     /** What is read, and can fail, apart from the rest. */
@@ -69,7 +70,7 @@ public record HostReading(
                 HostAbilities.UNKNOWN,
                 Optional.empty(),
                 Map.of(),
-                PatchLevel.UNREAD,
+                PatchLevel.UNREAD, Optional.empty(),
                 List.of(gap));
     }
 

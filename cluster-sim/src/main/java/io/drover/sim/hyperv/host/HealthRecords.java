@@ -14,10 +14,14 @@ public final class HealthRecords {
     private static final String VMMS_LOG = "Microsoft-Windows-Hyper-V-VMMS-Admin";
     private static final String VMMS = "Microsoft-Windows-Hyper-V-VMMS";
     private static final String AUDITING = "Microsoft-Windows-Security-Auditing";
-    private static final long IN_A_POOL = 2;
+    private static final long ERROR = 1;
+private static final long INFORMATION = 3;
+private static final long IN_A_POOL = 2;
     private static final long INSUFFICIENT_CAPACITY = 7;
 
-    private record Entry(String log, String source, long code, List<String> values, Instant at) {}
+    private record Entry(String log, String source, long code, List<String> values, Instant at, boolean isError) {
+Entry(String log, String source, long code, List<String> values, Instant at) { this(log, source, code, values, at, false); }
+}
 
     private final EmulatedHost host;
     private final List<Entry> entries = new ArrayList<>();
@@ -35,7 +39,12 @@ public final class HealthRecords {
 
     /** Logs an event that happened some time ago. */
     public void add(String source, long code, Duration ago) {
-        entries.add(new Entry("System", source, code, List.of(), host.now().minus(ago)));
+        add(source, code, ago, true);
+    }
+
+    /** Logs an error, or a piece of information. */
+    public void add(String source, long code, Duration ago, boolean isError) {
+        entries.add(new Entry("System", source, code, List.of(), host.now().minus(ago), isError));
     }
 
     /** Logs a successful logon in the Security log. */
@@ -45,7 +54,7 @@ public final class HealthRecords {
 
     /** Logs that a VM's worker process has quit unexpectedly. */
     void addCrash(Vm vm) {
-        entries.add(new Entry(VMMS_LOG, VMMS, 14070, List.of(vm.name(), vm.id()), host.now()));
+        entries.add(new Entry(VMMS_LOG, VMMS, 14070, List.of(vm.name(), vm.id()), host.now(), true));
     }
 
     /** Makes this a host without the registry key by which WMI finds the log of Hyper-V's management service. */
@@ -79,7 +88,7 @@ public final class HealthRecords {
                         .with("InsertionStrings", entry.values())
                         .with("RecordNumber", counts.merge(entry.log(), 1L, Long::sum))
                         .with("SourceName", entry.source())
-                        .with("EventCode", entry.code())
+                        .with("EventCode", entry.code()).with("EventType", entry.isError() ? ERROR : INFORMATION)
                         .with("Message", message)
                         .with("TimeGenerated", entry.at()));
             }

@@ -78,9 +78,7 @@ record EstateHosts(Optional<WindowsCluster> cluster, SortedMap<NodeId, HostReadi
         SortedMap<InspectionCheck, Outcome> outcomes = new TreeMap<>();
         for (InspectionCheck check : InspectionCheck.values()) {
             if (applies(check, windows)) {
-                boolean isAnswered = all().allMatch(host -> check.isAnsweredBy(host)
-                        && (check != InspectionCheck.PATCHES || host.patches().isKnown()));
-                outcomes.put(check, isAnswered ? Outcome.PASSED : Outcome.NOT_CHECKED);
+                outcomes.put(check, all().allMatch(check::isAnsweredBy) ? Outcome.PASSED : Outcome.NOT_CHECKED);
             }
         }
         findings.forEach(finding ->
@@ -100,7 +98,7 @@ record EstateHosts(Optional<WindowsCluster> cluster, SortedMap<NodeId, HostReadi
             case REPLICATION ->
                 read.values().stream()
                         .anyMatch(host -> !host.abilities().replications().isEmpty() || !host.has(Part.REPLICATION));
-            case READING, OTHER_VMS, GUESTS, HARDWARE, SWITCHES, LOCAL_VOLUMES, CHECKPOINTS, PATCHES -> true;
+            case READING, OTHER_VMS, GUESTS, HARDWARE, EVENTS, SWITCHES, LOCAL_VOLUMES, CHECKPOINTS, PATCHES -> true;
         };
     }
 }

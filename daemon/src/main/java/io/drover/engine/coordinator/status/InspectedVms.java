@@ -1,5 +1,8 @@
 package io.drover.engine.coordinator.status;
 
+import io.drover.model.report.MoveFacts;
+import io.drover.model.vm.Vitals;
+import java.util.ArrayList;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.WindowsClusters;
@@ -79,13 +82,28 @@ record InspectedVms(ClusterView view, WindowsClusters windows, OwnNames names) {
                         : 0,
                 role.map(WindowsCluster.Role::state),
                 Optional.ofNullable(host.abilities().replications().get(guest.identifier()))
-                        .map(copy -> new JudgedVm.Replica(copy.peer(), copy.age())),
+                        .map(copy -> new JudgedVm.Replica(copy.peer(), copy.age())), notes(host, guest, vm),
                 verdicts.entrySet().stream()
                         .filter(target -> target.getValue().grade() == Grade.YES)
                         .map(Map.Entry::getKey)
                         .sorted(NameOrder::compare)
                         .toList(),
                 names.in(move));
+    }
+
+    private static List<String> notes(HostReading host, GuestReport guest, Optional<HostedVm> vm) {
+        List<String> notes = new ArrayList<>(vm.map(HostedVm::devices).orElse(List.of()));
+        MoveFacts.Vm facts = host.abilities().moveFacts().vms().get(guest.identifier());
+        if (facts != null && !facts.localImages().isEmpty()) {
+            notes.add("local DVD image");
+        }
+        if (host.abilities().failover().storage().oldestCheckpoints().containsKey(guest.vm().value())) {
+            notes.add("checkpoint");
+        }
+        if (guest.state() == GuestState.RUNNING && guest.vitals() != Vitals.BEATING) {
+            notes.add("no heartbeat seen");
+        }
+        return notes;
     }
 
     /** Judges a role for each other node, as a drain would move it. */

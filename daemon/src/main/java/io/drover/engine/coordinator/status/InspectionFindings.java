@@ -99,6 +99,7 @@ final class InspectionFindings {
                 addOtherVms(id, replicated.keySet());
             }
             addPatches(id, host.patches(), estate);
+host.recentErrors().filter(errors -> !errors.isEmpty()).ifPresent(errors -> addErrors(id, errors));
         });
         ClusterView own = read.viewOf(estate.read().keySet());
         Advice.onCheckpoints(own).ifPresent(advice -> addOfEstate(OwnKind.OLD_CHECKPOINTS, advice));
@@ -255,6 +256,13 @@ final class InspectionFindings {
                                 ? InspectionCheck.LOCAL_VOLUMES
                                 : InspectionCheck.GUESTS,
                         fault));
+    }
+
+    /** An error may have passed, and the other checks tell what is wrong now, so this is advice. */
+    private void addErrors(NodeId host, List<String> errors) {
+        add(Level.ADVICE, InspectionCheck.EVENTS, OwnKind.RECENT_ERRORS, host,
+                host + " has logged errors in the last day: " + Summaries.names(errors) + ", which may have passed",
+                "read them in its System event log");
     }
 
     /** None of this keeps a host from a drain, and hosts differ during every patch night, so it is all advice. */
