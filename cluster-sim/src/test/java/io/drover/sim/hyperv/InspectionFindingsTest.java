@@ -133,7 +133,7 @@ class InspectionFindingsTest extends ControlFixture {
         vm/report?vm=web&item=NetworkAddressIPv4&data=192.0.2.7 cluster/witness?share=%5C%5C192.0.2.7%5Cq | WARNING | witness_inside | its own VM web
         cluster/volume?host=hv2&state=no-access | CRITICAL | volume_without_access | node hv2 of the Windows cluster
         cluster/volume?state=no-access | CRITICAL | volume_without_access | WINCLUSTER has no access
-        host/event?host=hv2&source=Microsoft-Windows-FailoverClustering&code=1135&count=3 host/event?host=hv2&source=Microsoft-Windows-Hyper-V-VmSwitch&code=22&error=false | ADVICE | recent_errors | hv2 has logged errors in the last day: FailoverClustering 1135, which
+        host/event?host=hv2&source=Microsoft-Windows-FailoverClustering&code=1135&count=3 host/event?host=hv2&source=Microsoft-Windows-Hyper-V-VmSwitch&code=22&error=false | ADVICE | recent_errors | hv2 has logged errors in the last day: FailoverClustering 1135
             vm/branch?vm=erp&folder=D:%5Cerp | ADVICE | unmerged_disks | the disks of erp
         vm/copy?vm=erp&as=replica&to=hv2 vm/memory?vm=erp&host=hv3&mib=4096 | ADVICE | settings_differ | the primary has 4GiB
         host/event?host=hv2&source=Microsoft-Windows-WHEA-Logger&code=47&count=500 host/event?host=hv2&source=Microsoft-Windows-WHEA-Logger&code=18 | CRITICAL | hardware_fault | a fatal hardware error

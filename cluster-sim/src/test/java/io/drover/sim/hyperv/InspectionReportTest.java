@@ -208,7 +208,22 @@ class InspectionReportTest extends ControlFixture {
         assertThat(ended.code()).isZero();
         assertThat(ended.json().at("/estates/0/checks/patches").asText()).isEqualTo("not_checked");
         assertThat(ended.json().get("hosts").findValues("rebootPending")).isEmpty();
-        assertThat(all(ended.json().get("advice"), "kind")).containsExactly("patch_level", "patch_level");
+        assertThat(all(ended.json().get("advice"), "kind")).containsExactly("unread_facts", "unread_facts");
+    }
+
+    @Test
+    void aRecordingWhoseQueriesWereWordedOtherwiseStillShowsItsFaults() throws Exception {
+post("cluster/role/fail?vm=web", "host/event?host=hv2&source=Microsoft-Windows-WHEA-Logger&code=18");
+        assertThat(inspect(2, "--record=" + file("answers")).code()).isOne();
+        String answers = Files.readString(file("answers"));
+String source = "SourceName='Microsoft-Windows-WHEA-Logger' AND ";
+        assertThat(answers).contains("SELECT Name,Id,State,", "<Id>", source);
+        Files.writeString(file("older"), answers.replace(source, "").replace("SELECT Name,Id,State,", "SELECT Name,State,").replaceAll("<Id>[^<]*</Id>", ""));
+
+        JsonNode report = run("--replay=" + file("older"), "-o=json").json();
+
+        assertThat(all(report.get("estates"), "kind")).containsExactly("windows_cluster");
+        assertThat(all(report.get("problems"), "kind")).containsExactly("role_failed", "hardware_fault");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.drover.cli.output;
 
+import java.util.regex.Pattern;
 import com.google.common.html.HtmlEscapers;
 import com.google.common.io.Resources;
 import io.drover.cli.output.Table.Cell;
@@ -29,6 +30,9 @@ public final class InspectionPage {
 
     /** A column whose cells are no longer than this is never wrapped. */
     private static final int SHORT = 22;
+
+    /** A browser would break a date or a cmdlet at its hyphens. */
+    private static final Pattern HYPHENATED = Pattern.compile("(?<![\\w-])(?=[\\w-]{3,30}(?![\\w-]))\\w+-[\\w-]+");
 
     private final StringBuilder html = new StringBuilder(HEAD);
     private final InspectionView view;
@@ -128,7 +132,7 @@ public final class InspectionPage {
             Cell weight = InspectionView.weight(finding);
             html.append("<tr>");
             add("td", "short " + style(weight), weight.text());
-            html.append("<td>" + escaped(finding.text()));
+            html.append("<td>" + prose(finding.text()));
             add("small", "", InspectionView.keys(finding));
             html.append("</td>");
             add("td", "", finding.isAccepted() ? finding.reason() : finding.remedy());
@@ -166,12 +170,16 @@ public final class InspectionPage {
     }
 
     private void add(String element, String style, String text) {
-        html.append("<" + element + (style.isEmpty() ? "" : " class=\"" + style + "\"") + ">" + escaped(text) + "</"
+        html.append("<" + element + (style.isEmpty() ? "" : " class=\"" + style + "\"") + ">" + prose(text) + "</"
                 + element + ">");
     }
 
     private static String style(Cell cell) {
         return cell.colour().name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String prose(String text) {
+        return HYPHENATED.matcher(escaped(text)).replaceAll("<span>$0</span>");
     }
 
     /** All text passes through here. */

@@ -122,17 +122,16 @@ record InspectionTables(EstateReport estate, ZoneId zone) {
     }
 
     Table checks() {
-        Table table = new Table().column("RESULT").column("CHECK");
+        Table table = new Table().column("CHECK").column("RESULT").column("IT PASSES IF");
         estate.checks()
-                .forEach((check, outcome) -> table.row(
-                        switch (outcome) {
+                .forEach((check, outcome) -> table.row(check.topic(), switch (outcome) {
                             case FAILED -> new Cell("failed", Colour.RED);
                             case NOT_CHECKED -> UNREAD;
                             case ACCEPTED -> new Cell("accepted", Colour.PLAIN);
                             case ADVICE -> new Cell("see advice", Colour.PLAIN);
                             case PASSED -> new Cell("passed", Colour.GREEN);
                         },
-                        check.claim()));
+                        check.condition()));
         return table;
     }
 
@@ -179,7 +178,7 @@ private static String replica(JudgedVm.Replica replica) {
         return switch (vm.move().grade()) {
             case YES -> new Cell(Summaries.all(vm.targets()), Colour.PLAIN);
             case NOT_CHECKED -> new Cell("not checked: " + first(vm.move().reasons()), Colour.YELLOW);
-            case NO -> new Cell("none: " + first(vm.move().reasons()), Colour.RED);
+            case NO -> new Cell("none: " + first(vm.move().reasons()), vm.role().isPresent() ? Colour.RED : Colour.PLAIN);
         };
     }
 

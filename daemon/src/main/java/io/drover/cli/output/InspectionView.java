@@ -33,10 +33,8 @@ public record InspectionView(Inspected inspected, ZoneId zone) {
     }
 
     private static Cell headline(EstateVerdict verdict, List<JudgedHost> hosts) {
-        long ready = hosts.stream().filter(JudgedHost::isReady).count();
-        String answer = ready + " of " + Quantities.count(hosts.size(), "host") + " could be drained and rebooted now"
-                + (ready > 1 ? ", one at a time" : "");
-        return switch (verdict) {
+        String answer = readiness(hosts) + " could be drained and rebooted now" + (ready(hosts) > 1 ? ", one at a time" : "");
+return switch (verdict) {
             case HEALTHY -> new Cell("Healthy: " + answer, Colour.GREEN);
             case INCOMPLETE -> new Cell("Incomplete: " + answer, Colour.YELLOW);
             case DEGRADED -> new Cell("Degraded: " + answer, Colour.RED);
@@ -44,6 +42,14 @@ public record InspectionView(Inspected inspected, ZoneId zone) {
                 new Cell("The Windows cluster does not answer, and may have lost its quorum", Colour.RED);
             case UNREACHABLE -> new Cell("No host could be read", Colour.RED);
         };
+    }
+
+    static long ready(List<JudgedHost> hosts) {
+        return hosts.stream().filter(JudgedHost::isReady).count();
+    }
+
+    private static String readiness(List<JudgedHost> hosts) {
+        return ready(hosts) + " of " + Quantities.count(hosts.size(), "host");
     }
 
     static String title(EstateReport estate) {
@@ -91,8 +97,17 @@ public record InspectionView(Inspected inspected, ZoneId zone) {
 
     /** Has one row for each estate. */
     Table overview() {
-        Table table = new Table().column("ESTATE").column("VERDICT").column("FINDINGS");
-        report().estates().forEach(estate -> table.row(title(estate), headline(estate), counts(estate.findings())));
+        Table table = new Table().column("CLUSTER, PAIR OR HOST").column("VERDICT").column("COULD BE REBOOTED").column("FINDINGS");
+        for (EstateReport estate : report().estates()) {
+            String word = switch (estate.verdict()) {
+                case HEALTHY -> "Healthy";
+                case INCOMPLETE -> "Incomplete";
+                case DEGRADED -> "Degraded";
+                case NO_CLUSTER -> "Cluster does not answer";
+                case UNREACHABLE -> "Not read";
+            };
+            table.row(title(estate), new Cell(word, headline(estate).colour()), readiness(estate.hosts()), counts(estate.findings()));
+        }
         return table;
     }
 

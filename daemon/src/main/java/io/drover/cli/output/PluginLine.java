@@ -74,7 +74,7 @@ public record PluginLine(State state, String text, String figures) {
                 .collect(Collectors.joining(" - "));
         String figures = "hosts=" + report.hosts().size()
                 + " ready="
-                + report.hosts().stream().filter(JudgedHost::isReady).count()
+                + InspectionView.ready(report.hosts())
                 + " critical=" + critical
                 + " warnings=" + InspectionView.count(findings, Level.WARNING)
                 + " not_checked=" + InspectionView.count(findings, Level.NOT_CHECKED)

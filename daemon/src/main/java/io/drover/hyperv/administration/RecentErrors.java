@@ -6,6 +6,7 @@ import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.model.report.HostReading.LoggedErrors;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,19 +20,18 @@ final class RecentErrors {
 
     private RecentErrors() {}
 
-    /** Returns each source and number once, such as {@code FailoverClustering 1135}; empty if the log was not read. */
-    static Optional<List<String>> of(HostCalls calls) {
-        try {
+    static LoggedErrors of(HostCalls calls) {
+try {
             String wql = "SELECT SourceName,EventCode FROM Win32_NTLogEvent WHERE Logfile='System' AND EventType=1 AND TimeGenerated>="
                     + CimQuery.quoted(new HardwareRecords(calls).hostTime().minus(LOOK_BACK))
                     + " AND (SourceName='" + VENDOR + "FailoverClustering' OR SourceName LIKE '" + VENDOR + "Hyper-V-%')";
-            return Optional.of(calls.list("the system log of the host", CimQuery.of(CimNamespace.CIMV2, wql).withBatch(EVENTS_MAX).first(EVENTS_MAX)).stream()
+            return new LoggedErrors(calls.list("the system log of the host", CimQuery.of(CimNamespace.CIMV2, wql).withBatch(EVENTS_MAX).first(EVENTS_MAX)).stream()
                     .map(event -> event.text("SourceName").orElse("").replace(VENDOR, "") + " " + event.uint16("EventCode").orElse(0))
                     .distinct()
                     .sorted()
-                    .toList());
+                    .toList(), "");
         } catch (HypervisorException | CimException e) {
-            return Optional.empty();
+            return new LoggedErrors(List.of(), String.valueOf(e.getMessage()));
         }
     }
 }

@@ -50,11 +50,14 @@ public final class HardwareRecords {
                     + codes.stream().map(code -> "EventCode=" + code).collect(Collectors.joining(" OR ")) + "))";
         }
 
+        private boolean isFrom(String name) {
+            return source.equals(ANY_DRIVER) ? NO_DRIVERS.stream().noneMatch(name::startsWith) : name.equalsIgnoreCase(source);
+        }
+
         /** Returns its finding among events that the query for any signs has returned. */
         Optional<HostFinding> in(List<CimInstance> events) {
             List<CimInstance> found = events.stream()
-                    .filter(event -> source.equals(ANY_DRIVER)
-                            || event.text("SourceName").orElse("").equalsIgnoreCase(source))
+                    .filter(event -> isFrom(event.text("SourceName").orElse("")))
                     .filter(event -> codes.contains(event.uint16("EventCode").orElse(0)))
                     .toList();
             return found.stream()

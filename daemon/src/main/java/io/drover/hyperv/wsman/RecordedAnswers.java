@@ -1,6 +1,13 @@
 package io.drover.hyperv.wsman;
 
 import io.drover.platform.polling.Deadline;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -24,9 +31,11 @@ final class RecordedAnswers implements Answers {
     /** Two reads of the host's clock may get each other's answers, and then ask for the events since another moment. */
     private static final Pattern TIME = Pattern.compile("\\d{14}\\.\\d{6}");
 
-    private static final Pattern RELATION = Pattern.compile("(?<=RelatesTo>)[^<]+");
+    private static final Pattern SELECTED = Pattern.compile("(?<=>SELECT ).+?(?= FROM )");
+private static final Pattern EVENT_CODE = Pattern.compile("EventCode=\\d+");
+private static final Pattern RELATION = Pattern.compile("(?<=RelatesTo>)[^<]+");
 
-    private final Map<List<String>, Deque<WsmanExchange>> bySubject = new HashMap<>();
+    private final Map<List<String>, Deque<WsmanExchange>> bySubject = new LinkedHashMap<>();
 
     RecordedAnswers(List<WsmanExchange> exchanges) {
         exchanges.forEach(each -> bySubject
@@ -41,13 +50,39 @@ final class RecordedAnswers implements Answers {
                 .toList();
     }
 
+    /**
+     * Returns the answers to a query for the same rows, with all of the wanted properties or else with only some. Another
+     * release may have made the recording, and a property that it did not ask for is one that the host has not told.
+     */
+    private Optional<Deque<WsmanExchange>> ofSameRows(List<String> subject) {
+        Set<String> wanted = selected(subject);
+        Predicate<Set<String>> hasAll = recorded -> recorded.contains("*") || recorded.containsAll(wanted);
+        return bySubject.keySet().stream()
+                .filter(other -> rows(other).equals(rows(subject)))
+                .filter(other -> hasAll.test(selected(other)) || wanted.containsAll(selected(other)))
+                .max(Comparator.comparingInt(other -> hasAll.test(selected(other)) ? wanted.size() : selected(other).size()))
+                .map(bySubject::get);
+    }
+
+    /** Returns which rows a request asks for. Events go by their numbers, because their reader looks at each one's source. */
+    private static List<String> rows(List<String> subject) {
+        List<String> codes = EVENT_CODE.matcher(subject.toString()).results().map(MatchResult::group).sorted().toList();
+        return codes.isEmpty() ? subject.stream().map(part -> SELECTED.matcher(part).replaceFirst("")).toList() : codes;
+    }
+
+    private static Set<String> selected(List<String> subject) {
+        return subject.stream()
+                .flatMap(part -> SELECTED.matcher(part).results())
+                .flatMap(list -> Stream.of(list.group().split(", ?", -1)))
+                .collect(Collectors.toSet());
+    }
+
     @Override
     public synchronized HttpExchanges.Answer send(Envelopes.Request request, boolean repeatable, Deadline deadline) {
-        Deque<WsmanExchange> known = bySubject.get(subject(request.document()));
-        if (known == null) {
-            throw CimException.of(CimException.Kind.CANCELLED, "the recording has no answer")
-                    .build();
-        }
+        List<String> subject = subject(request.document());
+        Deque<WsmanExchange> known = Optional.ofNullable(bySubject.get(subject))
+                .or(() -> ofSameRows(subject))
+                .orElseThrow(() -> CimException.of(CimException.Kind.CANCELLED, "the recording has no answer").build());
         WsmanExchange next = known.size() > 1 ? known.remove() : known.element();
         String answer = RELATION.matcher(next.answer()).replaceFirst(Matcher.quoteReplacement(request.messageId()));
         return new HttpExchanges.Answer(next.status(), answer.getBytes(StandardCharsets.UTF_8));

@@ -41,7 +41,7 @@ public record EstateFinding(
         RECENT_ERRORS,
 OLDER_BUILD,
         REBOOT_PENDING,
-        PATCH_LEVEL
+        UNREAD_FACTS
     }
 
     /** The worst first, and the accepted ones last. */

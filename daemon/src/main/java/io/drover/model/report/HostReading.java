@@ -16,7 +16,6 @@ import java.util.Optional;
  * @param cpus its logical processors
  * @param abilities has its computer name, unless it was not read at all
  * @param checks what an agent's health checks would find
- * @param recentErrors the source and number of each error of Hyper-V or the cluster in the last day; empty if unread
  * @param gaps the parts that were not read, and are therefore empty or 0
  */
 public record HostReading(
@@ -29,7 +28,7 @@ public record HostReading(
         HostAbilities abilities,
         Optional<WindowsMembership> windows,
         Map<HostAspect, List<HostFinding>> checks,
-        PatchLevel patches, Optional<List<String>> recentErrors,
+        PatchLevel patches, LoggedErrors recentErrors,
         List<Gap> gaps) {
 
     /** What is read, and can fail, apart from the rest. */
@@ -58,6 +57,14 @@ public record HostReading(
         }
     }
 
+    /**
+     * The errors that Hyper-V and the Windows cluster have logged in the last day.
+     *
+     * @param events each source and number once, such as {@code FailoverClustering 1135}
+     * @param trouble why the log was not read; empty if it was
+     */
+    public record LoggedErrors(List<String> events, String trouble) {}
+
     /** Describes a host that has told nothing. */
     public static HostReading unread(String address, Gap gap) {
         return new HostReading(
@@ -70,7 +77,7 @@ public record HostReading(
                 HostAbilities.UNKNOWN,
                 Optional.empty(),
                 Map.of(),
-                PatchLevel.UNREAD, Optional.empty(),
+                PatchLevel.UNREAD, new LoggedErrors(List.of(), gap.why()),
                 List.of(gap));
     }
 

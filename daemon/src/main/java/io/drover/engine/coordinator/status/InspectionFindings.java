@@ -99,7 +99,8 @@ final class InspectionFindings {
                 addOtherVms(id, replicated.keySet());
             }
             addPatches(id, host.patches(), estate);
-host.recentErrors().filter(errors -> !errors.isEmpty()).ifPresent(errors -> addErrors(id, errors));
+addErrors(id, host.recentErrors().events());
+addUnreadFacts(id, host);
         });
         ClusterView own = read.viewOf(estate.read().keySet());
         Advice.onCheckpoints(own).ifPresent(advice -> addOfEstate(OwnKind.OLD_CHECKPOINTS, advice));
@@ -157,11 +158,12 @@ host.recentErrors().filter(errors -> !errors.isEmpty()).ifPresent(errors -> addE
     }
 
     private void addGap(String host, Gap gap) {
-        addGap(InspectionCheck.READING, host, gap);
-    }
-
-    private void addGap(InspectionCheck check, String host, Gap gap) {
-        String what = switch (gap.part()) {
+        InspectionCheck check = switch (gap.part()) {
+            case HARDWARE -> InspectionCheck.HARDWARE;
+            case SWITCHES -> InspectionCheck.SWITCHES;
+            default -> InspectionCheck.READING;
+        };
+String what = switch (gap.part()) {
             case HOST -> "";
             case VMS -> "the VMs of ";
             case MEMORY -> "the memory of ";
@@ -258,11 +260,24 @@ host.recentErrors().filter(errors -> !errors.isEmpty()).ifPresent(errors -> addE
                         fault));
     }
 
-    /** An error may have passed, and the other checks tell what is wrong now, so this is advice. */
+        /** An error may have passed, and the other checks tell what is wrong now, so this is advice. */
     private void addErrors(NodeId host, List<String> errors) {
-        add(Level.ADVICE, InspectionCheck.EVENTS, OwnKind.RECENT_ERRORS, host,
-                host + " has logged errors in the last day: " + Summaries.names(errors) + ", which may have passed",
-                "read them in its System event log");
+        if (!errors.isEmpty()) {
+            add(Level.ADVICE, InspectionCheck.EVENTS, OwnKind.RECENT_ERRORS, host,
+                host + " has logged errors in the last day: " + Summaries.names(errors),
+                "read them in its System event log; their cause may have passed");
+        }
+    }
+
+    /** No answer depends on these facts, and their own checks do not pass without them. */
+    private void addUnreadFacts(NodeId id, HostReading host) {
+        List<String> troubles = Stream.concat(host.patches().troubles().stream(), Stream.of(host.recentErrors().trouble()))
+                .filter(trouble -> !trouble.isEmpty())
+                .toList();
+        if (!troubles.isEmpty()) {
+            add(Level.ADVICE, InspectionCheck.READING, OwnKind.UNREAD_FACTS, id,
+                    "the patch level or the event log of " + id + " is not fully known: " + troubles.getFirst(), "");
+        }
     }
 
     /** None of this keeps a host from a drain, and hosts differ during every patch night, so it is all advice. */
@@ -284,21 +299,11 @@ host.recentErrors().filter(errors -> !errors.isEmpty()).ifPresent(errors -> addE
                     InspectionCheck.PATCHES,
                     OwnKind.REBOOT_PENDING,
                     host,
-                    host + " needs a reboot to complete an update",
-                    "");
+                    host + " needs a reboot to complete an update", "drain it, and reboot it");
         }
-        if (!own.troubles().isEmpty()) {
-            add(
-                    Level.ADVICE,
-                    InspectionCheck.PATCHES,
-                    OwnKind.PATCH_LEVEL,
-                    host,
-                    "the patch level of " + host + " is not fully known: " + Summaries.names(own.troubles(), 1),
-                    "");
         }
-    }
 
-    /** Nobody can tell from outside who has paused a node. */
+/** Nobody can tell from outside who has paused a node. */
     static String why(Concern concern) {
         return concern.kind() == ConcernKind.NODE_PAUSED ? concern.part() + " is paused" : concern.why();
     }
@@ -391,9 +396,7 @@ host.recentErrors().filter(errors -> !errors.isEmpty()).ifPresent(errors -> addE
             default -> InspectionCheck.HARDWARE;
         };
         if (finding.isUnanswered()) {
-            addGap(
-                    check,
-                    host.value(),
+            addGap(host.value(),
                     new Gap(aspect == HostAspect.SWITCHES ? Part.SWITCHES : Part.HARDWARE, finding.text(), ""));
         } else if (finding.level() != HealthLevel.HEALTHY) {
             boolean isCritical = finding.level().compareTo(HealthLevel.CRITICAL) >= 0;
