@@ -128,7 +128,13 @@ final class EstateControls {
 
     private void log(ControlQuery query) {
         for (long left = query.number("count").orElse(1L); left > 0; left--) {
-            host(query).healthRecords().add(query.text("source"), Long.parseLong(query.text("code")), Duration.ZERO, query.flag("error").orElse(true));
+            host(query)
+                    .healthRecords()
+                    .add(
+                            query.text("source"),
+                            Long.parseLong(query.text("code")),
+                            Duration.ZERO,
+                            query.flag("error").orElse(true));
         }
     }
 

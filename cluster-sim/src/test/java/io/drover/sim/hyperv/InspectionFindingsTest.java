@@ -76,7 +76,8 @@ class InspectionFindingsTest extends ControlFixture {
                 host.abilities(),
                 host.windows(),
                 host.checks(),
-                host.patches(), host.recentErrors(),
+                host.patches(),
+                host.recentErrors(),
                 host.gaps());
     }
 

@@ -76,7 +76,8 @@ class InspectionReportTest extends ControlFixture {
         post(
                 "vm/create?vm=files&host=hv3&folder=D:%5Cfiles",
                 "vm/copy?vm=files&as=replica&to=hv4",
-                "vm/replication?vm=files&seconds=7200", "vm/checkpoint?vm=web",
+                "vm/replication?vm=files&seconds=7200",
+                "vm/checkpoint?vm=web",
                 "class?name=Win32_NTLogEvent&host=hv5&fault=denied");
 
         Ended ended = inspect(5, "-o=json", "--html=" + file("report.html"));
@@ -213,12 +214,16 @@ class InspectionReportTest extends ControlFixture {
 
     @Test
     void aRecordingWhoseQueriesWereWordedOtherwiseStillShowsItsFaults() throws Exception {
-post("cluster/role/fail?vm=web", "host/event?host=hv2&source=Microsoft-Windows-WHEA-Logger&code=18");
+        post("cluster/role/fail?vm=web", "host/event?host=hv2&source=Microsoft-Windows-WHEA-Logger&code=18");
         assertThat(inspect(2, "--record=" + file("answers")).code()).isOne();
         String answers = Files.readString(file("answers"));
-String source = "SourceName='Microsoft-Windows-WHEA-Logger' AND ";
+        String source = "SourceName='Microsoft-Windows-WHEA-Logger' AND ";
         assertThat(answers).contains("SELECT Name,Id,State,", "<Id>", source);
-        Files.writeString(file("older"), answers.replace(source, "").replace("SELECT Name,Id,State,", "SELECT Name,State,").replaceAll("<Id>[^<]*</Id>", ""));
+        Files.writeString(
+                file("older"),
+                answers.replace(source, "")
+                        .replace("SELECT Name,Id,State,", "SELECT Name,State,")
+                        .replaceAll("<Id>[^<]*</Id>", ""));
 
         JsonNode report = run("--replay=" + file("older"), "-o=json").json();
 

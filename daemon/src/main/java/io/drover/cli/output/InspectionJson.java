@@ -128,7 +128,7 @@ public final class InspectionJson {
                 .put("processors", vm.processors());
         vm.replica().ifPresent(replica -> tree.put("replicaServer", replica.server()));
         vm.notes().forEach(tree.putArray("notes")::add);
-vm.targets().forEach(tree.putArray("targets")::add);
+        vm.targets().forEach(tree.putArray("targets")::add);
         return tree.set("move", ProtoJson.tree(of(vm.move())));
     }
 }

@@ -1,6 +1,5 @@
 package io.drover.cli.output;
 
-import java.util.regex.Pattern;
 import com.google.common.html.HtmlEscapers;
 import com.google.common.io.Resources;
 import io.drover.cli.output.Table.Cell;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The report of {@code drover inspect} as one page that loads and runs nothing. */

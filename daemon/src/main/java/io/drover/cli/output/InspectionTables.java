@@ -124,7 +124,9 @@ record InspectionTables(EstateReport estate, ZoneId zone) {
     Table checks() {
         Table table = new Table().column("CHECK").column("RESULT").column("IT PASSES IF");
         estate.checks()
-                .forEach((check, outcome) -> table.row(check.topic(), switch (outcome) {
+                .forEach((check, outcome) -> table.row(
+                        check.topic(),
+                        switch (outcome) {
                             case FAILED -> new Cell("failed", Colour.RED);
                             case NOT_CHECKED -> UNREAD;
                             case ACCEPTED -> new Cell("accepted", Colour.PLAIN);
@@ -158,16 +160,20 @@ record InspectionTables(EstateReport estate, ZoneId zone) {
                     vm.disks() == 0
                             ? ""
                             : vm.disks() + (vm.diskBytes() > 0 ? " (" + Quantities.bytes(vm.diskBytes()) + ")" : ""),
-                    String.join(", ", Stream.concat(vm.replica().map(InspectionTables::replica).stream(), vm.notes().stream()).toList()),
+                    String.join(
+                            ", ",
+                            Stream.concat(vm.replica().map(InspectionTables::replica).stream(), vm.notes().stream())
+                                    .toList()),
                     targets(vm));
         }
         return table;
-}
+    }
 
-private static String replica(JudgedVm.Replica replica) {
+    private static String replica(JudgedVm.Replica replica) {
         return "replicated" + (replica.server().isEmpty() ? "" : " with " + replica.server())
                 + replica.age()
-                        .map(age -> " (" + (age.toMinutes() < 1
+                        .map(age -> " ("
+                                + (age.toMinutes() < 1
                                         ? "under 1 min"
                                         : Quantities.duration(age.truncatedTo(ChronoUnit.MINUTES)))
                                 + " ago)")
@@ -178,7 +184,8 @@ private static String replica(JudgedVm.Replica replica) {
         return switch (vm.move().grade()) {
             case YES -> new Cell(Summaries.all(vm.targets()), Colour.PLAIN);
             case NOT_CHECKED -> new Cell("not checked: " + first(vm.move().reasons()), Colour.YELLOW);
-            case NO -> new Cell("none: " + first(vm.move().reasons()), vm.role().isPresent() ? Colour.RED : Colour.PLAIN);
+            case NO ->
+                new Cell("none: " + first(vm.move().reasons()), vm.role().isPresent() ? Colour.RED : Colour.PLAIN);
         };
     }
 

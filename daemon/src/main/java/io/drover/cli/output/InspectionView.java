@@ -33,8 +33,9 @@ public record InspectionView(Inspected inspected, ZoneId zone) {
     }
 
     private static Cell headline(EstateVerdict verdict, List<JudgedHost> hosts) {
-        String answer = readiness(hosts) + " could be drained and rebooted now" + (ready(hosts) > 1 ? ", one at a time" : "");
-return switch (verdict) {
+        String answer =
+                readiness(hosts) + " could be drained and rebooted now" + (ready(hosts) > 1 ? ", one at a time" : "");
+        return switch (verdict) {
             case HEALTHY -> new Cell("Healthy: " + answer, Colour.GREEN);
             case INCOMPLETE -> new Cell("Incomplete: " + answer, Colour.YELLOW);
             case DEGRADED -> new Cell("Degraded: " + answer, Colour.RED);
@@ -97,7 +98,11 @@ return switch (verdict) {
 
     /** Has one row for each estate. */
     Table overview() {
-        Table table = new Table().column("CLUSTER, PAIR OR HOST").column("VERDICT").column("COULD BE REBOOTED").column("FINDINGS");
+        Table table = new Table()
+                .column("CLUSTER, PAIR OR HOST")
+                .column("VERDICT")
+                .column("COULD BE REBOOTED")
+                .column("FINDINGS");
         for (EstateReport estate : report().estates()) {
             String word = switch (estate.verdict()) {
                 case HEALTHY -> "Healthy";
@@ -106,7 +111,11 @@ return switch (verdict) {
                 case NO_CLUSTER -> "Cluster does not answer";
                 case UNREACHABLE -> "Not read";
             };
-            table.row(title(estate), new Cell(word, headline(estate).colour()), readiness(estate.hosts()), counts(estate.findings()));
+            table.row(
+                    title(estate),
+                    new Cell(word, headline(estate).colour()),
+                    readiness(estate.hosts()),
+                    counts(estate.findings()));
         }
         return table;
     }

@@ -4,7 +4,6 @@ import io.drover.model.inspection.EstateFinding;
 import io.drover.model.inspection.EstateFinding.Level;
 import io.drover.model.inspection.EstateVerdict;
 import io.drover.model.inspection.InspectionReport;
-import io.drover.model.inspection.JudgedHost;
 import io.drover.model.text.Printable;
 import io.drover.model.text.Summaries;
 import java.io.PrintStream;

@@ -74,7 +74,7 @@ public final class HostReader {
         Supplier<Capacity.Room> room = ahead(Part.MEMORY, new Capacity(calls)::room, new Capacity.Room(0, 0));
         HostChecks checks = new HostChecks(calls, gaps::add);
         PatchReader patches = new PatchReader(calls);
-Supplier<HostReading.LoggedErrors> errors = ReadAhead.of(() -> RecentErrors.of(calls));
+        Supplier<HostReading.LoggedErrors> errors = ReadAhead.of(() -> RecentErrors.of(calls));
         List<SystemFacts> guests = attempt(Part.VMS, this::guests, List.of());
         Map<String, String> byGuid = guests.stream()
                 .collect(Collectors.toMap(SystemFacts::guid, vm -> vm.vm().value(), (one, other) -> one));
@@ -96,7 +96,8 @@ Supplier<HostReading.LoggedErrors> errors = ReadAhead.of(() -> RecentErrors.of(c
                         .withFailover(new FailoverFacts(Duration.ZERO, false, storage)),
                 windows.get(),
                 checks.findings(guests),
-                patches.level(), errors.get(),
+                patches.level(),
+                errors.get(),
                 gaps.stream().sorted(Comparator.comparing(Gap::part)).toList());
     }
 

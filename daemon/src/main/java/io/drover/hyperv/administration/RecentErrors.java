@@ -9,7 +9,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.model.report.HostReading.LoggedErrors;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+
 /** Reads which errors Hyper-V and the Windows cluster have written to a host's System log in the last day. Blocks. */
 final class RecentErrors {
     private static final Duration LOOK_BACK = Duration.ofDays(1);
@@ -21,15 +21,27 @@ final class RecentErrors {
     private RecentErrors() {}
 
     static LoggedErrors of(HostCalls calls) {
-try {
-            String wql = "SELECT SourceName,EventCode FROM Win32_NTLogEvent WHERE Logfile='System' AND EventType=1 AND TimeGenerated>="
-                    + CimQuery.quoted(new HardwareRecords(calls).hostTime().minus(LOOK_BACK))
-                    + " AND (SourceName='" + VENDOR + "FailoverClustering' OR SourceName LIKE '" + VENDOR + "Hyper-V-%')";
-            return new LoggedErrors(calls.list("the system log of the host", CimQuery.of(CimNamespace.CIMV2, wql).withBatch(EVENTS_MAX).first(EVENTS_MAX)).stream()
-                    .map(event -> event.text("SourceName").orElse("").replace(VENDOR, "") + " " + event.uint16("EventCode").orElse(0))
-                    .distinct()
-                    .sorted()
-                    .toList(), "");
+        try {
+            String wql =
+                    "SELECT SourceName,EventCode FROM Win32_NTLogEvent WHERE Logfile='System' AND EventType=1 AND TimeGenerated>="
+                            + CimQuery.quoted(
+                                    new HardwareRecords(calls).hostTime().minus(LOOK_BACK))
+                            + " AND (SourceName='" + VENDOR + "FailoverClustering' OR SourceName LIKE '" + VENDOR
+                            + "Hyper-V-%')";
+            return new LoggedErrors(
+                    calls
+                            .list(
+                                    "the system log of the host",
+                                    CimQuery.of(CimNamespace.CIMV2, wql)
+                                            .withBatch(EVENTS_MAX)
+                                            .first(EVENTS_MAX))
+                            .stream()
+                            .map(event -> event.text("SourceName").orElse("").replace(VENDOR, "") + " "
+                                    + event.uint16("EventCode").orElse(0))
+                            .distinct()
+                            .sorted()
+                            .toList(),
+                    "");
         } catch (HypervisorException | CimException e) {
             return new LoggedErrors(List.of(), String.valueOf(e.getMessage()));
         }

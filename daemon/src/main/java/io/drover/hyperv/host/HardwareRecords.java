@@ -51,7 +51,9 @@ public final class HardwareRecords {
         }
 
         private boolean isFrom(String name) {
-            return source.equals(ANY_DRIVER) ? NO_DRIVERS.stream().noneMatch(name::startsWith) : name.equalsIgnoreCase(source);
+            return source.equals(ANY_DRIVER)
+                    ? NO_DRIVERS.stream().noneMatch(name::startsWith)
+                    : name.equalsIgnoreCase(source);
         }
 
         /** Returns its finding among events that the query for any signs has returned. */

@@ -1,22 +1,21 @@
 package io.drover.hyperv.wsman;
 
 import io.drover.platform.polling.Deadline;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Answers as a host once did. A request that was recorded several times gets its answers in their order, and then always
@@ -32,8 +31,8 @@ final class RecordedAnswers implements Answers {
     private static final Pattern TIME = Pattern.compile("\\d{14}\\.\\d{6}");
 
     private static final Pattern SELECTED = Pattern.compile("(?<=>SELECT ).+?(?= FROM )");
-private static final Pattern EVENT_CODE = Pattern.compile("EventCode=\\d+");
-private static final Pattern RELATION = Pattern.compile("(?<=RelatesTo>)[^<]+");
+    private static final Pattern EVENT_CODE = Pattern.compile("EventCode=\\d+");
+    private static final Pattern RELATION = Pattern.compile("(?<=RelatesTo>)[^<]+");
 
     private final Map<List<String>, Deque<WsmanExchange>> bySubject = new LinkedHashMap<>();
 
@@ -60,14 +59,25 @@ private static final Pattern RELATION = Pattern.compile("(?<=RelatesTo>)[^<]+");
         return bySubject.keySet().stream()
                 .filter(other -> rows(other).equals(rows(subject)))
                 .filter(other -> hasAll.test(selected(other)) || wanted.containsAll(selected(other)))
-                .max(Comparator.comparingInt(other -> hasAll.test(selected(other)) ? wanted.size() : selected(other).size()))
+                .max(Comparator.comparingInt(other -> hasAll.test(selected(other))
+                        ? wanted.size()
+                        : selected(other).size()))
                 .map(bySubject::get);
     }
 
     /** Returns which rows a request asks for. Events go by their numbers, because their reader looks at each one's source. */
     private static List<String> rows(List<String> subject) {
-        List<String> codes = EVENT_CODE.matcher(subject.toString()).results().map(MatchResult::group).sorted().toList();
-        return codes.isEmpty() ? subject.stream().map(part -> SELECTED.matcher(part).replaceFirst("")).toList() : codes;
+        List<String> codes = EVENT_CODE
+                .matcher(subject.toString())
+                .results()
+                .map(MatchResult::group)
+                .sorted()
+                .toList();
+        return codes.isEmpty()
+                ? subject.stream()
+                        .map(part -> SELECTED.matcher(part).replaceFirst(""))
+                        .toList()
+                : codes;
     }
 
     private static Set<String> selected(List<String> subject) {
@@ -82,7 +92,8 @@ private static final Pattern RELATION = Pattern.compile("(?<=RelatesTo>)[^<]+");
         List<String> subject = subject(request.document());
         Deque<WsmanExchange> known = Optional.ofNullable(bySubject.get(subject))
                 .or(() -> ofSameRows(subject))
-                .orElseThrow(() -> CimException.of(CimException.Kind.CANCELLED, "the recording has no answer").build());
+                .orElseThrow(() -> CimException.of(CimException.Kind.CANCELLED, "the recording has no answer")
+                        .build());
         WsmanExchange next = known.size() > 1 ? known.remove() : known.element();
         String answer = RELATION.matcher(next.answer()).replaceFirst(Matcher.quoteReplacement(request.messageId()));
         return new HttpExchanges.Answer(next.status(), answer.getBytes(StandardCharsets.UTF_8));

@@ -39,7 +39,7 @@ public record EstateFinding(
         OLD_CHECKPOINTS,
         UNMERGED_DISKS,
         RECENT_ERRORS,
-OLDER_BUILD,
+        OLDER_BUILD,
         REBOOT_PENDING,
         UNREAD_FACTS
     }

@@ -1,7 +1,7 @@
 package io.drover.model.inspection;
 
-import io.drover.model.node.HostFinding;
 import io.drover.model.Labelled;
+import io.drover.model.node.HostFinding;
 import io.drover.model.report.HostReading;
 import io.drover.model.report.HostReading.Part;
 import java.util.List;
@@ -23,7 +23,12 @@ public enum InspectionCheck implements Labelled {
     EVENTS("Event log", "Hyper-V and the cluster have logged no error in the last day"),
     SWITCHES("Virtual switches", "they have a link", Part.SWITCHES),
     LOCAL_VOLUMES("Local volumes", "those that hold VMs have room", Part.VMS, Part.SETTINGS, Part.VOLUMES),
-    CHECKPOINTS("Checkpoints", "none is older than seven days, or left unmerged", Part.VMS, Part.SETTINGS, Part.CHECKPOINTS),
+    CHECKPOINTS(
+            "Checkpoints",
+            "none is older than seven days, or left unmerged",
+            Part.VMS,
+            Part.SETTINGS,
+            Part.CHECKPOINTS),
     PATCHES("Patch level", "no host has an older build than another, or waits for a reboot");
 
     /** From the worst to the best. */
@@ -36,24 +41,32 @@ public enum InspectionCheck implements Labelled {
     }
 
     private final String topic;
-private final String condition;
+    private final String condition;
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
     private final List<Part> parts;
 
-    InspectionCheck(String topic, String condition, Part... parts) { this.topic = topic; this.condition = condition;
+    InspectionCheck(String topic, String condition, Part... parts) {
+        this.topic = topic;
+        this.condition = condition;
         this.parts = List.of(parts);
     }
 
-    public String topic() { return topic; }
+    public String topic() {
+        return topic;
+    }
 
-/** Returns when it passes, worded to follow "if". */
-public String condition() { return condition; }
+    /** Returns when it passes, worded to follow "if". */
+    public String condition() {
+        return condition;
+    }
 
     /** Returns whether a host has told all that the check needs of each host. */
     public boolean isAnsweredBy(HostReading host) {
         return switch (this) {
-            case READING -> host.gaps().isEmpty() && host.checks().values().stream().flatMap(List::stream).noneMatch(HostFinding::isUnanswered);
+            case READING ->
+                host.gaps().isEmpty()
+                        && host.checks().values().stream().flatMap(List::stream).noneMatch(HostFinding::isUnanswered);
             case PATCHES -> host.patches().isKnown();
             case EVENTS -> host.recentErrors().trouble().isEmpty();
             default -> parts.stream().allMatch(host::has);

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param processors 0 if unknown
  * @param diskBytes what its guest sees of all its disks; 0 unless each size is known
  * @param role its state in its Windows cluster; empty if it is no role
-  * @param notes what else it has that matters for a move or a reboot, in words
+ * @param notes what else it has that matters for a move or a reboot, in words
  * @param targets the hosts that earn a yes
  * @param move whether any host does, and otherwise why the best does not
  */
@@ -26,7 +26,8 @@ public record JudgedVm(
         int disks,
         long diskBytes,
         Optional<RoleState> role,
-        Optional<Replica> replica, List<String> notes,
+        Optional<Replica> replica,
+        List<String> notes,
         List<String> targets,
         GradedAnswer move) {
     /**

@@ -28,7 +28,8 @@ public record HostReading(
         HostAbilities abilities,
         Optional<WindowsMembership> windows,
         Map<HostAspect, List<HostFinding>> checks,
-        PatchLevel patches, LoggedErrors recentErrors,
+        PatchLevel patches,
+        LoggedErrors recentErrors,
         List<Gap> gaps) {
 
     /** What is read, and can fail, apart from the rest. */
@@ -77,7 +78,8 @@ public record HostReading(
                 HostAbilities.UNKNOWN,
                 Optional.empty(),
                 Map.of(),
-                PatchLevel.UNREAD, new LoggedErrors(List.of(), gap.why()),
+                PatchLevel.UNREAD,
+                new LoggedErrors(List.of(), gap.why()),
                 List.of(gap));
     }
 

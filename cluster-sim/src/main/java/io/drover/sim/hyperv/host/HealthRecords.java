@@ -15,13 +15,15 @@ public final class HealthRecords {
     private static final String VMMS = "Microsoft-Windows-Hyper-V-VMMS";
     private static final String AUDITING = "Microsoft-Windows-Security-Auditing";
     private static final long ERROR = 1;
-private static final long INFORMATION = 3;
-private static final long IN_A_POOL = 2;
+    private static final long INFORMATION = 3;
+    private static final long IN_A_POOL = 2;
     private static final long INSUFFICIENT_CAPACITY = 7;
 
     private record Entry(String log, String source, long code, List<String> values, Instant at, boolean isError) {
-Entry(String log, String source, long code, List<String> values, Instant at) { this(log, source, code, values, at, false); }
-}
+        Entry(String log, String source, long code, List<String> values, Instant at) {
+            this(log, source, code, values, at, false);
+        }
+    }
 
     private final EmulatedHost host;
     private final List<Entry> entries = new ArrayList<>();
@@ -88,7 +90,8 @@ Entry(String log, String source, long code, List<String> values, Instant at) { t
                         .with("InsertionStrings", entry.values())
                         .with("RecordNumber", counts.merge(entry.log(), 1L, Long::sum))
                         .with("SourceName", entry.source())
-                        .with("EventCode", entry.code()).with("EventType", entry.isError() ? ERROR : INFORMATION)
+                        .with("EventCode", entry.code())
+                        .with("EventType", entry.isError() ? ERROR : INFORMATION)
                         .with("Message", message)
                         .with("TimeGenerated", entry.at()));
             }

@@ -1,8 +1,5 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.model.report.MoveFacts;
-import io.drover.model.vm.Vitals;
-import java.util.ArrayList;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.WindowsClusters;
@@ -19,11 +16,14 @@ import io.drover.model.report.GuestReport;
 import io.drover.model.report.HostReading;
 import io.drover.model.report.HostReading.Part;
 import io.drover.model.report.HostedVm;
+import io.drover.model.report.MoveFacts;
 import io.drover.model.text.NameOrder;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.Vitals;
 import io.drover.model.windows.WindowsCluster;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -82,7 +82,8 @@ record InspectedVms(ClusterView view, WindowsClusters windows, OwnNames names) {
                         : 0,
                 role.map(WindowsCluster.Role::state),
                 Optional.ofNullable(host.abilities().replications().get(guest.identifier()))
-                        .map(copy -> new JudgedVm.Replica(copy.peer(), copy.age())), notes(host, guest, vm),
+                        .map(copy -> new JudgedVm.Replica(copy.peer(), copy.age())),
+                notes(host, guest, vm),
                 verdicts.entrySet().stream()
                         .filter(target -> target.getValue().grade() == Grade.YES)
                         .map(Map.Entry::getKey)
@@ -97,7 +98,11 @@ record InspectedVms(ClusterView view, WindowsClusters windows, OwnNames names) {
         if (facts != null && !facts.localImages().isEmpty()) {
             notes.add("local DVD image");
         }
-        if (host.abilities().failover().storage().oldestCheckpoints().containsKey(guest.vm().value())) {
+        if (host.abilities()
+                .failover()
+                .storage()
+                .oldestCheckpoints()
+                .containsKey(guest.vm().value())) {
             notes.add("checkpoint");
         }
         if (guest.state() == GuestState.RUNNING && guest.vitals() != Vitals.BEATING) {

@@ -99,8 +99,8 @@ final class InspectionFindings {
                 addOtherVms(id, replicated.keySet());
             }
             addPatches(id, host.patches(), estate);
-addErrors(id, host.recentErrors().events());
-addUnreadFacts(id, host);
+            addErrors(id, host.recentErrors().events());
+            addUnreadFacts(id, host);
         });
         ClusterView own = read.viewOf(estate.read().keySet());
         Advice.onCheckpoints(own).ifPresent(advice -> addOfEstate(OwnKind.OLD_CHECKPOINTS, advice));
@@ -163,7 +163,7 @@ addUnreadFacts(id, host);
             case SWITCHES -> InspectionCheck.SWITCHES;
             default -> InspectionCheck.READING;
         };
-String what = switch (gap.part()) {
+        String what = switch (gap.part()) {
             case HOST -> "";
             case VMS -> "the VMs of ";
             case MEMORY -> "the memory of ";
@@ -260,23 +260,34 @@ String what = switch (gap.part()) {
                         fault));
     }
 
-        /** An error may have passed, and the other checks tell what is wrong now, so this is advice. */
+    /** An error may have passed, and the other checks tell what is wrong now, so this is advice. */
     private void addErrors(NodeId host, List<String> errors) {
         if (!errors.isEmpty()) {
-            add(Level.ADVICE, InspectionCheck.EVENTS, OwnKind.RECENT_ERRORS, host,
-                host + " has logged errors in the last day: " + Summaries.names(errors),
-                "read them in its System event log; their cause may have passed");
+            add(
+                    Level.ADVICE,
+                    InspectionCheck.EVENTS,
+                    OwnKind.RECENT_ERRORS,
+                    host,
+                    host + " has logged errors in the last day: " + Summaries.names(errors),
+                    "read them in its System event log; their cause may have passed");
         }
     }
 
     /** No answer depends on these facts, and their own checks do not pass without them. */
     private void addUnreadFacts(NodeId id, HostReading host) {
-        List<String> troubles = Stream.concat(host.patches().troubles().stream(), Stream.of(host.recentErrors().trouble()))
+        List<String> troubles = Stream.concat(
+                        host.patches().troubles().stream(),
+                        Stream.of(host.recentErrors().trouble()))
                 .filter(trouble -> !trouble.isEmpty())
                 .toList();
         if (!troubles.isEmpty()) {
-            add(Level.ADVICE, InspectionCheck.READING, OwnKind.UNREAD_FACTS, id,
-                    "the patch level or the event log of " + id + " is not fully known: " + troubles.getFirst(), "");
+            add(
+                    Level.ADVICE,
+                    InspectionCheck.READING,
+                    OwnKind.UNREAD_FACTS,
+                    id,
+                    "the patch level or the event log of " + id + " is not fully known: " + troubles.getFirst(),
+                    "");
         }
     }
 
@@ -299,11 +310,12 @@ String what = switch (gap.part()) {
                     InspectionCheck.PATCHES,
                     OwnKind.REBOOT_PENDING,
                     host,
-                    host + " needs a reboot to complete an update", "drain it, and reboot it");
+                    host + " needs a reboot to complete an update",
+                    "drain it, and reboot it");
         }
-        }
+    }
 
-/** Nobody can tell from outside who has paused a node. */
+    /** Nobody can tell from outside who has paused a node. */
     static String why(Concern concern) {
         return concern.kind() == ConcernKind.NODE_PAUSED ? concern.part() + " is paused" : concern.why();
     }
@@ -396,7 +408,8 @@ String what = switch (gap.part()) {
             default -> InspectionCheck.HARDWARE;
         };
         if (finding.isUnanswered()) {
-            addGap(host.value(),
+            addGap(
+                    host.value(),
                     new Gap(aspect == HostAspect.SWITCHES ? Part.SWITCHES : Part.HARDWARE, finding.text(), ""));
         } else if (finding.level() != HealthLevel.HEALTHY) {
             boolean isCritical = finding.level().compareTo(HealthLevel.CRITICAL) >= 0;
