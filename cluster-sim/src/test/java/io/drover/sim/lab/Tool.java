@@ -22,7 +22,9 @@ public enum Tool {
     KDC("krb5kdc", "kadmin.local", "kinit"),
     CHROMIUM("chromium", "node", "npm"),
     POWERSHELL("pwsh"),
-    PROMETHEUS("prometheus");
+    PROMETHEUS("prometheus"),
+    PACKAGING("mvn", "objcopy", "dpkg-deb", "rpmbuild", "go-md2man"),
+    CLEAN_ROOTS("mmdebstrap", "systemd-nspawn", "mke2fs");
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of
     private final List<String> programs;
