@@ -247,9 +247,6 @@ class WriteTest {
                         .setFailback(FailbackMode.FAILBACK_MODE_NONE)
                         .setBootImage("/vms/boot.img")
                         .setMaxRelocates(1)
-                        .setPrepareReplica(false)
-                        .setPlannedFailover(false)
-                        .setStopForMaintenance(false)
                         .setReadyAfter(com.google.protobuf.Duration.newBuilder().setSeconds(30))
                         .build());
     }
@@ -270,6 +267,17 @@ class WriteTest {
         assertThat(request.getSpec().getLiveMigratable()).isFalse();
         assertThat(request.getSpec().getStartAfterList()).containsExactly("dc1", "dc2");
         assertThat(request.getDesired()).isEqualTo(DesiredState.DESIRED_STATE_OFF);
+    }
+
+    /** An agent of the last release refuses a request with a field that is new in this one. */
+    @Test
+    void addSendsNoOptionalSettingThatWasNotGiven() {
+        run().drover("vm", "add", "plain", "--memory", "1GiB");
+        run().drover("vm", "add", "given", "--memory", "1GiB", "--set", "stopForMaintenance=false");
+
+        List<AddVmRequest> requests = cluster.requests(AddVmRequest.class);
+        assertThat(requests.get(0).getSpec().getAllFields().keySet()).noneMatch(field -> field.hasPresence());
+        assertThat(requests.get(1).getSpec().hasStopForMaintenance()).isTrue();
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.drover.tls.AccessRole;
 import io.grpc.MethodDescriptor;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -65,11 +64,7 @@ record ApiMethod(String name, MethodDescriptor<Message, Message> grpc, AccessRol
         Message.Builder request = emptyRequest().toBuilder();
         if (request instanceof AddVmRequest.Builder add) {
             SettingFields fields = new SettingFields(io.drover.model.vm.VmSpec.SETTINGS, VmSpec.getDescriptor());
-            Map<String, Object> values = fields.defaults();
-            // Unless it is given, the cluster chooses the most that the VM can have.
-            values.remove("care");
-
-            fields.write(values, add.getSpecBuilder());
+            fields.write(fields.defaults(), add.getSpecBuilder());
         }
         return request;
     }

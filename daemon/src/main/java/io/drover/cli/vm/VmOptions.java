@@ -307,9 +307,6 @@ final class VmOptions {
     private VmSpec specification(Map<String, String> settings, Section entry) {
         SettingFields fields = new SettingFields(SETTINGS, VmSpec.getDescriptor());
         Map<String, Object> values = fields.defaults();
-        // Unless it is given, the cluster chooses the most that the VM can have.
-        values.remove("care");
-
         values.putAll(SETTINGS.parse(settings));
         VmSpec.Builder spec = fields.write(values, VmSpec.newBuilder())
                 .addAllDisks(or(disks, entry.oneOrMore("disk", DISK)))

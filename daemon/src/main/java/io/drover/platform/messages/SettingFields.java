@@ -35,10 +35,15 @@ public final class SettingFields {
                                         new IllegalStateException(message.getName() + " has no field for " + name))));
     }
 
-    /** Returns the default of each setting that has one, by name, in a map that may be changed. */
+    /**
+     * Returns the defaults that a request must state, by name, in a map that may be changed. A field that can be absent
+     * is left to the cluster, because an agent of an earlier release refuses a field that it does not know.
+     */
     public Map<String, Object> defaults() {
         Map<String, Object> values = new HashMap<>();
-        fields.keySet().forEach(setting -> setting.byDefault().ifPresent(value -> values.put(setting.name(), value)));
+        fields.forEach((setting, field) -> setting.byDefault()
+                .filter(_ -> !field.hasPresence())
+                .ifPresent(value -> values.put(setting.name(), value)));
         return values;
     }
 
