@@ -59,17 +59,18 @@ public final class HypervConnection {
     /**
      * Asks the host, without credentials, whether it offers the configured Kerberos or password login.
      *
-     * @throws CimException if it does not, or no WinRM answers
+     * @throws CimException if it names only others, or no WinRM answers
      */
     public static void requireLoginOffered(HypervisorConfig.Hyperv config, Duration within) {
         WsmanSettings settings = connect(config, Function.identity());
         String needed = settings.authentication() instanceof WsmanAuthentication.Basic ? "Basic" : "Negotiate";
         List<String> offered = WsmanSession.schemesOf(settings, within);
-        if (offered.stream().noneMatch(needed::equalsIgnoreCase)) {
+        // A proxy may drop the challenges, and then only the login can tell.
+        if (!offered.isEmpty() && offered.stream().noneMatch(needed::equalsIgnoreCase)) {
             throw CimException.of(
                             CimException.Kind.LOGIN_NOT_OFFERED,
-                            config.address() + " does not allow " + needed + " authentication"
-                                    + (offered.isEmpty() ? "" : ", only " + String.join(" and ", offered)))
+                            config.address() + " does not allow " + needed + " authentication, only "
+                                    + String.join(" and ", offered))
                     .build();
         }
     }

@@ -156,6 +156,13 @@ class WinRmAccessTest {
     }
 
     @Test
+    void aPortThatNamesNoLoginIsTried() throws IOException {
+        URI silent = host("", "secret");
+
+        assertThat(outcome(withPassword("secret"), silent)).isEqualTo(silent.toString());
+    }
+
+    @Test
     void aFailureNamesWhatThePortsHaveSaid() throws IOException {
         URI one = closedPort();
         URI other = closedPort();
