@@ -16,7 +16,6 @@ start_bare_hosts() {
     start_emulator --http --keytab "$domain/hosts.keytab" --port 5985 2>"$work/emulator.log" ||
         start_emulator --http --keytab "$domain/hosts.keytab" || die "the emulated hosts did not start"
     echo "Like new servers, they listen only for HTTP, at $(address_of hv1.drover.test), and refuse bodies that are not encrypted."
-    [[ $(send_clear_body) == 401 ]] || fail "a host has not refused a clear body"
 }
 start_emulator() { # [OPTION...]
     : >"$cluster/hyperv-hosts.json"
@@ -65,15 +64,6 @@ EOF
 }
 
 address_of() { grep -o "https\?://$1:[0-9]*" "$cluster/hyperv-hosts.json"; } # HOST
-
-# Prints the status with which the first host answers.
-send_clear_body() (
-    address=$(address_of hv1.drover.test)
-    exec 3<>"/dev/tcp/$(awk '/ hv1\./ { print $1 }' "$cluster/names")/${address##*:}" || exit 1
-    printf 'POST /wsman HTTP/1.0\r\nContent-Type: application/soap+xml\r\nContent-Length: 11\r\n\r\n<Envelope/>' >&3
-    read -r _ status _ <&3
-    echo "$status"
-)
 
 # Only the emulator knows the hosts' names, and their CA or their domain.
 inspect() { # EXIT_CODE HOST|--replay [ARGUMENT...]

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.cli.Drover;
 import io.drover.hyperv.wsman.Kdc;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,6 +111,11 @@ class EncryptedWinRmTest {
                 .tickEvery(Duration.ofSeconds(1));
     }
 
+    /** Returns hosts that take only Kerberos and encrypted bodies, as new servers do. */
+    private static EmulatedHostsSettingsBuilder unchanged(String name) {
+        return settings(name).basicPassword(Optional.empty()).keytab(Optional.of(hostKeys));
+    }
+
     private static Front front(int number, String... options) throws IOException {
         Path log = Files.createTempFile(folder, "front", ".log");
         List<String> command = new ArrayList<>(List.of(
@@ -200,12 +206,27 @@ class EncryptedWinRmTest {
     }
 
     @Test
+    void theEmulatorUnderstandsMitsLibraryAndRefusesAClearBodyAfterTheLogin() throws Exception {
+        try (EmulatedHosts hosts = EmulatedHosts.start(unchanged("called").build())) {
+            ProcessBuilder caller = new ProcessBuilder(
+                            "../deploy/testing/winrm_caller.py",
+                            name(2),
+                            hosts.endpoint("hv2").getAuthority())
+                    .redirectErrorStream(true);
+            caller.environment()
+                    .putAll(Map.of("KRB5_CONFIG", kdc.krb5Conf().toString(), "KRB5CCNAME", "FILE:" + tickets));
+
+            assertThat(caller.start().getInputStream())
+                    .asString(StandardCharsets.UTF_8)
+                    .containsSubsequence("login 200", "encrypted 200", "IdentifyResponse", "clear 401");
+            assertThat(hosts.calls("hv2")).isOne();
+        }
+    }
+
+    @Test
     void oneNodeLeadsToTheOthersAndTheSmokeTestReadsItToo() throws Exception {
-        try (EmulatedHosts hosts = EmulatedHosts.start(settings("sealing")
-                .basicPassword(Optional.empty())
-                .keytab(Optional.of(hostKeys))
-                .hasOwnAddresses(true)
-                .build())) {
+        try (EmulatedHosts hosts =
+                EmulatedHosts.start(unchanged("cluster").hasOwnAddresses(true).build())) {
             hosts.formWindowsCluster(3);
             String first = hosts.endpoint("hv1").toString();
 
