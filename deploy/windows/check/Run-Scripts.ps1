@@ -12,8 +12,11 @@ $workgroup = @{ ServiceAccount = 'HV1\drover'; ServicePassword = $password; Clie
 $certificatePath = "Cert:\LocalMachine\My\$thumbprint"
 $listenerPath = 'WSMan:\localhost\Listener\HTTPS*'
 
-function Test-Case([string] $What, [scriptblock] $Body) {
+function Test-Case([string] $What, [scriptblock] $Body, [string] $NeedsCommit) {
     if ($What -notmatch $Only) { return }
+    if ($NeedsCommit -and -not (git -C $PSScriptRoot rev-parse --quiet --verify "$NeedsCommit^{commit}")) {
+        return "skipped $What, because this clone lacks the commit $NeedsCommit"
+    }
     Reset-Machine
     Reset-Directory
     try {
@@ -107,6 +110,18 @@ Test-Case 'the installer prepares a host in a domain' {
     Assert-Equal ($machine.Logon.StartName, ($null -eq $machine.Logon.StartPassword)) 'CORP\drover$; True'
     Assert-Like (Read-Change) '*add 192.0.2.0/24; update policy; new key Microsoft-Windows-Hyper-V-VMMS-Admin; *set access; set PreshutdownOrder; event source Drover; install service; set logon; start drover-agent'
     Assert-Like $said '*Missing: Microsoft Virtual System Migration Service/hv2.corp.example, Microsoft*Service/hv2'
+}
+
+Test-Case 'the scripts have the parameters that the manual passes' {
+    $lines = (Get-Content "$PSScriptRoot/../../../docs/*.md") -match '^ *\.\\windows\\' -replace ' \.\.\.'
+    Assert-Equal ($lines.Count -gt 10) 'True'
+    foreach ($line in $lines) {
+        $tree = [scriptblock]::Create(($line -replace '\.\\windows\\(\S+)', "& '$package/windows/`$1'")).Ast
+        $command = $tree.Find({ $args[0] -is [System.Management.Automation.Language.CommandAst] }, $false)
+        $known = (Get-Command $command.GetCommandName()).Parameters.Keys
+        $unknown = $command.CommandElements.ParameterName | Where-Object { $_ -and $_ -notin $known }
+        if ($unknown) { throw "There is no parameter $unknown in: $line" }
+    }
 }
 
 Test-Case 'drover is on the PATH once, and the others keep their variables' {
@@ -985,13 +1000,15 @@ function Get-Setup {
         ($definition.JavaHome -replace '.*/runtime$', 'runtime') + $machine.Services['drover-agent'].StartType -join '; '
 }
 
+$releasedCommit = 'b84f9e66'
+
 # Returns the folder of another package: that of release 0.6.0, or of this code.
 function Get-OtherPackage([switch] $Released, [string] $Name = 'next') {
     $folder = "$env:STAND_IN/Program Files/drover-$($Released ? '0.6.0' : $Name)"
     if (-not $Released) {
         Expand-Package $folder
     } elseif (-not (Test-Path $folder)) {
-        git -C "$PSScriptRoot/../../.." archive --output "$env:STAND_IN/released.tar" b84f9e66 deploy/windows
+        git -C "$PSScriptRoot/../../.." archive --output "$env:STAND_IN/released.tar" $releasedCommit deploy/windows
         tar -xf "$env:STAND_IN/released.tar" -C $env:STAND_IN
         Expand-Package $folder "$env:STAND_IN/deploy/windows"
     }
@@ -1035,7 +1052,7 @@ Test-Case 'a witness is still one after a run without options' {
     Assert-Equal (@($machine.Logon.StartName) + ($machine.Rules.Keys | Sort-Object)) 'NT AUTHORITY\LocalService; Drover-Agent; Drover-WebUI'
 }
 
-Test-Case 'release 0.6.0 with a witness in another subnet is upgraded without options' {
+Test-Case 'release 0.6.0 with a witness in another subnet is upgraded without options' -NeedsCommit $releasedCommit {
     $old = Get-OtherPackage -Released
     Invoke-Script 'Install-Drover' $unusual $old
     $null = Read-Change

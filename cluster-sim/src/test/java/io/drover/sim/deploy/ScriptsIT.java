@@ -3,7 +3,6 @@ package io.drover.sim.deploy;
 import io.drover.sim.lab.Needs;
 import io.drover.sim.lab.Tool;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -42,15 +41,9 @@ class ScriptsIT {
     }
 
     @Test
-    void powerShellParsesAndNamesDocumentedParameters() throws Exception {
-        Script.passes(Script.CHECKOUT, "deploy/check-powershell --parse");
-    }
-
-    @Test
-    @Tag("campaign")
-    @Timeout(value = 45, unit = TimeUnit.MINUTES)
-    void theWindowsScriptsWorkAgainstAMock() throws Exception {
-        Script.passes(Script.CHECKOUT, "deploy/check-powershell");
+    @Timeout(value = 16, unit = TimeUnit.MINUTES)
+    void powerShellParsesAndTheWindowsScriptsWorkAgainstAMock() throws Exception {
+        Script.passes(Script.CHECKOUT, "deploy/check-powershell --quick");
     }
 
     @Test
