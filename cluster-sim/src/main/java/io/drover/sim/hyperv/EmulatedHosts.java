@@ -97,7 +97,7 @@ public final class EmulatedHosts implements AutoCloseable {
         this.timeline = settings.isManual()
                 ? new ManualTimeline(lock, Instant.parse("2026-01-01T00:00:00Z"))
                 : new RealTimeline(lock, settings.speed());
-        this.timer = new HostsClock(timeline);
+        this.timer = new HostsClock(timeline, settings.speed());
         this.site = new Site(
                 lock,
                 timeline,

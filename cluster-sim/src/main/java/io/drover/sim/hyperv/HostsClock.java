@@ -1,5 +1,6 @@
 package io.drover.sim.hyperv;
 
+import io.drover.model.TimeOrder;
 import io.drover.platform.polling.MonotonicClock;
 import io.drover.sim.hyperv.host.Timeline;
 import java.time.Duration;
@@ -12,10 +13,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * for all that overlap. Work counts only with its real length, so a busy machine does not use up a time limit.
  */
 final class HostsClock implements MonotonicClock {
+    /** A poll is not hastened to a shorter real interval than this, which would only cost processor time. */
+    private static final Duration LEAST_REST = Duration.ofMillis(25);
+
     private final Timeline hosts;
+    private final double speed;
     private final AtomicLong skippedNs = new AtomicLong();
 
-    HostsClock(Timeline hosts) {
+    /** Takes the hosts' seconds per real second. */
+    HostsClock(Timeline hosts, double speed) {
+        this.speed = speed;
         this.hosts = hosts;
     }
 
@@ -25,7 +32,9 @@ final class HostsClock implements MonotonicClock {
     }
 
     @Override
-    public boolean sleep(Duration length) {
+    public boolean sleep(Duration asked) {
+        long leastNs = (long) (TimeOrder.shorter(asked, LEAST_REST).toNanos() * speed);
+        Duration length = TimeOrder.longer(asked, Duration.ofNanos(leastNs));
         long end = nanos() + length.toNanos();
         CountDownLatch passed = new CountDownLatch(1);
         hosts.after(length, passed::countDown);

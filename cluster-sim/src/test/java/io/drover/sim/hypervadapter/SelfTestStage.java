@@ -15,6 +15,7 @@ import io.drover.hyperv.testfailover.SingleHostTestFailover;
 import io.drover.hypervisor.Mounts;
 import io.drover.node.TestLog;
 import io.drover.node.port.Irreversible;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.runtime.hostsetup.HostSelfTest;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,12 +41,14 @@ final class SelfTestStage implements LocalMachine, AutoCloseable {
     final EmulatedHosts hosts;
     final Path config;
     final Path output;
+    private final Instant begunAt;
+    private final long begunNanos;
     final List<String> lines = new ArrayList<>();
     boolean findsWorkers = true;
     boolean isAgentFrozen;
     boolean isWinRmRunning = true;
 
-    /** Runs whenever the test reads the clock, which it does in every wait. */
+    /** Runs whenever the test reads the clock or waits. */
     Runnable onTick = () -> {};
 
     SelfTestStage(Path folder) throws IOException {
@@ -52,6 +56,8 @@ final class SelfTestStage implements LocalMachine, AutoCloseable {
                         EmulatedHostsSettings.usual(folder).of(1, 0).faster(20))
                 .tickEvery(Duration.ofSeconds(2))
                 .build());
+        begunAt = hosts.now();
+        begunNanos = hosts.timer().nanos();
         Emulated.create(hosts, HOST, TwoHosts.VM, TwoHosts.MEMORY_MIB, TwoHosts.GUID);
         Files.createDirectories(hosts.resolve(HOST, FOLDER));
         output = folder.resolve("output");
@@ -64,6 +70,11 @@ final class SelfTestStage implements LocalMachine, AutoCloseable {
                         .replaceFirst("(?s) *liveMigration:.*", ""));
     }
 
+    /** Returns the time for the self-test. A busy machine does not hasten it, as it would the hosts' time. */
+    Instant now() {
+        return begunAt.plus(hosts.timer().since(begunNanos));
+    }
+
     private FailoverParts parts() {
         return new FailoverParts(
                 new Mounts(hosts.mounts(HOST)),
@@ -72,9 +83,20 @@ final class SelfTestStage implements LocalMachine, AutoCloseable {
                 vm -> TestedAbility.UNTESTED,
                 () -> {
                     onTick.run();
-                    return hosts.now();
+                    return now();
                 },
-                hosts.timer(),
+                new MonotonicClock() {
+                    @Override
+                    public long nanos() {
+                        return hosts.timer().nanos();
+                    }
+
+                    @Override
+                    public boolean sleep(Duration length) {
+                        onTick.run();
+                        return hosts.timer().sleep(length);
+                    }
+                },
                 Optional.empty());
     }
 

@@ -179,7 +179,7 @@ class SingleHostTestFailoverTest {
         Deque<String> ofAgent = new ArrayDeque<>(afterwards.isEmpty() ? List.of() : List.of(afterwards.split(" ", -1)));
         AtomicReference<Instant> last = new AtomicReference<>(Instant.EPOCH);
         stage.onTick = () -> {
-            Instant now = stage.hosts.now();
+            Instant now = stage.now();
             Deque<String> steps = stage.isAgentFrozen ? ofWatchdog : ofAgent;
             if (agent.deadlinesRead == 1
                     && now.isAfter(agent.pauseAt)
@@ -275,9 +275,7 @@ class SingleHostTestFailoverTest {
         IdleAgent agent = new IdleAgent();
         AtomicInteger ticks = new AtomicInteger();
         stage.onTick = () -> {
-            if (!stage.isWinRmRunning
-                    && agent.deadlinesRead == 2
-                    && stage.hosts.now().isAfter(agent.pauseAt)) {
+            if (!stage.isWinRmRunning && agent.deadlinesRead == 2 && stage.now().isAfter(agent.pauseAt)) {
                 int tick = ticks.incrementAndGet();
                 if (tick == 1) {
                     stage.hands(agent.guid).endWorker();
@@ -321,7 +319,7 @@ class SingleHostTestFailoverTest {
         @Override
         public WatchdogTimes fixWatchdogTimes() {
             deadlinesRead++;
-            pauseAt = stage.hosts.now().plusSeconds(20);
+            pauseAt = stage.now().plusSeconds(20);
             return new WatchdogTimes(pauseAt, pauseAt.plusSeconds(30));
         }
     }

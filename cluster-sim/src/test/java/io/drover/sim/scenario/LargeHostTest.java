@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hosts with hundreds of VMs in the simulator, with every invariant checked. */
@@ -28,9 +28,19 @@ class LargeHostTest {
     private static final long SECOND = 1_000_000_000L;
     private static final NodeId LARGE = LargeCluster.host(5);
 
-    @ParameterizedTest
-    @CsvSource({"200, 2", "1000, 5"})
-    void allVmsOfADeadHostAreGivenAwayWithinSecondsOfTheProof(int vms, int seconds) {
+    @Test
+    void allVmsOfADeadHostAreGivenAwayWithinSecondsOfTheProof() {
+        assertGivenAway(200, 2);
+    }
+
+    /** Long, because each invariant is checked for each VM after each step. */
+    @Tag("campaign")
+    @Test
+    void aThousandVmsAreGivenAwayWithinSecondsToo() {
+        assertGivenAway(1000, 5);
+    }
+
+    private static void assertGivenAway(int vms, int seconds) {
         SimCluster cluster =
                 new LargeCluster().hosts(4, 0, vms).hosts(1, vms, 0).start(1);
         Checks checks = Checks.of(cluster);
@@ -49,9 +59,20 @@ class LargeHostTest {
         assertThat(checks.violations()).isEmpty();
     }
 
+    @Test
+    void aDrainThatIsStoredInPagesOutlivesItsCoordinators() {
+        assertDrainOutlivesCoordinators(1);
+    }
+
+    /** Long, because each seed moves 80 VMs again. */
+    @Tag("campaign")
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aDrainThatIsStoredInPagesOutlivesItsCoordinators(long seed) {
+    @ValueSource(longs = {2, 3, 4, 5})
+    void aDrainOutlivesRestartsAtOtherMoments(long seed) {
+        assertDrainOutlivesCoordinators(seed);
+    }
+
+    private static void assertDrainOutlivesCoordinators(long seed) {
         SimCluster cluster = new LargeCluster().hosts(4, 0, 40).hosts(1, 80, 0).start(seed);
         Checks checks = Checks.of(cluster);
         SplittableRandom random = new SplittableRandom(seed);

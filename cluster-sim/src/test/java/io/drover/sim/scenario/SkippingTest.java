@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -15,6 +16,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Skipping idle time changes no result. */
 class SkippingTest {
+    private static final int ONE_IN = 37;
+
     /** Without skips the dice fall differently, which the races among the regressions would feel. */
     static List<Path> shortScenarios() throws IOException {
         return ScenariosTest.scenarios().stream()
@@ -23,9 +26,23 @@ class SkippingTest {
                 .toList();
     }
 
+    /** A new scenario does not change which others are chosen. */
+    static Stream<Path> someScenarios() throws IOException {
+        return shortScenarios().stream()
+                .filter(file -> file.getFileName().toString().hashCode() % ONE_IN == 0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("someScenarios")
+    @Tag("extended")
+    void someScenariosEndTheSameWithoutSkips(Path file) {
+        aScenarioEndsTheSameWithoutSkips(file);
+    }
+
+    /** Long, because it plays hundreds of scenarios through every idle second. */
     @ParameterizedTest
     @MethodSource("shortScenarios")
-    @Tag("extended")
+    @Tag("campaign")
     @Execution(ExecutionMode.CONCURRENT)
     void aScenarioEndsTheSameWithoutSkips(Path file) {
         Result slow = playWithoutSkips(read(file));
