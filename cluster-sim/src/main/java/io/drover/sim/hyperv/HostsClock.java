@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class HostsClock implements MonotonicClock {
     /** A poll is not hastened to a shorter real interval than this, which would only cost processor time. */
-    private static final Duration LEAST_REST = Duration.ofMillis(25);
+    private static final Duration LEAST_REST = Duration.ofMillis(50);
 
     private final Timeline hosts;
     private final double speed;

@@ -106,6 +106,8 @@ class TestFailoverTest {
         return Misbehaviour.forms().stream().filter(form -> !form.isHostile());
     }
 
+    /** Long, because each form takes a whole test failover with restarts. */
+    @Tag("campaign")
     @ParameterizedTest
     @MethodSource("harmlessForms")
     void anotherFormPasses(Misbehaviour form) throws IOException {

@@ -79,7 +79,8 @@ public final class Scrubber {
             String tag = tags.group();
             String field = Objects.requireNonNullElse(fields.peek(), "");
             result.append(escapedValue(field, xml.substring(end, tags.start())))
-                    .append(replace(ATTRIBUTE, tag, this::attribute));
+                    .append(xml, tags.start(), tags.end("element"))
+                    .append(replace(ATTRIBUTE, xml.substring(tags.end("element"), tags.end()), this::attribute));
             end = tags.end();
             if (tag.startsWith("</")) {
                 fields.poll();
