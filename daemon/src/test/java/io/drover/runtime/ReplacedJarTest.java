@@ -64,7 +64,8 @@ class ReplacedJarTest {
     void pack() throws IOException {
         jar = folder.resolve("drover.jar");
         Path classes = classes();
-        try (JarOutputStream out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)));
+if (Files.isRegularFile(classes)) { Files.copy(classes, jar); return; }
+try (JarOutputStream out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)));
                 Stream<Path> files = Files.walk(classes)) {
             out.setLevel(Deflater.NO_COMPRESSION);
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -75,7 +76,7 @@ class ReplacedJarTest {
         }
     }
 
-    /** Where this build has put the program's classes. */
+    /** Where this build has put the program's classes: a folder, or under Failsafe a jar. */
     private static Path classes() {
         return Path.of(WatchdogProcess.class
                 .getProtectionDomain()
