@@ -64,8 +64,11 @@ class ReplacedJarTest {
     void pack() throws IOException {
         jar = folder.resolve("drover.jar");
         Path classes = classes();
-if (Files.isRegularFile(classes)) { Files.copy(classes, jar); return; }
-try (JarOutputStream out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)));
+        if (Files.isRegularFile(classes)) {
+            Files.copy(classes, jar);
+            return;
+        }
+        try (JarOutputStream out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)));
                 Stream<Path> files = Files.walk(classes)) {
             out.setLevel(Deflater.NO_COMPRESSION);
             for (Path file : files.filter(Files::isRegularFile).toList()) {

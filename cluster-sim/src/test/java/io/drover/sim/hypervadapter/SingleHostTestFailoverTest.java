@@ -111,6 +111,8 @@ class SingleHostTestFailoverTest {
         return Stream.of(Misbehaviour.values()).filter(form -> form.isHostile() || REVEALED_BY.containsKey(form));
     }
 
+    /** Long, like the next test, because each form takes a whole self-test. */
+    @Tag("campaign")
     @ParameterizedTest
     @MethodSource("revealedForms")
     void aHostileFormContradictsExactlyItsAssumption(Misbehaviour form) throws IOException {

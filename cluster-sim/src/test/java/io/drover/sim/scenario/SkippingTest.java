@@ -26,10 +26,11 @@ class SkippingTest {
                 .toList();
     }
 
-    /** A new scenario does not change which others are chosen. */
+    /** Returns a sample of the shortest. A new scenario does not change which others are chosen. */
     static Stream<Path> someScenarios() throws IOException {
         return shortScenarios().stream()
-                .filter(file -> file.getFileName().toString().hashCode() % ONE_IN == 0);
+                .filter(file -> file.getFileName().toString().hashCode() % ONE_IN == 0)
+                .filter(file -> read(file).until().compareTo(Duration.ofMinutes(5)) <= 0);
     }
 
     @ParameterizedTest

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 /**
  * A year of 64 hosts whose probe is checked every ten seconds, through the agent's real verdict. One check in two
  * thousand fails by chance; each week a few hosts really fail for some minutes, and each quarter the room does. The
- * coordinator runs whenever a verdict has changed, until it is at rest.
+ * coordinator runs whenever a verdict has changed, until it is at rest. Long, because a year has three million checks.
  */
-@Tag("extended")
+@Tag("campaign")
 class NoisyYearTest {
     private static final int HOSTS = 64;
     private static final Duration CHECK = Duration.ofSeconds(10);
