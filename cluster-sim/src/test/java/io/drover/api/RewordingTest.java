@@ -47,15 +47,16 @@ class RewordingTest {
                 .anyMatch(line -> line.startsWith("outage db node3 node2 "));
     }
 
-    @Test
-    void everyCommandGoesTheSameWayInAnyWords() throws Exception {
-        aScenarioGoesTheSameWayInAnyWords("every-command-1");
-    }
-
     /** Long, because the onlooker reads every step of many minutes, twice. */
     @Tag("campaign")
     @ParameterizedTest
-    @ValueSource(strings = {"maintenance-saves-what-cannot-leave", "memory-is-short-1", "start-fails-everywhere-1"})
+    @ValueSource(
+            strings = {
+                "every-command-1",
+                "maintenance-saves-what-cannot-leave",
+                "memory-is-short-1",
+                "start-fails-everywhere-1"
+            })
     void aScenarioGoesTheSameWayInAnyWords(String name) throws Exception {
         assertSameInOtherWords(Files.readString(Path.of("src/test/resources/scenarios", name + ".yaml")));
     }

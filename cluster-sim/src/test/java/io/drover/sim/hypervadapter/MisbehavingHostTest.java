@@ -226,7 +226,8 @@ class MisbehavingHostTest {
         hosts.misbehave("HV1", Misbehaviour.UNAUTHORIZED, true);
         assertThatExceptionOfType(HypervisorException.class)
                 .isThrownBy(source::guests)
-                .satisfies(failure -> assertThat(failure.remedy()).contains("an account of the host's domain"));
+                .satisfies(
+                        failure -> assertThat(failure.remedy()).contains("the name and password of a local account"));
     }
 
     @Test
