@@ -141,6 +141,14 @@ show_replica_pair() {
         '^advice: dc1, files are no roles'
 }
 
+show_schedule() {
+    say "the pair as a monitoring system sees it, before and after its finding is accepted"
+    inspect 1 hv4.drover.test --nagios
+    expect_in_report '^DROVER WARNING - Replica pair hv4, hv5 .* of files: .* ready=1 '
+    inspect 0 hv4.drover.test --nagios --accept overdue:files
+    expect_in_report '^DROVER OK - .* ready=1 .* accepted=1$'
+}
+
 show_inspections() {
     local page=target/inspection.html
     [[ -z $check ]] || page=$work/inspection.html
@@ -150,6 +158,7 @@ show_inspections() {
     show_sound_cluster
     show_planted_faults
     show_replica_pair
+    show_schedule
 
     say "what the hosts have counted"
     ask_hosts GET calls | awk '{ sum += $2 } END { print sum " calls" }'
