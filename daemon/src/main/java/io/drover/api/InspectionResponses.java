@@ -1,7 +1,6 @@
 package io.drover.api;
 
 import io.drover.engine.coordinator.status.Inspection;
-import io.drover.engine.coordinator.status.OwnNames;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.proto.v1.WindowsCluster;
 import java.util.List;
@@ -17,15 +16,8 @@ public final class InspectionResponses {
         Map<String, WindowsCluster> clusters = new TreeMap<>();
         for (Inspection inspection : inspections) {
             WindowsResponses.clusters(inspection.view(), new WindowsClusters(inspection.view()))
-                    .forEach(cluster ->
-                            clusters.put(inspection.estateOf(cluster.getName()), named(cluster, inspection.names())));
+                    .forEach(cluster -> clusters.put(inspection.estateOf(cluster.getName()), cluster));
         }
         return clusters;
-    }
-
-    private static WindowsCluster named(WindowsCluster cluster, OwnNames names) {
-        WindowsCluster.Builder shown = cluster.toBuilder();
-        shown.getRolesBuilderList().forEach(role -> role.setName(names.of(role.getName())));
-        return shown.build();
     }
 }

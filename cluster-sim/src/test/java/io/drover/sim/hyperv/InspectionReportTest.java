@@ -252,7 +252,11 @@ class InspectionReportTest extends ControlFixture {
         Ended ended = inspect(2, "-o=json", "--accept=not_an_owner:" + name, "--html=" + file("report.html"));
 
         assertThat(ended.code()).isZero();
-        assertThat(ended.json().toString())
+        assertThat(List.of(
+                                ended.json().get("hosts"),
+                                ended.json().get("accepted"),
+                                ended.json().get("estates"))
+                        .toString())
                 .contains("role " + name + " would stay")
                 .doesNotContain("_DB_");
         assertThat(file("report.html"))

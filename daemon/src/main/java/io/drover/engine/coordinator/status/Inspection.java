@@ -108,10 +108,6 @@ public final class Inspection {
         return view;
     }
 
-    public OwnNames names() {
-        return names;
-    }
-
     /** Returns the name that the estate of one of its Windows clusters has. */
     public String estateOf(String cluster) {
         return namesakes.contains(cluster)

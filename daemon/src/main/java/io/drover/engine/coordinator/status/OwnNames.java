@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * Gives VMs and hosts back the names that Windows has for them. The rules of an agent word everything with names that are
  * valid in Drover, such as {@code Dev_Test-8ffe}, which nobody finds in Failover Cluster Manager. Pure.
  */
-public final class OwnNames {
+final class OwnNames {
     private final Map<String, String> inTexts = new HashMap<>();
     private final Map<String, String> inCommands = new HashMap<>();
     private final UnaryOperator<String> texts;
@@ -66,11 +66,11 @@ public final class OwnNames {
     }
 
     /** Returns the own name of a VM or a host. */
-    public String of(Object name) {
+    String of(Object name) {
         return inTexts.getOrDefault(name.toString(), name.toString());
     }
 
-    public String in(String text) {
+    String in(String text) {
         return texts.apply(text);
     }
 
