@@ -158,6 +158,7 @@ class InspectTest {
         Ended replayed = run("--replay=answers.jsonl", "-o=json");
 
         assertThat(live.all("problems", "kind"))
+                .as(live.out())
                 .startsWith("role_failed", "hardware_fault")
                 .contains("no_redundancy", "witness_failed", "network_fault", "not_an_owner", "overdue")
                 .hasSize(7);
