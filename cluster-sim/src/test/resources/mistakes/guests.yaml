@@ -68,6 +68,7 @@
   in: engine.coordinator.view.Whereabouts
   replace: if (there.isPresent()) {
   with: if (last.isEmpty()) return new Off(); if (there.isPresent()) {
+  history: scenarios/put-in-again-unseen-1.yaml
   profile: belonging
 
 - mistake: a VM is restarted elsewhere although its start is blocked

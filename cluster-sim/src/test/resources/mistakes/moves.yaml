@@ -48,6 +48,7 @@
   in: engine.coordinator.requests.Offers
   replace: filter(this::isOpen)
   with: filter(step -> true)
+  history: mistakes/histories/drained-node-is-resumed-at-once.yaml
   breaks: offered actions are accepted
   profile: moves
 
@@ -74,6 +75,8 @@
     program.every(20_000_000L, 20_000_000L, () -> { if
     (hypervisor.state(vm.id()).equals(Optional.of(io.drover.model.vm.GuestState.ARRIVED))) hypervisor.resume(program,
     vm.id(), cluster.world().kernel().now(), _ -> {}); }); return call(done -> hypervisor.transfers().receive(
+  history: mistakes/histories/link-fails-at-the-switch-over.yaml
+  breaks: never two
   profile: handovers
 
 - mistake: an agent resumes a guest before the write that makes it the owner is stored
@@ -84,6 +87,8 @@
     io.drover.coordination.Change.Update<?> update && update.next() instanceof VmRecord vm && vm.phase() instanceof
     io.drover.model.vm.Phase.Placed) machine.hypervisor().resume(machine.agent(), vm.id(), kernel.now(), _ -> {});
     return transaction.epoch().isPresent() ?
+  history: mistakes/histories/target-hangs-as-its-guest-arrives.yaml
+  breaks: never two
   profile: handovers
 
 - mistake: a target that may have run the guest says that it has not

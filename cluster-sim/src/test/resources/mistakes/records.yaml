@@ -10,6 +10,7 @@
   in: node.seat.RecordMirror
   replace: "            isIncomplete = true;\n            log.detail"
   with: '            log.detail'
+  history: mistakes/histories/reads-fail-for-a-new-coordinator.yaml
   profile: zookeeper
 
 - mistake: a coordinator's writes do not depend on its epoch
@@ -59,6 +60,7 @@
   with: >-
     why.startsWith("not") && !why.contains("lost") ? new CommitOutcome.Conflict(why) : new
     CommitOutcome.Committed(StoreWrites.written(transaction))
+  history: mistakes/histories/claim-is-lost-with-the-leader.yaml
   profile: handovers
 
 - mistake: a record that is created again passes for an earlier version of the old one

@@ -39,6 +39,7 @@
   in: node.watchdog.TurnOffNotes
   replace: .forEach(noted::add)
   with: .skip(1).forEach(noted::add)
+  history: mistakes/histories/turn-off-comes-after-the-hold-mark.yaml
   profile: releases
 
 - mistake: the watchdog process turns guests off without having tried to pause them

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param mistake what is wrong, in words
  * @param in the class, by its name below {@code io.drover}
  * @param replace what its source file has exactly once, within a method
- * @param history a scenario file, by its path below {@code src/test/resources}; null if none has been saved yet
+ * @param history a scenario file, by its path below {@code src/test/resources}
  * @param breaks the invariant that must notice the mistake; if null, an expectation of the history may
  * @param profile the random histories that are searched if the saved one finds nothing; null if they hardly ever would
  */
@@ -25,7 +24,7 @@ public record Mistake(
         String in,
         String replace,
         String with,
-        @Nullable String history,
+        String history,
         @Nullable String breaks,
         @Nullable String profile) {
     private static final Path RESOURCES = Path.of("src/test/resources");
@@ -47,12 +46,8 @@ public record Mistake(
         return Path.of("..", module, "src/main/java/io/drover", in.replace('.', '/') + ".java");
     }
 
-    boolean hasHistory() {
-        return history != null;
-    }
-
     Path historyFile() {
-        return RESOURCES.resolve(Objects.requireNonNull(history));
+        return RESOURCES.resolve(history);
     }
 
     /** Returns where the text to replace begins. Fails unless the source has it exactly once. */

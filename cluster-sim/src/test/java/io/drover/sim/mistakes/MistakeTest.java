@@ -16,18 +16,13 @@ class MistakeTest {
     void eachMistakeFitsItsSourceAndCanBeFound() throws IOException {
         assertThat(Mistake.all()).isNotEmpty().allSatisfy(mistake -> {
             assertThat(mistake.placeIn(Files.readString(mistake.sourceFile()))).isPositive();
-            assertThat(mistake.hasHistory() ? Files.exists(mistake.historyFile()) : mistake.profile() != null)
-                    .as("the history or the profile of: %s", mistake)
-                    .isTrue();
+            assertThat(mistake.historyFile()).as("the history of: %s", mistake).exists();
         });
     }
 
     @Test
     void eachSavedHistoryIsUsed() throws IOException {
-        List<Path> used = Mistake.all().stream()
-                .filter(Mistake::hasHistory)
-                .map(Mistake::historyFile)
-                .toList();
+        List<Path> used = Mistake.all().stream().map(Mistake::historyFile).toList();
 
         try (Stream<Path> saved = Files.list(Path.of("src/test/resources/mistakes/histories"))) {
             assertThat(saved).isSubsetOf(used);

@@ -28,7 +28,7 @@ class PlantedMistakesIT {
     private Histories histories;
 
     PlantedMistakesIT() throws IOException {
-        mistakes = Mistake.all().stream().filter(Mistake::hasHistory).toList();
+        mistakes = Mistake.all();
     }
 
     @BeforeAll
