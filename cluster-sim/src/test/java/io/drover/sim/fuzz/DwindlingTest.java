@@ -36,9 +36,9 @@ class DwindlingTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long GIB = 1L << 30;
 
-    /** {@code -Ddrover.dwindling.seeds=5000} plays more. */
+    /** {@code -Ddrover.dwindling.seeds=5000} plays more, and {@code -Ddrover.dwindling.first=26} others. */
     static LongStream seeds() {
-        long first = Long.getLong("fuzz.fresh", 1);
+        long first = Long.getLong("drover.dwindling.first", 1);
         return LongStream.range(first, first + Long.getLong("drover.dwindling.seeds", 25));
     }
 

@@ -57,7 +57,7 @@ class SeededDamageTest {
     private int writes;
 
     static LongStream seeds() {
-        String seeds = System.getProperty("damage.seeds", "1," + Long.getLong("fuzz.fresh", 2));
+        String seeds = System.getProperty("damage.seeds", "1,2");
         return Stream.of(seeds.split(",", -1)).mapToLong(Long::parseLong);
     }
 
