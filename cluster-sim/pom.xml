@@ -12,6 +12,8 @@
 
   <properties>
     <test.clusters>2</test.clusters>
+    <!-- How many of the gate's classes run at once: those with a cluster, and one that only computes. -->
+    <gate.classes>3</gate.classes>
     <!-- Simulated histories spread their time over thousands of methods. The optimizing JIT compiler halves it, and
          with these limits it needs seconds instead of minutes. The launcher has the same for "drover-sim fuzz". -->
     <argLine>-XX:+IgnoreUnrecognizedVMOptions -XX:MaxInlineLevel=4 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500
@@ -172,7 +174,7 @@
 
   <profiles>
     <profile>
-      <!-- The gate's tests with real processes, two classes at a time. -->
+      <!-- The gate's journeys, seeds, planted mistakes and scripts. -->
       <id>release</id>
       <activation>
         <property>
@@ -194,8 +196,9 @@
                   <groups>${gate.tags}</groups>
                   <summaryFile>${project.build.directory}/surefire-reports/summary.xml</summaryFile>
                   <systemPropertyVariables>
-                    <junit.jupiter.execution.parallel.config.fixed.parallelism>${test.clusters}</junit.jupiter.execution.parallel.config.fixed.parallelism>
-                    <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${test.clusters}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+                    <test.clusters>${test.clusters}</test.clusters>
+                    <junit.jupiter.execution.parallel.config.fixed.parallelism>${gate.classes}</junit.jupiter.execution.parallel.config.fixed.parallelism>
+                    <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${gate.classes}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
                   </systemPropertyVariables>
                 </configuration>
               </execution>

@@ -3,11 +3,13 @@ package io.drover.sim.deploy;
 import io.drover.sim.lab.Needs;
 import io.drover.sim.lab.Tool;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Runs the checks of what is not Java: shell scripts, the web UI's JavaScript, PowerShell and the workflows. */
 @Needs(Tool.POWERSHELL)
+@Order(7)
 class ScriptsIT {
 
     @Test

@@ -1,19 +1,25 @@
 package io.drover.sim.deploy;
 
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Plays fixed seeds. Unlike fresh ones, of which a few break, they give the same result for the same code. */
-@Tag("campaign")
+/**
+ * Plays fixed seeds. Unlike fresh ones, of which a few break, they give the same result for the same code. They begin
+ * first, and take only the processor time that the journeys leave.
+ */
+@Order(0)
 class SeedsIT {
-    /** One thread, which leaves the other processor to a journey. */
+    /** Linux shares the processors among sessions first, so the lowest priority needs a session of its own. */
+    private static final String IN_IDLE_TIME =
+            "setsid --wait sh -c 'echo 19 >/proc/self/autogroup; exec nice -n 19 \"$@\"' - ";
+
     @Test
-    @Timeout(value = 45, unit = TimeUnit.MINUTES)
+    @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void aThousandHistoriesOfAllProfilesBreakNoPromise() throws Exception {
         Script.passes(
                 Script.CHECKOUT,
-                "deploy/bin/drover-sim fuzz --profile all --seeds 900001..901000 --threads 1 --no-shrink");
+                IN_IDLE_TIME + "deploy/bin/drover-sim fuzz --profile all --seeds 900001..901000 --no-shrink");
     }
 }
