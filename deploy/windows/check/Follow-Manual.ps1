@@ -4,9 +4,11 @@
 param([ValidateSet(2, 3)] [int] $HostCount)
 $ErrorActionPreference = 'Stop'
 . "$PSScriptRoot/Manual.ps1"
-$hosts = 1..$HostCount | ForEach-Object { "hv$_" }
-$nodes = $HostCount -eq 2 ? $hosts + 'fs' : $hosts
-$vmCount = 2 * $HostCount
+. "$PSScriptRoot/HostChanges.ps1"
+# The emulator spreads the VMs over the first hosts, so hv4 and hv5 are empty.
+$hosts = 1..($HostCount -eq 2 ? 2 : 5) | ForEach-Object { "hv$_" }
+$nodes = 'hv1', 'hv2', ($HostCount -eq 2 ? 'fs' : 'hv3')
+$vmCount = $HostCount -eq 2 ? 4 : 3
 $testFailoverHost = 'hv3'
 $skipped = $HostCount -eq 2 ? ': ([1-3]\.|Test failover)' : ': (Only two hosts|Test failover)'
 
@@ -69,6 +71,10 @@ try {
     Set-Location $package
     $failovers = 0
     foreach ($step in Read-Steps 'install' | Where-Object Procedure -notmatch $skipped) {
+        if ($step.Command -like '*--reason removal' -and $HostCount -eq 3) {
+            Test-HostChanges
+            $nodes = 'hv1', 'hv4', 'hv5'
+        }
         if ($step.Command -eq 'cut the power') {
             Stop-Host $step.On
             $failovers++
@@ -79,10 +85,10 @@ try {
             $on | ForEach-Object { Invoke-Step $step.Command $_ }
         }
     }
-    if ($failovers -ne 2) { throw 'The manual has lost steps that this test expects.' }
+    if ($failovers -ne 2 -or ($HostCount -eq 3 -and 'hv5' -notin $nodes)) { throw 'The manual has lost steps that this test expects.' }
     Assert-AsBefore
     "ok      the manual for Windows leads $HostCount fresh hosts through a drain, two failovers and the removal"
 } finally {
-    $nodes | ForEach-Object { Stop-Agent $_ }
+    $hosts + 'fs' | ForEach-Object { Stop-Agent $_ }
     $emulator.Kill($true)
 }

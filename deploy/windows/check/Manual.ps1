@@ -15,7 +15,7 @@ function Read-Steps([string] $Pages) {
         foreach ($line in Get-Content $page) {
             $heading = $line -match '^#+ (.*)' ? $Matches[1] : $heading
             foreach ($found in [regex]::Matches($line, '(?i)^ *(?<what>\S.*?) +# on (?<on>each \w+|\w+)$|(?<what>cut the power) of (?<on>hv\d)|(?<what>switch) (?<on>hv\d) on again')) {
-                [pscustomobject] @{ Procedure = "$($page.BaseName): $heading"; Command = $found.Groups['what'].Value; On = $found.Groups['on'].Value; HasRun = $false }
+                [pscustomobject] @{ Procedure = "$($page.BaseName): $heading"; Command = $found.Groups['what'].Value; On = $found.Groups['on'].Value }
             }
         }
     }

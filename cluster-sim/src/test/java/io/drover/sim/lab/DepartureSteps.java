@@ -2,7 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,7 @@ interface DepartureSteps extends OnJoinedHosts {
 
         cluster.awaitStatus("node3 +Down");
         hosts().cutPower("node3");
-        cluster.run("node evict node3 --reason stolen --yes");
+        procedure("hosts: Evict a failed host").with("hv5", "node3").follow();
         hosts().uninstall("node3");
     }
 
@@ -47,7 +46,7 @@ interface DepartureSteps extends OnJoinedHosts {
         assertThat(cluster.tryRun(leaving("node1") + " --yes").err()).contains("no other host");
     }
 
-    private void leave(String node) throws IOException, InterruptedException {
+    private void leave(String node) throws Exception {
         HypervCluster cluster = cluster();
         assertThat(cluster.run(leaving(node) + " --dry-run")).contains("drain " + node, "nothing was changed");
         try (var _ = cluster.start(leaving(node).split(" ", -1))) {
@@ -57,7 +56,10 @@ interface DepartureSteps extends OnJoinedHosts {
 
         // The second run finishes the work, and a third finds none.
         assertThat(cluster.run(leaving(node) + " --limit=2m")).contains("was evicted; uninstall");
-        assertThat(cluster.run(leaving(node))).contains("was evicted; uninstall");
+        assertThat(procedure("hosts: Evict a running host")
+                        .with("C:\\ProgramData\\Drover\\agent.yaml", cluster.configOf(node))
+                        .follow())
+                .contains("was evicted; uninstall");
 
         cluster.until(() -> assertThat(cluster.run("certs list").lines())
                 .filteredOn(line -> line.contains(node) && !line.contains(JoinedHosts.ADMINISTRATOR))

@@ -421,6 +421,16 @@ final class HypervCluster implements AutoCloseable {
         cluster.kill();
     }
 
+    /** Returns what Hyper-V says of a VM on each host that has it registered, such as HV1. */
+    Map<String, JsonNode> registrations(String vm) throws IOException, InterruptedException {
+        Map<String, JsonNode> found = new HashMap<>();
+        JSON.readTree(report("vms").getFirst())
+                .forEachEntry((host, vms) -> vms.valueStream()
+                        .filter(each -> each.path("Name").asText().equals(vm))
+                        .forEach(each -> found.put(host, each)));
+        return found;
+    }
+
     /** Returns the automatic start action of each of these VMs on a host, as Hyper-V numbers it: 2 means nothing. */
     List<String> startActions(String host, Collection<String> vms) throws IOException, InterruptedException {
         return new ObjectMapper()

@@ -55,14 +55,18 @@ final class JoinedHosts implements AutoCloseable {
     }
 
     /** Starts three hosts, which join one after another. */
-    static JoinedHosts start(Clusters clusters) throws IOException, InterruptedException {
+    static JoinedHosts start(Clusters clusters) throws Exception {
         JoinedHosts hosts = clusters.closeLater(new JoinedHosts(clusters.folder()));
         Process emulator = hosts.startEmulator();
         clusters.closeLater(() -> emulator.destroyForcibly().waitFor());
         hosts.install("node1", "cluster", "create", NAME, "--node", "node1");
         hosts.issueCredentials();
         for (String node : List.of("node2", "node3")) {
-            hosts.join(node, hosts.cluster.succeeds("node", "token", node).out());
+            new Procedure(hosts.cluster, "hosts: Add a host")
+                    .with("hv5", node)
+                    .instead("-Join", token -> hosts.join(node, token))
+                    .after("node list", list -> assertThat(list).containsPattern(node + " +Up"))
+                    .follow();
         }
         return hosts;
     }
@@ -211,7 +215,8 @@ final class JoinedHosts implements AutoCloseable {
         noteOff(node);
     }
 
-    private void noteOff(String node) {
+    /** Notes that a host has lost its power. */
+    void noteOff(String node) {
         poweredOff.add(node);
         kill(seen.getOrDefault(node, Set.of()));
     }

@@ -36,7 +36,7 @@ interface LostMajoritySteps extends OnJoinedHosts {
                 .contains("ZooKeeper to continue without"));
         assertThat(cluster.tryRun("quorum force --reason unplugged").all())
                 .contains("exit code 2", "needs confirmation");
-        cluster.run("quorum force --reason unplugged --yes --timeout=2m");
+        procedure("troubleshooting: Force quorum").follow();
 
         cluster.awaitRunning(DB, "node1");
         cluster.awaitRunning(WEB, "node1");

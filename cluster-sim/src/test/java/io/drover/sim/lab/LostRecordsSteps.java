@@ -58,17 +58,34 @@ interface LostRecordsSteps extends OnJoinedHosts {
 
     @Test
     @Order(2)
-    default void aRestoreAddsARemovedVmWithoutDisturbingIt(@TempDir Path folder) {
+    default void aRestoreAddsARemovedVmAndItsRulesWithoutDisturbingIt(@TempDir Path folder) throws Exception {
         Path backup = folder.resolve("cluster.backup");
         long restarts = restarts(DB);
-        cluster().run("backup " + backup);
+        procedure("vms: Affinity and anti-affinity rules")
+                .with("dc1 dc2", DB + " " + WEB)
+                .with("web1 cache1", WEB + " " + SPARE)
+                .follow();
+        procedure("troubleshooting: Back up the cluster database")
+                .with("prod.backup", backup)
+                .follow();
+        removeRules();
         cluster().run("vm remove " + DB + " --yes");
         cluster().until(() -> assertThat(cluster().status()).containsPattern("unclustered.*" + DB));
 
-        assertThat(cluster().run("restore " + backup)).contains("done: add " + DB + " without starting it");
+        assertThat(procedure("troubleshooting: Restore the cluster database")
+                        .with("prod.backup", backup)
+                        .follow())
+                .contains("done: add " + DB + " without starting it");
 
+        removeRules();
         awaitWorking(DB);
         assertThat(restarts(DB)).isEqualTo(restarts);
+    }
+
+    /** Fails unless both rules of the manual exist. */
+    private void removeRules() {
+        cluster().run("rules remove dc-apart");
+        cluster().run("rules remove shop");
     }
 
     /** The guests run on only if their leases outlast the restart of all agents. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import io.drover.sim.hyperv.storage.Tick;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 
 /** What the steps of {@link ZooKeeperIT} find: every installed node is up, and two highly available VMs run. */
 interface OnJoinedHosts {
@@ -15,10 +17,33 @@ interface OnJoinedHosts {
     /** A third VM, which is off. */
     String SPARE = "spare";
 
+    /** The {@code @Order} of the steps that only follow a procedure. */
+    int PROCEDURES = 10;
+
     JoinedHosts hosts();
 
     default HypervCluster cluster() {
         return hosts().cluster();
+    }
+
+    default Procedure procedure(String title) throws IOException {
+        return new Procedure(cluster(), title);
+    }
+
+    /** Returns the hosts that run a VM, by their own account. */
+    default List<String> runningOn(String vm) throws IOException, InterruptedException {
+        return cluster().registrations(vm).entrySet().stream()
+                .filter(each -> each.getValue().path("State").asText().equals("RUNNING"))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    default void awaitFailoverPossible(String... vms) {
+        cluster()
+                .until(() -> assertThat(cluster().vms())
+                        .filteredOn(vm -> vm.at("/failover/possible").asBoolean())
+                        .map(vm -> vm.path("name").asText())
+                        .contains(vms));
     }
 
     /** Returns how often a guest has restarted by its own account. Fails if any guest has run twice at once. */

@@ -49,11 +49,13 @@ interface ReplacedHostSteps extends OnJoinedHosts {
                 .as("the first events of the old host and of the new one")
                 .hasSize(2));
         assertSameIncident(awaitEndedIncident(lost), incident);
+        assertThat(procedure("monitoring: Uptime reports").with("vm03", "shop").follow())
+                .contains(",unplanned,host_lost,");
         cluster.run("vm stop shop --off --wait --yes");
         cluster.run("vm remove shop --yes");
     }
 
-    private void replace(String lost) throws IOException, InterruptedException {
+    private void replace(String lost) throws Exception {
         HypervCluster cluster = cluster();
         EmbeddedZooKeeper survivor = hosts().server(hosts().nodesBut(lost).getFirst());
         assertThat(cluster.tryRun("node replace node9").err()).contains("there is no node 'node9'");
@@ -63,9 +65,13 @@ interface ReplacedHostSteps extends OnJoinedHosts {
 
         cluster.run("node replace " + lost + " --yes");
         // An interrupted replacement is finished by running it again.
-        String token = cluster.succeeds("node", "replace", lost, "--yes").out();
-        hosts().uninstall(lost);
-        hosts().join(lost, token);
+        procedure("hosts: Replace a failed host")
+                .with("hv3 --with hv4", lost)
+                .instead("-Join", token -> {
+                    hosts().uninstall(lost);
+                    hosts().join(lost, token);
+                })
+                .follow();
 
         hosts().makeWhole();
     }

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -23,9 +22,6 @@ final class TwoWindowsNodes {
     /** Each role's own node. Drover's name for Dev/Test differs from that in Hyper-V. */
     private static final Map<String, String> ROLES =
             new TreeMap<>(Map.of("DC01", "node1", "SQL01", "node1", "ERP", "node2", "Dev/Test", "node2"));
-
-    private static final Path MANUAL = Path.of("../docs/failover-clustering.md");
-    private static final Pattern MARKED_COMMAND = Pattern.compile("(?m)^ *drover (.*?) +# on hv1$");
 
     private final HypervCluster cluster;
     private final Inbox inbox;
@@ -88,17 +84,6 @@ final class TwoWindowsNodes {
                 .collect(Collectors.toMap(
                         role -> role,
                         role -> truth.restarts(EmulatedHosts.spec(role).id())));
-    }
-
-    /** Returns the arguments of the {@code drover} commands under a heading of the manual, with this cluster's names. */
-    static List<String> commandsOf(String heading) throws IOException {
-        String section =
-                Files.readString(MANUAL).split("\n## " + heading + "\n", 2)[1].split("\n## ", 2)[0];
-        return MARKED_COMMAND
-                .matcher(section)
-                .results()
-                .map(found -> found.group(1).replace("hv1", "node1"))
-                .toList();
     }
 
     /** Ends what an update has left behind, and waits until the status is healthy with each role on its own node. */

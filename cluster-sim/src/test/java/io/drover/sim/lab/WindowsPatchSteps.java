@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -27,12 +29,8 @@ interface WindowsPatchSteps {
     default void theFirstPatchNightNeedsNoPersonAndSendsOneMessage() throws Exception {
         Map<String, Long> restarts = nodes().restarts();
         nodes().updates().offer("KB5000001");
-        List<String> commands = TwoWindowsNodes.commandsOf("The first patch night");
-        assertThat(commands).contains("rolling-update start");
-        for (String command : commands) {
-            String answer = command.equals("rolling-update start") ? " --yes" : "";
-            cluster().run(command + answer);
-        }
+
+        new Procedure(cluster(), "failover-clustering: The first patch night").follow();
 
         for (String node : TwoWindowsNodes.NAMES) {
             awaitRebootCommand(node);
@@ -83,6 +81,31 @@ interface WindowsPatchSteps {
         assertThatTheOtherHostIsSpared(restarts);
     }
 
+    @Test
+    @Order(14)
+    default void anUpdateIsScheduledAndCancelledAndSoIsAWindow() throws Exception {
+        // The manual's hours would begin the update if the test ran during them.
+        LocalTime later = LocalTime.now(ZoneId.systemDefault()).plusHours(6).truncatedTo(ChronoUnit.MINUTES);
+
+        String hours = later + "-" + later.plusHours(4) + " " + ZoneId.systemDefault();
+
+        new Procedure(cluster(), "maintenance: Schedule rolling updates")
+                .with("--at 02:00 --until 06:00", "--at " + later + " --until " + later.plusHours(4))
+                .with("02:00-06:00 Europe/Berlin", hours)
+                .after(
+                        "--at",
+                        _ -> assertThat(cluster().run("rolling-update status"))
+                                .contains("scheduled for", later.toString()))
+                .after(
+                        "2nd tue",
+                        _ -> assertThat(cluster().run("config get maintenance.window"))
+                                .contains(later + "-"))
+                .follow();
+
+        assertThat(cluster().run("config get maintenance.window")).doesNotContain(later + "-");
+        assertThat(nodes().updates().commands()).isEmpty();
+    }
+
     /** Installs a patch with this effect, and makes further checks before the host is repaired. */
     private void whileBroken(Misbehaviour effect, String cause, Runnable checks) throws Exception {
         Map<String, Long> restarts = patchFirstHost();
@@ -102,7 +125,9 @@ interface WindowsPatchSteps {
     private Map<String, Long> patchFirstHost() throws Exception {
         Map<String, Long> restarts = nodes().restarts();
         nodes().updates().offer("KB5000002");
-        cluster().run("rolling-update start --nodes node1,node2 --yes");
+        new Procedure(cluster(), "maintenance: Run a rolling update")
+                .with("--nodes hv2", "--nodes node1,node2")
+                .follow();
         awaitRebootCommand("node1");
         return restarts;
     }

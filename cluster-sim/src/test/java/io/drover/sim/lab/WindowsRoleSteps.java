@@ -2,8 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -45,14 +43,12 @@ interface WindowsRoleSteps {
     @Order(20)
     default void theManualsFirstDrainMovesTheRolesLiveAndBack() throws Exception {
         Map<String, Long> restarts = nodes().restarts();
-        List<Integer> rolesOnNode1 = new ArrayList<>();
 
-        for (String command : TwoWindowsNodes.commandsOf("Set up")) {
-            cluster().run(command);
-            rolesOnNode1.add(nodes().rolesOn("node1").size());
-        }
+        new Procedure(cluster(), "failover-clustering: Set up")
+                .after("node drain", _ -> assertThat(nodes().rolesOn("node1")).isEmpty())
+                .follow();
 
-        assertThat(rolesOnNode1).as("after each command").endsWith(0, 2);
+        assertThat(nodes().rolesOn("node1")).hasSize(2);
         assertThat(cluster().report("cluster/state")).contains("node HV1 UP");
         assertThat(nodes().restarts()).isEqualTo(restarts);
     }
@@ -65,7 +61,11 @@ interface WindowsRoleSteps {
         cluster().awaitRunning("Files", "node1");
 
         // Without a witness, Drover could not fail it over.
-        cluster().until(() -> cluster().run("vm add Files --adopt --protection migration-only"));
+        String migrationOnly = "Files --protection migration-only";
+        cluster().until(() -> cluster().run("vm add " + migrationOnly + " --adopt --dry-run"));
+        new Procedure(cluster(), "beyond-failover-clustering: Adopt roles")
+                .with("sql1 sql2", migrationOnly)
+                .follow();
 
         assertThat(cluster().report("roles")).noneMatch(line -> line.contains("Files"));
         cluster()
@@ -74,9 +74,10 @@ interface WindowsRoleSteps {
                         .contains("preferredOwners=node2,node1"));
         cluster().until(() -> cluster().run("vm migrate Files --to node2 --wait"));
 
-        cluster().control("cluster/role?vm=Files");
-        cluster().awaitField("Files", "care", "Watched");
-        cluster().run("vm remove Files");
+        new Procedure(cluster(), "beyond-failover-clustering: Return a VM to the Windows cluster")
+                .with("sql1", "Files")
+                .instead("Add-ClusterVirtualMachineRole", _ -> cluster().control("cluster/role?vm=Files"))
+                .follow();
 
         cluster().awaitStatus("role +Files +online");
         assertThat(cluster().truth("Files")).isEqualTo("restarts 0 hosts HV1>HV2");

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 
-/** A secured cluster on emulated Hyper-V whose ZooKeeper servers and records are damaged, lost, shrunk and moved. */
+/**
+ * A secured cluster on emulated Hyper-V whose ZooKeeper servers and records are damaged, lost, shrunk and moved. Its
+ * administrator follows the manual's procedures.
+ */
 @Journey
 @Order(5)
 class ZooKeeperIT
@@ -17,6 +20,8 @@ class ZooKeeperIT
                 ExistingVmsSteps,
                 ReplacedHostSteps,
                 LostMajoritySteps,
+                HostProcedureSteps,
+                VmProcedureSteps,
                 DepartureSteps,
                 ExternalEnsembleSteps {
     private JoinedHosts hosts;
@@ -27,7 +32,7 @@ class ZooKeeperIT
     }
 
     @BeforeAll
-    void start(Clusters clusters) throws IOException, InterruptedException {
+    void start(Clusters clusters) throws Exception {
         hosts = JoinedHosts.start(clusters);
         hosts.makeWhole();
         cluster().create(DB, "node1", "");
