@@ -413,8 +413,8 @@
       </build>
     </profile>
     <profile>
-      <!-- The gate. Here are its static checks, which triple the time to compile, and the tests that need other
-           programs. The simulator's pom.xml adds the journeys. -DskipITs leaves the checks and the default tier. -->
+      <!-- The gate. Here are its static checks, which triple the time to compile: Error Prone, NullAway and the
+           formatter. The simulator's pom.xml adds the journeys. -DskipITs leaves only the default tier. -->
       <id>release</id>
       <build>
         <pluginManagement>
@@ -487,28 +487,6 @@
                       </includes>
                     </fileset>
                   </filesets>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>extended</id>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/*Test.java</include>
-                  </includes>
-                  <groups>extended &amp; !(search|laboratory|campaign)</groups>
-                  <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-                  <!-- The same class may have tests in the default tier. -->
-                  <reportNameSuffix>extended</reportNameSuffix>
-                  <summaryFile>${project.build.directory}/surefire-reports/summary-extended.xml</summaryFile>
                 </configuration>
               </execution>
             </executions>

@@ -75,6 +75,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
       - run: deploy/test --all
+      - run: deploy/test -Dtest.tags='extended&!campaign'
       - if: failure()
         uses: actions/upload-artifact@v7
         with: {name: test-reports, path: '*/target/surefire-reports'}

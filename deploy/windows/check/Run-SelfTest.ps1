@@ -1,7 +1,6 @@
 # Runs Test-DroverHost.ps1 -SelfTest with StandIn.ps1 for Windows, a fresh emulated Hyper-V host, and a real agent and
 # guard. deploy/check-powershell starts this, with an empty folder in $env:STAND_IN. -Only selects cases by a regex.
-# -Quick leaves out the slow ones.
-param([string] $Only, [switch] $Quick)
+param([string] $Only)
 $ErrorActionPreference = 'Stop'
 . "$PSScriptRoot/StandIn.ps1"
 . "$PSScriptRoot/Machine.ps1"
@@ -54,8 +53,8 @@ function Assert-Run([string] $Pattern, [hashtable] $Options = @{}) {
 
 function Get-Row([string] $Status) { ((Get-Content "$results/report.json" -Raw | ConvertFrom-Json).assumptions | Where-Object status -eq $Status).assumption }
 
-function Test-Case([string] $What, [scriptblock] $Body, [switch] $WithEmulator, [switch] $Slow) {
-    if ($What -notmatch $Only -or ($Slow -and $Quick)) { return }
+function Test-Case([string] $What, [scriptblock] $Body, [switch] $WithEmulator) {
+    if ($What -notmatch $Only) { return }
     Reset-Directory
     Reset-Machine
     Remove-Item -LiteralPath $data -Recurse -Force
@@ -175,7 +174,7 @@ try {
         Assert-That (-not (Select-String -LiteralPath "$results/records.jsonl" -Pattern '\bhv1\b' -Quiet)) 'The recording names the host.'
     }
 
-    Test-Case 'it cleans up after being killed in a takeover, and with the agent frozen' -WithEmulator -Slow {
+    Test-Case 'it cleans up after being killed in a takeover, and with the agent frozen' -WithEmulator {
         $env:KILL_PARTS = 'yes'
         Assert-Run '*HOST did not finish*AGENT did not finish* 0 contradicted*exit 1' @{ Force = $true }
     }

@@ -2,10 +2,8 @@ package io.drover.sim.deploy;
 
 import io.drover.sim.lab.Needs;
 import io.drover.sim.lab.Tool;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs the checks of what is not Java: shell scripts, the web UI's JavaScript, PowerShell and the workflows. */
 @Needs(Tool.POWERSHELL)
@@ -43,7 +41,6 @@ class ScriptsIT {
     }
 
     @Test
-    @Timeout(value = 16, unit = TimeUnit.MINUTES)
     void powerShellParsesAndTheWindowsScriptsWorkAgainstAMock() throws Exception {
         Script.passes(Script.CHECKOUT, "deploy/check-powershell --quick");
     }
