@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the checks of what is not Java: shell scripts, the web UI's JavaScript, PowerShell and the workflows. */
 @Needs(Tool.POWERSHELL)
-@Order(7)
+@Order(6)
 class ScriptsIT {
 
     @Test

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Marks a test class that keeps one cluster of real agents for all its steps. Its {@code @BeforeAll} method starts the
- * cluster from a {@link Clusters} parameter. Its own {@code @Order} puts the longest journey first, so that none runs alone
- * at the end.
+ * cluster from a {@link Clusters} parameter. JUnit takes classes from both ends of their {@code @Order}, so the shortest
+ * are in the middle, and no long one runs alone at the end.
  *
  * <p>Each step must be able to run alone, because a failed step is tried again on a new cluster. A step that cannot be
  * undone gets an {@code @Order} above the default, and so goes last.

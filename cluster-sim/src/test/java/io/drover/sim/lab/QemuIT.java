@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Order;
 
 /** Three real agents with QEMU guests. Each guest counts, so its own output shows what has happened to it. */
 @Journey
-@Order(6)
+@Order(5)
 @Needs({Tool.QEMU, Tool.CHROMIUM, Tool.SAMBA, Tool.ROOT})
 class QemuIT
         implements QemuWebUiSteps,

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.TestInfo;
  * recovered. The steps that leave further VMs behind follow, and the last one leaves a host off.
  */
 @Journey
-@Order(2)
+@Order(3)
 @Needs(Tool.CHROMIUM)
 class ReplicaPairIT
         implements ReplicationSteps, PlannedFailoverSteps, LostHostSteps, VmNameSteps, HostErrorSteps, SmokeTestSteps {

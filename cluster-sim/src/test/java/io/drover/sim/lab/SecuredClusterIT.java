@@ -11,7 +11,7 @@ import org.junit.jupiter.api.TestInfo;
  * them. The last steps lose a host, replace the CA, replace a host, and lose the quorum.
  */
 @Journey
-@Order(4)
+@Order(7)
 @Needs({Tool.ROOT, Tool.CHROMIUM, Tool.DOMAIN_CONTROLLER, Tool.POWERSHELL, Tool.PROMETHEUS})
 class SecuredClusterIT
         implements AccessSteps,

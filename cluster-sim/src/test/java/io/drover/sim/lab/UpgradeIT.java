@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
  * moving, and back. From an older release, all agents are stopped. {@link Release} says how to choose one.
  */
 @Journey
-@Order(9)
+@Order(4)
 @Needs(Tool.QEMU)
 class UpgradeIT {
     private static final Map<String, String> NEW = Map.of();

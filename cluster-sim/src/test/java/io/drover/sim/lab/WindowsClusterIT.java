@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Order;
 
 /** Drover on the two nodes of a Windows failover cluster, from the first drain over four patch nights to a dead node. */
 @Journey
-@Order(3)
+@Order(9)
 @Needs(Tool.CHROMIUM)
 class WindowsClusterIT implements WindowsRoleSteps, WindowsPatchSteps, WindowsFaultSteps {
     private TwoWindowsNodes nodes;

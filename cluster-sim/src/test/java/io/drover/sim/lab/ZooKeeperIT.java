@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Order;
  * administrator follows the manual's procedures.
  */
 @Journey
-@Order(5)
+@Order(2)
 class ZooKeeperIT
         implements LostRecordsSteps,
                 FailingServerSteps,
