@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # deploy/quickstart sets the variables
-# What deploy/quickstart --inspect shows: "drover inspect" on five emulated Hyper-V hosts without any agent. Three are a
-# Windows cluster, and two a Replica pair.
+# What deploy/quickstart --inspect shows: "drover inspect" on six emulated Hyper-V hosts without any agent. Three are a
+# Windows cluster, two a Replica pair, and one stands alone.
 
 emulator=
 domain=
@@ -19,7 +19,7 @@ start_bare_hosts() {
 }
 start_emulator() { # [OPTION...]
     : >"$cluster/hyperv-hosts.json"
-    "$sim" hyperv-hosts --hosts 5 --vms 0 --named --storage "$cluster" -o json "$@" >"$cluster/hyperv-hosts.json" &
+    "$sim" hyperv-hosts --hosts 6 --vms 0 --named --storage "$cluster" -o json "$@" >"$cluster/hyperv-hosts.json" &
     emulator=$!
     await have_hosts_started && kill -0 "$emulator" 2>/dev/null
 }
@@ -55,7 +55,7 @@ EOF
     kdb5_util create -s -P "$RANDOM$RANDOM" || return
     {
         printf 'addprinc -randkey admin\nktadd -k "%s" admin\n' "$domain/admin.keytab"
-        for number in 1 2 3 4 5; do
+        for number in 1 2 3 4 5 6; do
             printf 'addprinc -randkey HTTP/%s\nktadd -k "%s" HTTP/%s\n' \
                 "hv$number.drover.test" "$domain/hosts.keytab" "hv$number.drover.test"
         done
@@ -101,7 +101,7 @@ show_sound_cluster() {
     say "a sound Windows cluster with Storage Spaces Direct: one node leads to the others"
     tell_hosts 'cluster?nodes=hv1,hv2,hv3&version=s2d-2022'
     for number in 1 2 3 4 5 6; do make_role "web$number" "hv$(((number - 1) % 3 + 1))"; done
-    inspect 0 hv1.drover.test
+    inspect 0 hv1.drover.test --html "$pages/sound.html"
     expect_in_report '^Healthy: 3 of 3 hosts' '^0 problems found, at'
     ! grep -E '^(critical|warning|not checked|advice):' "$work/report" || fail "the sound cluster has a finding"
 }
@@ -117,13 +117,13 @@ show_planted_faults() {
         'host/event?host=hv3&source=Microsoft-Windows-WHEA-Logger&code=18' 'vm/checkpoint?vm=web1&days=41'; do
         tell_hosts "$request"
     done
-    inspect 1 hv1.drover.test --html "$page" --record "$work/answers.jsonl"
+    inspect 1 hv1.drover.test --html "$pages/faults.html" --record "$work/answers.jsonl"
     expect_in_report '^Degraded: 0 of 3 hosts' '^9 problems found, at' '^critical: .* could not keep web3 running' \
         '^critical: hv3: .* fatal hardware error' '^warning: .* lacks redundancy' '^warning: the witness .* is not online' \
         '^warning: .*Volume1 .* has only 50GiB' '^warning: .* network Storage as partitioned' \
         '^warning: role sql1 .* only possible owner' '^warning: role archive .* of memory left' \
         '^warning: test1 is no role' '^advice: old checkpoints .* web1 \(41 days\)'
-    grep -q 'could not keep web3 running' "$page" || fail "the page lacks the failed role"
+    grep -q 'could not keep web3 running' "$pages/faults.html" || fail "the page lacks the failed role"
 }
 
 show_replica_pair() {
@@ -149,21 +149,41 @@ show_schedule() {
     expect_in_report '^DROVER OK - .* ready=1 .* accepted=1$'
 }
 
+show_three_estates() {
+    say "the cluster, the pair and a lone host in one run"
+    tell_hosts 'vm/create?vm=print&host=hv6&folder=D:%5CVMs%5Cprint'
+    inspect 1 hv1.drover.test "$(address_of hv4.drover.test)" "$(address_of hv6.drover.test)" --html "$pages/estates.html"
+    expect_in_report 'Windows cluster WINCLUSTER' 'Replica pair hv4, hv5' 'hv6'
+}
+
+print_pages() {
+    local page
+    command -v chromium >/dev/null || return 0
+    say "printing the three pages with Chromium"
+    for page in sound faults estates; do
+        # Chromium's sandbox refuses to run as root.
+        chromium --headless --no-sandbox --no-pdf-header-footer --user-data-dir="$work/chromium" \
+            --print-to-pdf="$pages/$page.pdf" "file://$pages/$page.html" >"$work/chromium.log" 2>&1
+        [[ -s $pages/$page.pdf ]] || fail "Chromium did not print $page.html: $(tail -n 3 "$work/chromium.log")"
+    done
+}
+
 show_inspections() {
-    local page=target/inspection.html
-    [[ -z $check ]] || page=$work/inspection.html
-    mkdir -p "$(dirname "$page")"
-    say "starting five emulated Hyper-V hosts, and no agent"
+    local pages=$root/target/inspections
+    [[ -z $check ]] || pages=$work/inspections
+    mkdir -p "$pages"
+    say "starting six emulated Hyper-V hosts, and no agent"
     start_bare_hosts
     show_sound_cluster
     show_planted_faults
     show_replica_pair
     show_schedule
+    show_three_estates
 
     say "what the hosts have counted"
     ask_hosts GET calls | awk '{ sum += $2 } END { print sum " calls" }'
     ask_hosts GET effort | tee "$work/effort" | awk '{ sum += $3 } END { print sum " of them changed something" }'
-    [[ $(grep -c ' changes 0 ' "$work/effort") -eq 5 ]] || fail "a call has changed something on a host"
+    [[ $(grep -c ' changes 0 ' "$work/effort") -eq 6 ]] || fail "a call has changed something on a host"
     stop_bare_hosts
 
     say "the hosts are gone; their recording, which has no names, shows the same faults"
@@ -171,5 +191,6 @@ show_inspections() {
     head -n 5 "$work/report"
     expect_in_report '^Degraded: 0 of 3 hosts' '^9 problems found, at'
     ! grep -qiE 'hv[123]|sql1|drover\.test' "$work/answers.jsonl" || fail "the recording has names"
-    [[ -n $check ]] || printf '\nThe report of the faulty cluster is also a page: %s\n' "$root/$page"
+    print_pages
+    [[ -n $check ]] || printf '\nThe reports are in %s: %s\n' "$pages" "$(cd "$pages" && echo *)"
 }

@@ -7,6 +7,7 @@ import io.drover.model.node.HealthLevel;
 import io.drover.model.node.HostAspect;
 import io.drover.model.node.ProbeStatus;
 import io.drover.model.text.DurationText;
+import io.drover.platform.polling.Deadline;
 import io.drover.platform.polling.MonotonicClock;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -43,7 +44,7 @@ final class ProbeSchedule {
     private Optional<Run> running = Optional.empty();
 
     /** When a check between the regular ones is due, on the monotonic clock. */
-    private Optional<Long> addedAt = Optional.empty();
+    private Optional<Deadline> addedAt = Optional.empty();
 
     ProbeSchedule(
             ProbeConfig config,
@@ -89,15 +90,15 @@ final class ProbeSchedule {
 
     /** Adds a check of the host's settings after this delay, unless one is planned for sooner. Others ignore it. */
     void checkSettingsIn(Duration delay) {
-        long dueAt = MonotonicClock.SYSTEM.nanos() + delay.toNanos();
+        Deadline dueAt = MonotonicClock.SYSTEM.in(delay);
         if (config.check().equals(new ProbeConfig.Check.Host(HostAspect.SETTINGS))
-                && addedAt.filter(at -> at - dueAt <= 0).isEmpty()) {
+                && addedAt.filter(at -> at.remaining().compareTo(delay) <= 0).isEmpty()) {
             addedAt = Optional.of(dueAt);
             schedule(() -> checkIfAdded(dueAt), delay);
         }
     }
 
-    private void checkIfAdded(long dueAt) {
+    private void checkIfAdded(Deadline dueAt) {
         if (addedAt.equals(Optional.of(dueAt))) {
             addedAt = Optional.empty();
             if (running.isEmpty()) {

@@ -10,6 +10,7 @@ import io.drover.sim.DroverSim;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -172,6 +173,19 @@ final class HypervCluster implements AutoCloseable {
     /** What the guests wrote to their own disks. */
     GuestTicks truth() {
         return GuestTicks.read(directory.resolve("hyperv-hosts").resolve("storage"));
+    }
+
+    /** Deletes every disk to which a VM's guest has written. */
+    void deleteDisksOf(String vm) throws IOException {
+        String id = EmulatedHosts.spec(vm).id();
+        try (Stream<Path> files = Files.walk(directory.resolve("hyperv-hosts").resolve("storage"))) {
+            for (Path disk :
+                    files.filter(file -> file.toString().endsWith("vhdx")).toList()) {
+                if (Files.readString(disk, StandardCharsets.ISO_8859_1).contains(id)) {
+                    Files.delete(disk);
+                }
+            }
+        }
     }
 
     /** Where the emulated hosts are: {@code hosts} and {@code control}. */

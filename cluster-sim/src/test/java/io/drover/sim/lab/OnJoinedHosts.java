@@ -11,9 +11,6 @@ import java.util.Map;
 
 /** What the steps of {@link ZooKeeperIT} find: every installed node is up, and two highly available VMs run. */
 interface OnJoinedHosts {
-    /** The VM whose replica a step starts in Hyper-V while the original runs, to cause a conflict. */
-    String RUN_TWICE_BY_HAND = "wiki";
-
     String DB = "db";
     String WEB = "web";
 
@@ -49,12 +46,10 @@ interface OnJoinedHosts {
                         .contains(vms));
     }
 
-    /** Returns how often a guest has restarted by its own account. Fails if Drover has run any guest twice at once. */
+    /** Returns how often a guest has restarted by its own account. Fails if any guest has run twice at once. */
     default long restarts(String vm) {
         GuestTicks truth = cluster().truth();
-        assertThat(truth.doubles())
-                .allMatch(twice ->
-                        twice.contains(EmulatedHosts.spec(RUN_TWICE_BY_HAND).id()));
+        assertThat(truth.doubles()).isEmpty();
         return truth.restarts(EmulatedHosts.spec(vm).id());
     }
 

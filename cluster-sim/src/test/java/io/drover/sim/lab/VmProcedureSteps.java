@@ -41,6 +41,8 @@ interface VmProcedureSteps extends OnJoinedHosts {
         assertThat(runningOn("wiki")).containsExactly("HV2");
         cluster().until(() -> assertThat(cluster().status()).doesNotContain("conflicting copies"));
         discard("wiki");
+        // The disks show the double run that this step has caused by hand, which later steps would take for Drover's.
+        cluster().deleteDisksOf("wiki");
     }
 
     @Test

@@ -38,7 +38,7 @@ final class Login {
     private final String user;
     private final Lock loggingIn = new ReentrantLock();
     private final AtomicReference<@Nullable Granted> current = new AtomicReference<>();
-    private volatile long usedAt;
+    private volatile Deadline idleAt = MonotonicClock.SYSTEM.in(IDLE);
     private volatile String sessions = SESSIONS;
 
     /** @param location the path by which it is ended, if the service has named one */
@@ -64,12 +64,12 @@ final class Login {
             throw new FencingException("login of " + user + ": interrupted", e);
         }
         try {
-            usedAt = MonotonicClock.SYSTEM.nanos();
+            idleAt = MonotonicClock.SYSTEM.in(IDLE);
             Granted granted = current.get();
             if (granted == null) {
                 granted = logIn(password, deadline);
                 current.set(granted);
-                endWhenIdle(granted.token, IDLE.toNanos());
+                endWhenIdle(granted.token);
             }
             return granted.token;
         } finally {
@@ -115,12 +115,11 @@ final class Login {
                 .filter(path -> path.startsWith("/") && !path.startsWith("//"));
     }
 
-    private void endWhenIdle(String token, long inNanos) {
-        CompletableFuture.delayedExecutor(inNanos, TimeUnit.NANOSECONDS, Thread::startVirtualThread)
+    private void endWhenIdle(String token) {
+        CompletableFuture.delayedExecutor(idleAt.remainingNs(), TimeUnit.NANOSECONDS, Thread::startVirtualThread)
                 .execute(() -> {
-                    long left = usedAt + IDLE.toNanos() - MonotonicClock.SYSTEM.nanos();
-                    if (left > 0 && granted(token).isPresent()) {
-                        endWhenIdle(token, left);
+                    if (!idleAt.isOver() && granted(token).isPresent()) {
+                        endWhenIdle(token);
                     } else {
                         end(token);
                     }

@@ -18,6 +18,7 @@ import io.drover.model.vm.Need;
 import io.drover.model.vm.Shares;
 import io.drover.model.vm.VmTraits;
 import io.drover.model.windows.WindowsRole;
+import io.drover.platform.polling.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,7 +53,7 @@ public final class Surveyor {
     private final ReplicationReader replication;
     private volatile @Nullable HostOffers offers;
     private volatile MoveFacts factsOfHost = MoveFacts.UNREAD;
-    private long offersAt;
+    private @Nullable Deadline offersExpire;
 
     /** Takes a test for the GUIDs of the replicas that Drover itself is testing. */
     public Surveyor(
@@ -180,11 +181,11 @@ public final class Surveyor {
     }
 
     private synchronized HostOffers offers() {
-        if (offers == null || calls.timer().nanos() - offersAt > OFFERS_KEPT.toNanos()) {
+        if (offers == null || offersExpire == null || offersExpire.isOver()) {
             Supplier<MoveFacts> facts = ReadAhead.of(moveFacts::ofHost);
             offers = HostOffers.read(calls, keys);
             factsOfHost = facts.get().withWindows(offers.windows());
-            offersAt = calls.timer().nanos();
+            offersExpire = calls.timer().in(OFFERS_KEPT);
         }
         return offers;
     }

@@ -1,8 +1,8 @@
 package io.drover.hyperv.wsman;
 
-import com.google.common.base.Ticker;
 import io.drover.hyperv.wsman.CimException.Kind;
 import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import io.drover.platform.remote.BoundedBody;
 import io.drover.platform.remote.RemoteText;
 import java.io.IOException;
@@ -61,11 +61,11 @@ final class HttpExchanges implements AutoCloseable {
     private volatile boolean isOnLoopback;
 
     HttpExchanges(WsmanSettings settings, Prover prover) {
-        this(settings, prover, Ticker.systemTicker());
+        this(settings, prover, MonotonicClock.SYSTEM);
     }
 
     /** Takes the clock that says how long a connection has been idle. */
-    HttpExchanges(WsmanSettings settings, Prover prover, Ticker clock) {
+    HttpExchanges(WsmanSettings settings, Prover prover, MonotonicClock clock) {
         this.settings = settings;
         this.prover = prover;
         this.connections = new Semaphore(settings.limits().connections(), true);

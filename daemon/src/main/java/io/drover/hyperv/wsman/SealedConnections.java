@@ -4,11 +4,11 @@ import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_OK;
 import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 
-import com.google.common.base.Ticker;
 import io.drover.hyperv.wsman.CimException.Kind;
 import io.drover.hyperv.wsman.HttpExchanges.Answer;
 import io.drover.hyperv.wsman.HttpExchanges.Broken;
 import io.drover.platform.polling.Deadline;
+import io.drover.platform.polling.MonotonicClock;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
@@ -32,7 +32,7 @@ final class SealedConnections implements AutoCloseable {
     private final WsmanSettings settings;
     private final Prover prover;
     private final Supplier<HttpClient> clients;
-    private final Ticker clock;
+    private final MonotonicClock clock;
     private final Deque<Idle> idle = new ConcurrentLinkedDeque<>();
     private volatile boolean isClosed;
 
@@ -55,9 +55,9 @@ final class SealedConnections implements AutoCloseable {
         }
     }
 
-    private record Idle(Connection connection, Seal seal, long sinceNs) {}
+    private record Idle(Connection connection, Seal seal, Deadline usable) {}
 
-    SealedConnections(WsmanSettings settings, Prover prover, Supplier<HttpClient> clients, Ticker clock) {
+    SealedConnections(WsmanSettings settings, Prover prover, Supplier<HttpClient> clients, MonotonicClock clock) {
         this.settings = settings;
         this.prover = prover;
         this.clients = clients;
@@ -73,7 +73,7 @@ final class SealedConnections implements AutoCloseable {
             Seal seal = known.isPresent() ? known.get().seal() : logIn(connection, posts);
             byte[] body = SealedBodies.write(request.document(), seal);
             Answer answer = read(request, posts.send(connection.client(), SealedBodies.CONTENT_TYPE, body), seal);
-            idle.push(new Idle(connection, seal, clock.read()));
+            idle.push(new Idle(connection, seal, clock.in(IDLE_MAX)));
             isKept = true;
             return answer;
         } catch (Broken e) {
@@ -91,7 +91,7 @@ final class SealedConnections implements AutoCloseable {
 
     private Optional<Idle> takeIdle() {
         for (Idle next = idle.poll(); next != null; next = idle.poll()) {
-            if (clock.read() - next.sinceNs() < IDLE_MAX.toNanos()) {
+            if (!next.usable().isOver()) {
                 return Optional.of(next);
             }
             next.connection().close();

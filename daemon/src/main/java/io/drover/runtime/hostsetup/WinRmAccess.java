@@ -38,7 +38,7 @@ final class WinRmAccess {
     private final Object passwordTurn = new Object();
     private volatile boolean isPasswordRight;
 
-    /** What the other hosts get, if the password was refused before any took it. Guarded by {@link #passwordTurn}. */
+    /** What the other hosts get, if the password may have been refused before any took it. Guarded by {@link #passwordTurn}. */
     private Optional<CimException> refusal = Optional.empty();
 
     private volatile String lastScheme = "";
@@ -162,8 +162,9 @@ final class WinRmAccess {
             if (refusal.isPresent()) {
                 throw refusal.get();
             } else if (!isPasswordRight) {
+                Duration within = atMost(LOGIN_WAIT);
                 try {
-                    logIn(host);
+                    logIn(host, within);
                     isPasswordRight = true;
                     return;
                 } catch (CimException e) {
@@ -171,7 +172,8 @@ final class WinRmAccess {
                         refusal = Optional.of(CimException.of(
                                         e.kind(),
                                         "it was not tried here, because the login to "
-                                                + host.address().getHost() + " was refused")
+                                                + host.address().getHost()
+                                                + (e.kind() == Kind.TIMED_OUT ? " got no answer" : " was refused"))
                                 .build());
                     }
                     throw e;
@@ -179,19 +181,22 @@ final class WinRmAccess {
             }
         }
         // In a workgroup, each host has a password of its own.
-        logIn(host);
+        logIn(host, atMost(LOGIN_WAIT));
     }
 
-    /** Windows does not always say why a password's login has failed. A key is judged before any host is asked. */
+    /**
+     * Returns whether the domain may have counted a failed login. Windows does not always say why a password's login has
+     * failed, and a login without an answer may have been refused. A key is judged before any host is asked.
+     */
     private boolean mayCountAsWrong(Kind failure) {
         return login.login() instanceof Login.Keytab
                 ? failure == Kind.KERBEROS_WRONG_KEY
-                : failure == Kind.UNAUTHORIZED || failure == Kind.KERBEROS_OTHER;
+                : failure == Kind.UNAUTHORIZED || failure == Kind.TIMED_OUT || failure == Kind.KERBEROS_OTHER;
     }
 
-    private void logIn(Hyperv host) {
+    private void logIn(Hyperv host, Duration within) {
         try (CimSession session = HypervConnection.open(host)) {
-            session.identify(atMost(LOGIN_WAIT));
+            session.identify(within);
         }
     }
 

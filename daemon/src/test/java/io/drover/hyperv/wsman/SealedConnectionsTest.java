@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.google.common.base.Ticker;
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
 import com.sun.jna.Structure;
@@ -17,6 +16,7 @@ import io.drover.hyperv.wsman.CimException.Kind;
 import io.drover.hyperv.wsman.WsmanAuthentication.Negotiate;
 import io.drover.platform.polling.Deadline;
 import io.drover.platform.polling.MonotonicClock;
+import io.drover.platform.polling.SkippingClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
@@ -27,7 +27,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -47,7 +46,7 @@ class SealedConnectionsTest {
 
     private final ScriptedHost host = ScriptedHost.overHttp();
     private final Windows windows = new Windows();
-    private final AtomicLong nowNs = new AtomicLong();
+    private final SkippingClock clock = new SkippingClock();
 
     /** The ports of the connections that have logged in. */
     private final Set<Integer> known = ConcurrentHashMap.newKeySet();
@@ -118,12 +117,7 @@ class SealedConnectionsTest {
         Negotiate login = new Negotiate(Optional.of(new Negotiate.Account(user, password)));
         WsmanSettings settings =
                 new WsmanSettings(host.endpoint("127.0.0.1"), login, Optional.empty(), false, WsmanLimits.USUAL);
-        return new HttpExchanges(settings, Prover.of(settings, () -> Optional.of(windows)), new Ticker() {
-            @Override
-            public long read() {
-                return nowNs.get();
-            }
-        });
+        return new HttpExchanges(settings, Prover.of(settings, () -> Optional.of(windows)), clock);
     }
 
     private HttpExchanges connect() {
@@ -163,7 +157,7 @@ class SealedConnectionsTest {
     void aMethodAfterAnIdleMinuteLogsInAnew() {
         try (HttpExchanges exchanges = connect()) {
             send(exchanges, false);
-            nowNs.addAndGet(Duration.ofMinutes(1).toNanos());
+            clock.sleep(Duration.ofMinutes(1));
             known.clear();
 
             assertThat(send(exchanges, false).status()).isEqualTo(200);
