@@ -1,5 +1,5 @@
 - mistake: a host's log does not shorten an outage
-  in: api.history.VmTimeline
+  in: engine.history.VmTimeline
   replace: runs.add(run, entry.since(), entry.until());
   with: ''
   history: scenarios/partition-two-against-three-1.yaml
@@ -7,9 +7,33 @@
   profile: partitions
 
 - mistake: a returning host's last poll moves an outage
-  in: api.history.VmTimeline
-  replace: .setUntil(Times.toProto(until))
+  in: engine.history.VmTimeline
+  replace: .withUntil(until)
   with: ''
   history: scenarios/two-hosts-die-in-turn.yaml
   breaks: outages are true and final
   profile: crashes
+
+- mistake: a silent host's roles count as down
+  in: engine.history.RoleWork
+  replace: case ONLINE, PARTLY_ONLINE, PENDING, UNKNOWN -> OutageCause.UNSEEN;
+  with: case ONLINE, PARTLY_ONLINE, PENDING, UNKNOWN -> OutageCause.HOST_LOST;
+  history: scenarios/outages/agent-is-absent-while-roles-run.yaml
+  breaks: outages are true and final
+  profile: windows
+
+- mistake: a survivor without quorum forgets the roles that it saw go down
+  in: engine.history.SurvivorEvents
+  replace: losses.accept(new LostGuest(role, host.value(), now, aliveUntil));
+  with: ''
+  history: scenarios/outages/survivor-tells-the-outage.yaml
+  breaks: outages are true and final
+  profile: windows
+
+- mistake: a role that stops with its Windows cluster counts as stopped by a person
+  in: engine.history.GuestLog
+  replace: 'return hasStoppedWithWindows ? run.withEnd(Optional.of(OutageCause.WINDOWS_STOPPED)) : run;'
+  with: return run;
+  history: scenarios/outages/windows-loses-its-quorum.yaml
+  breaks: outages are true and final
+  profile: windows

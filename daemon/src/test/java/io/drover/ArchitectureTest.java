@@ -171,6 +171,7 @@ class ArchitectureTest {
                         "codec..",
                         "platform.messages",
                         "engine.coordinator..",
+                        "engine.history",
                         "engine.placement",
                         "engine.windows",
                         "engine.update",

@@ -8,21 +8,24 @@ import io.drover.api.notify.ProblemEvents;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.coordination.NoticeBoard;
+import io.drover.engine.history.Incidents;
+import io.drover.engine.history.OpenIncidents;
 import io.drover.metrics.DroverMetrics;
 import io.drover.model.NodeId;
+import io.drover.model.event.Event;
 import io.drover.model.event.Reason;
+import io.drover.model.history.RecordedOutages;
 import io.drover.model.problem.Fault;
 import io.drover.platform.messages.FaultMessages;
-import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.Incident;
-import io.drover.proto.v1.ListHostOutagesResponse;
 import io.drover.sim.scenario.Play;
 import io.drover.sim.scenario.ScenarioReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +43,7 @@ public final class Onlooker implements Function<String, Map<String, List<String>
 
     private final Map<String, List<String>> seen = new TreeMap<>();
     private final List<Event> events = new ArrayList<>();
+    private final Map<NodeId, OpenIncidents> incidents = new HashMap<>();
     private final List<Notification> sent = new ArrayList<>();
     private final List<Reason> logged = new ArrayList<>();
     private final DroverMetrics metrics = new DroverMetrics("test");
@@ -85,16 +89,17 @@ public final class Onlooker implements Function<String, Map<String, List<String>
                 .accounts()
                 .forEach((vm, account) ->
                         note("decisions", vm, account.hosts(), account.restarts(), account.migrations()));
-        RecordedOutages none = new RecordedOutages(ListHostOutagesResponse.getDefaultInstance());
-        Incidents.find(events, none, Instant.MIN, Instant.MAX).stream()
+        Incidents.find(events, RecordedOutages.NONE).stream()
                 .findFirst()
-                .map(span -> Incidents.tell(span, events, none, GetStatusResponse.getDefaultInstance()))
+                .map(incident -> IncidentResponses.of(incident, events, GetStatusResponse.getDefaultInstance()))
                 .ifPresent(this::noteIncident);
         return seen;
     }
 
     private void record(NodeId origin, Reason reason) {
-        events.add(EventCodec.toProto(new io.drover.model.event.Event(now(), origin, events.size(), reason)));
+        events.add(incidents
+                .computeIfAbsent(origin, _ -> new OpenIncidents())
+                .place(new Event(now(), origin, events.size(), reason)));
         note("decisions", now(), origin, reason.kind(), reason.severity(), reason.subject(), reason.operation());
     }
 

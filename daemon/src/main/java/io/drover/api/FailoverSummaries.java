@@ -22,9 +22,6 @@ import java.util.function.Predicate;
 final class FailoverSummaries {
     private static final Duration SHOWN_FOR = Duration.ofDays(1);
 
-    /** The VMs of one lost host stop within seconds of each other. */
-    private static final Duration TOGETHER = Duration.ofMinutes(1);
-
     private static final int SHOWN_MAX = 10;
 
     /** A VM that fails over to its replica was first taken from its host, in the same outage. */
@@ -52,18 +49,12 @@ final class FailoverSummaries {
         Deque<List<RecordedFailover>> groups = new ArrayDeque<>();
         for (RecordedFailover failover : failovers) {
             groups.stream()
-                    .filter(group -> belongTogether(group.get(0), failover))
+                    .filter(group -> group.getFirst().isJoinedBy(failover))
                     .findFirst()
                     .ifPresentOrElse(
                             group -> group.add(failover), () -> groups.addFirst(new ArrayList<>(List.of(failover))));
         }
         return groups;
-    }
-
-    private static boolean belongTogether(RecordedFailover first, RecordedFailover later) {
-        return first.host().equals(later.host())
-                && first.isToReplica() == later.isToReplica()
-                && later.since().isBefore(first.since().plus(TOGETHER));
     }
 
     private static boolean isCovered(RecordedFailover failover) {

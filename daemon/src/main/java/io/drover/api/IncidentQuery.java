@@ -1,12 +1,13 @@
 package io.drover.api;
 
 import io.drover.api.history.HistoryQueries;
+import io.drover.engine.history.Incidents;
+import io.drover.model.event.Event;
+import io.drover.model.history.Incident;
 import io.drover.platform.messages.Times;
-import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetIncidentRequest;
 import io.drover.proto.v1.GetIncidentResponse;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.Incident;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.ListEventsResponse;
 import io.drover.proto.v1.ListHostOutagesRequest;
@@ -45,21 +46,32 @@ final class IncidentQuery {
             warnings.setUntil(Times.toProto(until.plus(AFTERMATH)));
             lost.setUntil(warnings.getUntil());
         }
-        CompletionStage<RecordedOutages> recorded =
-                history.hostOutages(lost.build()).thenApply(RecordedOutages::new);
         CompletionStage<ListEventsResponse> listed = list(warnings);
-        return recorded.thenCompose(outages -> listed.thenCompose(found -> {
-            GetIncidentResponse.Builder answer =
-                    GetIncidentResponse.newBuilder().addAllSilentNodes(found.getSilentNodesList());
-            List<Event> bad = outages.addTo(found.getEventsList());
-            List<Incidents.Span> spans = Incidents.find(bad, outages, since, until);
-            spans.stream().limit(LISTED_MAX).forEach(span -> answer.addPast(Incidents.line(span, bad)));
-            return spans.stream()
-                    .findFirst()
-                    .map(span -> tell(span, outages, status).thenApply(answer::setIncident))
-                    .orElseGet(() -> CompletableFuture.completedStage(answer))
-                    .thenCombine(status, IncidentQuery::withAbsentNodes);
-        }));
+        return history.hostOutages(lost.build())
+                .thenCompose(outages -> listed.thenCompose(found -> {
+                    GetIncidentResponse.Builder answer =
+                            GetIncidentResponse.newBuilder().addAllSilentNodes(found.getSilentNodesList());
+                    List<Incident> incidents = Incidents.find(read(found), outages).stream()
+                            .filter(each -> Incidents.overlaps(each, since, until))
+                            .toList();
+                    incidents.stream()
+                            .limit(LISTED_MAX)
+                            .map(IncidentResponses::line)
+                            .forEach(answer::addPast);
+                    return incidents.stream()
+                            .filter(each ->
+                                    request.getId().isEmpty() || each.ids().contains(request.getId()))
+                            .findFirst()
+                            .map(incident -> tell(incident, status).thenApply(answer::setIncident))
+                            .orElseGet(() -> CompletableFuture.completedStage(answer))
+                            .thenCombine(status, IncidentQuery::withAbsentNodes);
+                }));
+    }
+
+    private static List<Event> read(ListEventsResponse found) {
+        return found.getEventsList().stream()
+                .flatMap(event -> EventCodec.fromProto(event).stream())
+                .toList();
     }
 
     private static GetIncidentResponse withAbsentNodes(GetIncidentResponse.Builder answer, GetStatusResponse status) {
@@ -70,13 +82,12 @@ final class IncidentQuery {
         return answer.build();
     }
 
-    private CompletionStage<Incident> tell(
-            Incidents.Span span, RecordedOutages outages, CompletionStage<GetStatusResponse> status) {
+    private CompletionStage<io.drover.proto.v1.Incident> tell(
+            Incident incident, CompletionStage<GetStatusResponse> status) {
         return list(ListEventsRequest.newBuilder()
-                        .setSince(Times.toProto(span.needsFrom()))
-                        .setUntil(Times.toProto(span.last().plus(AFTERMATH))))
-                .thenCombine(
-                        status, (all, now) -> Incidents.tell(span, outages.addTo(all.getEventsList()), outages, now));
+                        .setSince(Times.toProto(Incidents.began(incident)))
+                        .setUntil(Times.toProto(Incidents.lastFailure(incident).plus(AFTERMATH))))
+                .thenCombine(status, (all, now) -> IncidentResponses.of(incident, read(all), now));
     }
 
     private CompletionStage<ListEventsResponse> list(ListEventsRequest.Builder request) {

@@ -14,14 +14,17 @@ import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.node.FencingState;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.NodeState;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -30,9 +33,12 @@ import java.util.function.Consumer;
  * the event loop, but any thread may call {@link #since}.
  */
 public final class StateWatch {
+    private static final String UNKNOWN = "UNKNOWN";
+
     private final Consumer<Reason> events;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
     private final Map<NodeId, Instant> returningSince = new HashMap<>();
+    private final Set<NodeId> unreported = new HashSet<>();
     private VmStateChanges changes = new VmStateChanges();
     private HealthFindings found = HealthFindings.NONE;
 
@@ -53,10 +59,23 @@ public final class StateWatch {
             if (isReturning(node.id(), state, view.now())) {
                 continue;
             }
+            // A new coordinator takes every node for joining until it reports, which says nothing about its past.
+            if (state == NodeState.JOINING && node.report().isEmpty() && !seen.containsKey("node/" + node.id())) {
+                unreported.add(node.id());
+            } else if (state != NodeState.JOINING && unreported.remove(node.id())) {
+                seen.put("node/" + node.id(), new Seen(UNKNOWN, Optional.empty()));
+            }
             // A proof is news whenever it comes; a first report is not.
             boolean isProvedNow = state == NodeState.DOWN && seen.containsKey("node/" + node.id());
             note("node/" + node.id(), state.name(), isProvedNow ? Optional.of(view.now()) : now)
-                    .ifPresent(before -> events.accept(changed(node, state, before, view)));
+                    .ifPresent(before -> {
+                        events.accept(changed(node, state, before, view));
+                        if (state == NodeState.DOWN && node.record().fencing() == FencingState.FENCED) {
+                            node.record().unmanaged().lastKnown().stream()
+                                    .filter(vm -> view.vm(vm).isEmpty())
+                                    .forEach(vm -> events.accept(otherVmLost(vm, node.id())));
+                        }
+                    });
             HealthLevel health = HostHealth.of(node, view);
             note("health/" + node.id(), health.name(), now)
                     .ifPresent(before -> events.accept(changed(node, health, before, view)));
@@ -96,6 +115,7 @@ public final class StateWatch {
     public void clear() {
         seen.clear();
         returningSince.clear();
+        unreported.clear();
         isInheriting = true;
         found = HealthFindings.NONE;
         changes = new VmStateChanges();
@@ -142,6 +162,12 @@ public final class StateWatch {
                 .orElse("");
         return Reason.of(
                 severity, EventKind.HEALTH, node.id(), words(before) + " -> " + words(health.name()) + evidence);
+    }
+
+    private static Reason otherVmLost(VmId vm, NodeId host) {
+        return Reason.of(
+                        Severity.WARNING, EventKind.OTHER_VM_LOST, vm, "is not clustered, and was last seen on " + host)
+                .on(host);
     }
 
     private static String words(String constant) {

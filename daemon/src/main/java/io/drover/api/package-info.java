@@ -7,7 +7,7 @@
  *   <li>How much memory can queries take? {@link Turns} limits the answers being built,
  *       {@link io.drover.api.access.UnreadAnswers UnreadAnswers} those being sent, and {@code api.history.WatchIndex}
  *       the uptime history.
- *   <li>What is known without a coordinator? {@link SurvivorStatus} tells it, and {@link SurvivorEvents} logs it.
+ *   <li>What is known without a coordinator? {@link SurvivorStatus} tells it, and {@link io.drover.engine.history.SurvivorEvents} logs it.
  * </ul>
  */
 @NullMarked

@@ -22,6 +22,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
+import io.drover.model.history.LostGuest;
 import io.drover.model.operation.Operation;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.Fault;
@@ -341,5 +342,10 @@ final class AgentAccess implements ClusterAccess {
         OperationFollower follower = new OperationFollower(seat, id, listener, end, notHere());
         loop.execute(follower::start);
         return () -> loop.execute(follower::stop);
+    }
+
+    /** See {@link SurvivorWatch#passLossesTo}. */
+    void passLossesTo(Consumer<LostGuest> log) {
+        survivor.passLossesTo(log);
     }
 }

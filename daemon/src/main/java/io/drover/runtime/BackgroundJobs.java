@@ -7,6 +7,7 @@ import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.host.DomainControllers;
 import io.drover.hypervisor.HostFacts;
 import io.drover.model.VmId;
+import io.drover.model.report.NodeReport;
 import io.drover.node.Node;
 import io.drover.qemu.QemuHypervisor;
 import io.drover.runtime.process.EventLoop;
@@ -59,12 +60,14 @@ record BackgroundJobs(AgentBasics agent, LeaseWiring lease, NodeWiring host, Api
         copier.every(Duration.ofMillis(250), replicator::archiveOwnEvents);
         copier.every(
                 second, () -> replicator.replicate(lease.isVoter(), api.access().peerNames(), api.access()::agent));
-        agent.newLoop("guest log", "drover-guest-log")
-                .every(
-                        second,
-                        () -> node().recentPolls()
-                                .forEach(poll ->
-                                        histories.addPoll(poll, node().facts().flatMap(HostFacts::bootedAt))));
+        agent.newLoop("guest log", "drover-guest-log").every(second, () -> {
+            node().recentPolls()
+                    .forEach(poll -> histories.addPoll(poll, node().facts().flatMap(HostFacts::bootedAt)));
+            node().lastReport()
+                    .flatMap(NodeReport::windows)
+                    .ifPresent(windows -> histories.followWindows(windows.cluster()));
+            api.access().passLossesTo(histories::addLoss);
+        });
     }
 
     /** Starts the jobs that need a running node. */

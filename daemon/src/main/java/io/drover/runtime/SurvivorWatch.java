@@ -1,10 +1,11 @@
 package io.drover.runtime;
 
-import io.drover.api.SurvivorEvents;
 import io.drover.api.SurvivorStatus;
 import io.drover.engine.coordinator.status.LastKnown;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.history.SurvivorEvents;
 import io.drover.model.NodeId;
+import io.drover.model.history.LostGuest;
 import io.drover.model.node.VoterSet;
 import io.drover.model.problem.Fault;
 import io.drover.node.Neighbours;
@@ -15,10 +16,13 @@ import io.drover.proto.v1.GetStatusResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -44,6 +48,7 @@ final class SurvivorWatch {
     private final BooleanSupplier isVoter;
     private final Supplier<Optional<Fault>> ensembleOutage;
     private final SurvivorEvents events;
+    private final Queue<LostGuest> losses = new ConcurrentLinkedQueue<>();
     private volatile LastKnown known;
     private volatile CompletableFuture<Void> loaded = new CompletableFuture<>();
     private volatile Instant wantedUntil = Instant.MIN;
@@ -60,7 +65,7 @@ final class SurvivorWatch {
         this.node = host.node().node();
         this.isVoter = isVoter;
         this.ensembleOutage = ensembleOutage;
-        this.events = new SurvivorEvents(self, agent.reasons()::tell);
+        this.events = new SurvivorEvents(self, agent.reasons()::tell, losses::add);
         this.known = stored;
         this.records = new LastRecords(loop, host.coordination().records(), agent.reasons(), this::recordsAre);
     }
@@ -117,6 +122,13 @@ final class SurvivorWatch {
         return new SurvivorStatus(self, shown, node.lastReport(), wall).of(why, recent);
     }
 
+    /** Hands over the roles that have gone down since the last call. The node's loop must not wait for the disk that keeps them. */
+    void passLossesTo(Consumer<LostGuest> log) {
+        while (!losses.isEmpty()) {
+            log.accept(losses.remove());
+        }
+    }
+
     private boolean follows() {
         return isVoter.getAsBoolean()
                 || node.neighbours().addresses().size() <= VoterSet.MOST
@@ -139,7 +151,10 @@ final class SurvivorWatch {
         if (!known.isCurrent(loop.instant())) {
             node.lastReport()
                     .ifPresent(own -> known = events.observe(known, own, ensembleOutage.get(), loop.instant()));
-        } else if (neighbours.coordinator().flatMap(neighbours::address).isPresent()) {
+            return;
+        }
+        events.hasQuorum();
+        if (neighbours.coordinator().flatMap(neighbours::address).isPresent()) {
             coordinatedAt = neighbours.readAt();
         }
     }

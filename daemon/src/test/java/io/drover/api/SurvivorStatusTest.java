@@ -14,6 +14,7 @@ import io.drover.engine.coordinator.WindowsModel;
 import io.drover.engine.coordinator.status.LastKnown;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.history.SurvivorEvents;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
@@ -160,7 +161,7 @@ class SurvivorStatusTest {
 
         @Test
         void theLossIsLoggedOnceWhenItHasLasted() {
-            SurvivorEvents survivor = new SurvivorEvents(HV2, events::add);
+            SurvivorEvents survivor = new SurvivorEvents(HV2, events::add, _ -> {});
 
             survivor.observe(known, own, Optional.of(silent(HV1)), cluster.now().plusSeconds(10));
             assertThat(events).isEmpty();
@@ -174,7 +175,7 @@ class SurvivorStatusTest {
     @Nested
     class OfTwoWindowsNodes {
         private final WindowsModel windows = new WindowsModel(2);
-        private final SurvivorEvents survivor = new SurvivorEvents(HV1, events::add);
+        private final SurvivorEvents survivor = new SurvivorEvents(HV1, events::add, _ -> {});
         private LastKnown known = read(windows.cluster.ticks(20));
 
         private GetStatusResponse.Builder status() {

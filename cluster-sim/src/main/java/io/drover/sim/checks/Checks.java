@@ -163,6 +163,9 @@ public final class Checks implements Truth, Ensemble.Observer {
             /** Returns the unplanned outages, which incidents and the summaries of failovers also tell. */
             List<Outage> outages();
 
+            /** Returns the planned outages. */
+            List<Outage> plannedOutages();
+
             /** Returns the end of the history, and of each outage that lasts. */
             long until();
         }

@@ -1,26 +1,31 @@
 package io.drover.sim.checks;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.GuestEvent;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A guest has really been down in each unplanned outage that is reported, as far as polls can show. An outage never
- * changes once it is right. {@link UptimeIsTrue} checks the opposite: that no
- * outage is left out or cut short.
+ * A guest has really stopped in each outage that is reported, and has been down throughout an unplanned one, as far as
+ * polls can show. An outage never changes once it is right. A role's loss that its new host has witnessed is an unplanned
+ * outage. {@link UptimeIsTrue} checks that no other outage counts as uptime.
  */
 final class OutagesAreTrue extends Invariant {
     /** Hosts and the coordinator each poll every second. */
@@ -38,9 +43,18 @@ final class OutagesAreTrue extends Invariant {
     /** A host's log may still move an end by less than a poll. */
     private static final long POLL = Duration.ofSeconds(1).toNanos();
 
+    /** A shorter loss of a role may pass for a live migration. */
+    private static final long PLAIN_LOSS = Duration.ofSeconds(30).toNanos();
+
     private static final long MOMENT = Duration.ofMillis(100).toNanos();
     private static final long LOOK_EVERY = 950_000_000L;
     private static final long ASK_EVERY = Duration.ofSeconds(20).toNanos();
+
+    private static final Set<GuestEvent> SWITCH_OVER = EnumSet.of(
+            GuestEvent.SWITCHES_OVER,
+            GuestEvent.DEPARTED,
+            GuestEvent.MOVED_AWAY_BY_WINDOWS,
+            GuestEvent.MOVED_AWAY_BY_HAND);
 
     private final Checks.UptimeFigures uptime;
 
@@ -49,11 +63,25 @@ final class OutagesAreTrue extends Invariant {
 
     private final Set<Checks.UptimeFigures.Outage> told = new LinkedHashSet<>();
 
+    /** When each guest stopped, other than for the switch-over of a migration. */
+    private final Map<VmId, NavigableSet<Long>> stops = new TreeMap<>();
+
+    /** The roles that went down with their host or its cluster service, and are still down. */
+    private final Map<VmId, Long> lostAt = new TreeMap<>();
+
+    private final List<RoleLoss> losses = new ArrayList<>();
+
+    /** When each host was found without a working agent. */
+    private final Map<NodeId, NavigableSet<Long>> absences = new TreeMap<>();
+
     private long lookedAt;
     private long askedAt;
 
     /** Whether a guest works, and where it executes. */
     private record Work(boolean isWorking, Set<NodeId> hosts) {}
+
+    /** A time in which a role was down by nobody's wish, until Windows started it on this host. */
+    private record RoleLoss(VmId vm, long from, long to, NodeId backOn) {}
 
     OutagesAreTrue(SimCluster cluster, Checks.UptimeFigures uptime, Judgements judgements) {
         super("outages are true and final", cluster, judgements);
@@ -62,7 +90,19 @@ final class OutagesAreTrue extends Invariant {
 
     @Override
     void executes(VmId vm, NodeId host, boolean isExecuting, GuestEvent why, boolean isUnforeseen) {
-        note(vm, cluster.world().kernel().now());
+        long now = cluster.world().kernel().now();
+        boolean wasWorking = workingTime(vm, now - MOMENT, now) == MOMENT;
+        note(vm, now);
+        if (isExecuting) {
+            Optional.ofNullable(lostAt.remove(vm))
+                    .filter(_ -> why == GuestEvent.STARTED_BY_WINDOWS)
+                    .ifPresent(since -> losses.add(new RoleLoss(vm, since, now, host)));
+        } else if (!SWITCH_OVER.contains(why)) {
+            stops.computeIfAbsent(vm, _ -> new TreeSet<>()).add(now);
+            if (wasWorking && (why == GuestEvent.LOSES_HOST || why == GuestEvent.STOPPED_BY_WINDOWS)) {
+                lostAt.put(vm, now);
+            }
+        }
     }
 
     /** Nothing announces that a guest hangs or waits for its disks, so that is sampled. */
@@ -70,6 +110,10 @@ final class OutagesAreTrue extends Invariant {
     void poll(long now) {
         if (now - lookedAt >= LOOK_EVERY) {
             lookedAt = now;
+            cluster.world().machines().stream()
+                    .filter(host -> !host.agent().isResponsive())
+                    .forEach(host -> absences.computeIfAbsent(host.id(), _ -> new TreeSet<>())
+                            .add(now));
             cluster.ledger().accounts().keySet().forEach(vm -> note(vm, now));
         }
         if (now - askedAt >= ASK_EVERY) {
@@ -171,8 +215,46 @@ final class OutagesAreTrue extends Invariant {
     void conclude() {
         uptime.report().ifPresent(report -> {
             compareWithEarlier(report);
-            report.outages().forEach(this::compareWithTruth);
+            report.outages().stream().filter(this::hasStopped).forEach(this::compareWithTruth);
+            report.plannedOutages().forEach(this::hasStopped);
+            losses.stream().filter(this::isWitnessed).forEach(loss -> compareWithReport(loss, report));
         });
+    }
+
+    /** Checks that the guest stopped in or just around an outage. No silence of an agent excuses the opposite. */
+    @CanIgnoreReturnValue
+    private boolean hasStopped(Checks.UptimeFigures.Outage outage) {
+        judges();
+        long from = outage.from() - TOLERANCE;
+        long to = outage.to() + TOLERANCE;
+        boolean hasStopped = to - from - workingTime(outage.vm(), from, to) >= POLL / 2
+                || !stops.getOrDefault(outage.vm(), new TreeSet<>())
+                        .subSet(from, to)
+                        .isEmpty();
+        if (!hasStopped) {
+            broken(outage + " is reported, but the guest did not stop");
+        }
+        return hasStopped;
+    }
+
+    /** Returns whether the agent of the role's new host ran without a break, from well before the loss until well after. */
+    private boolean isWitnessed(RoleLoss loss) {
+        return loss.to - loss.from >= PLAIN_LOSS
+                && loss.from > PLAIN_LOSS
+                && loss.to + SETTLING < lookedAt
+                && absences.getOrDefault(loss.backOn, new TreeSet<>())
+                        .subSet(loss.from - PLAIN_LOSS, loss.to + SETTLING)
+                        .isEmpty();
+    }
+
+    private void compareWithReport(RoleLoss loss, Checks.UptimeFigures.Report report) {
+        judges();
+        Duration unplanned = report.unplanned(loss.vm, loss.from, loss.to);
+        if (unplanned.toNanos() < (loss.to - loss.from) / 2) {
+            broken(loss.vm + " was lost from " + Journal.seconds(loss.from) + " to " + Journal.seconds(loss.to)
+                    + ", when it started on " + loss.backOn + ", but has " + unplanned.toMillis()
+                    + " ms of unplanned outage");
+        }
     }
 
     private void compareWithTruth(Checks.UptimeFigures.Outage outage) {

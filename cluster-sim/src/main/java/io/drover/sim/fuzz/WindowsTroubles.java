@@ -57,7 +57,23 @@ final class WindowsTroubles {
         if (dice.chance(0.4)) {
             moments.add(at(dice.between(0, at), ofCall(node)));
         }
+        if (dice.chance(0.3)) {
+            List<Act> meanwhile = meanwhile(any(windows.nodes()));
+            long from =
+                    Math.max(0, at + Duration.ofSeconds(dice.between(-10, 20)).toNanos());
+            moments.add(at(from, meanwhile.get(0)));
+            moments.add(at(from + Duration.ofSeconds(dice.between(40, 90)).toNanos(), meanwhile.get(1)));
+        }
         return moments;
+    }
+
+    /** Returns the start and the end of what makes a trouble hard to record: late polls, no agent, or no quorum. */
+    private List<Act> meanwhile(NodeId node) {
+        return switch (dice.below(3)) {
+            case 0 -> onAndOff(on -> new Act.SlowPolls(node, Duration.ofSeconds(on ? dice.between(1, 7) : 0)));
+            case 1 -> onAndOff(on -> new Act.ProcessFault(node, on ? Act.ProcessAct.KILL : Act.ProcessAct.RESTART));
+            default -> onAndOff(on -> new WindowsActs.WindowsWitness(!on));
+        };
     }
 
     /** Only a call without an answer takes effect much later. */

@@ -120,6 +120,9 @@ public sealed interface Act {
     /** Writes to a host's local disk take this much longer. Zero restores normal speed. */
     record SlowDisk(NodeId node, Duration length) implements Act {}
 
+    /** A hypervisor's answers to polls are this old when they arrive. Zero restores normal speed. */
+    record SlowPolls(NodeId node, Duration length) implements Act {}
+
     /** A host's data folder freezes, fails or is repaired. */
     record DataFolder(NodeId node, SimDisk.State state) implements Act {}
 

@@ -1,22 +1,26 @@
 package io.drover.sim.scenario;
 
-import com.google.protobuf.Timestamp;
-import io.drover.api.history.GuestLog;
 import io.drover.api.history.Uptimes;
-import io.drover.api.history.Watcher;
 import io.drover.coordination.RecordKind;
+import io.drover.engine.coordinator.status.LastKnown;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.history.GuestLog;
+import io.drover.engine.history.NamedLogs;
+import io.drover.engine.history.SurvivorEvents;
+import io.drover.engine.history.WatchIndex;
+import io.drover.engine.history.Watcher;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
+import io.drover.model.history.HostLog;
+import io.drover.model.history.Watch;
 import io.drover.model.report.GuestPoll;
+import io.drover.model.report.NodeReport;
 import io.drover.platform.messages.Times;
-import io.drover.proto.v1.GetGuestLogResponse;
-import io.drover.proto.v1.GuestRuns;
 import io.drover.proto.v1.Outage;
-import io.drover.proto.v1.Watch;
+import io.drover.proto.v1.VmOutage;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
@@ -30,6 +34,8 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -45,14 +51,15 @@ final class SimUptime implements Checks.UptimeFigures {
     private static final Duration FETCH = Duration.ofSeconds(10);
 
     private final SimCluster cluster;
-    private final Map<NodeId, Recorder> recorders = new HashMap<>();
+    private final Map<NodeId, Recorder> recorders = new TreeMap<>();
     private final Map<WatchId, Watch> watches = new LinkedHashMap<>();
     private final Map<NodeId, Instant> heardUntil = new HashMap<>();
     private final Map<NodeId, NavigableSet<Long>> polls = new HashMap<>();
     private final NavigableSet<Instant> changes = new TreeSet<>();
+    private Optional<ClusterView> latestView = Optional.empty();
     private Instant now = Instant.EPOCH;
 
-    private record WatchId(NodeId coordinator, Timestamp since) {}
+    private record WatchId(NodeId coordinator, Instant since) {}
 
     SimUptime(SimCluster cluster) {
         this.cluster = cluster;
@@ -70,8 +77,9 @@ final class SimUptime implements Checks.UptimeFigures {
                         agent.machine().id(),
                         (host, old) -> old != null && old.agent.equals(agent)
                                 ? old
-                                : new Recorder(agent, old == null ? GuestRuns.getDefaultInstance() : old.log.runs()));
+                                : new Recorder(agent, old == null ? GuestLog.Stored.NOTHING : old.log.stored()));
                 recorder.add(agent.node().recentPolls(), before);
+                recorder.followWindows();
                 recorder.repeatView(before);
                 agent.lastView().ifPresent(recorder::poll);
             }
@@ -101,23 +109,51 @@ final class SimUptime implements Checks.UptimeFigures {
         Set<String> current = cluster.world().ensemble().truth(RecordKind.VMS).stream()
                 .map(vm -> vm.id().value())
                 .collect(Collectors.toSet());
-        Instant seen = watches.values().stream()
-                .map(watch -> Times.fromProto(watch.getUntil()))
-                .reduce(Instant.EPOCH, TimeOrder::later);
-        Uptimes uptimes = new Uptimes(watches.values(), current, Instant.EPOCH, now, ZoneOffset.UTC);
-        return Optional.of(new Sums(uptimes, nanos(seen)));
+        Instant seen = watches.values().stream().map(Watch::until).reduce(Instant.EPOCH, TimeOrder::later);
+        WatchIndex index = WatchIndex.of(watches.values());
+        if (cluster.coordinator().isEmpty()) {
+            survivorsLogs().filter(_ -> now.isAfter(seen)).ifPresent(logs -> index.put(Watch.ofLogs(logs, now)));
+        }
+        Uptimes uptimes = new Uptimes(index, current, Instant.EPOCH, now, ZoneOffset.UTC);
+        return Optional.of(new Sums(uptimes, nanos(seen), nanos(index.end().orElseThrow())));
     }
 
-    private record Sums(Uptimes uptimes, long until) implements Report {
+    /** Returns what a node without a coordinator would fetch from the agents that run. */
+    private Optional<HostLog> survivorsLogs() {
+        List<HostLog> logs = recorders.values().stream()
+                .filter(recorder -> recorder.agent.machine().agent().isResponsive())
+                .map(recorder -> recorder.log
+                        .stored()
+                        .log()
+                        .receivedFrom(recorder.agent.machine().id(), Duration.ZERO))
+                .toList();
+        return latestView.map(view -> NamedLogs.of(logs, view));
+    }
+
+    private record Sums(Uptimes uptimes, long until, long end) implements Report {
         @Override
         public List<Outage> outages() {
-            return uptimes.outages().unplanned(Integer.MAX_VALUE).stream()
-                    .map(lapse -> new Outage(
-                            new VmId(lapse.getVm()),
-                            nanos(Times.fromProto(lapse.getSince())),
-                            lapse.hasUntil() ? nanos(Times.fromProto(lapse.getUntil())) : until,
-                            lapse.getCause(),
-                            lapse.getHost()))
+            return uptimes.outages().latest(Integer.MAX_VALUE).unplanned().stream()
+                    .map(outage -> new Outage(
+                            new VmId(outage.vm()),
+                            nanos(outage.since()),
+                            outage.until().map(SimUptime::nanos).orElse(end),
+                            outage.cause().label(),
+                            outage.host()))
+                    .toList();
+        }
+
+        @Override
+        public List<Outage> plannedOutages() {
+            return uptimes.vms().stream()
+                    .flatMap(vm -> uptimes.of(vm, Integer.MAX_VALUE).getOutagesList().stream()
+                            .filter(VmOutage::getPlanned)
+                            .map(outage -> {
+                                long from = nanos(Times.fromProto(outage.getSince()));
+                                long to = from
+                                        + Times.fromProto(outage.getLength()).toNanos();
+                                return new Outage(new VmId(vm), from, to, outage.getCause(), outage.getHost());
+                            }))
                     .toList();
         }
 
@@ -134,6 +170,12 @@ final class SimUptime implements Checks.UptimeFigures {
         }
     }
 
+    private static LastKnown withoutReports(ClusterView view) {
+        SortedMap<NodeId, NodeView> nodes = new TreeMap<>(view.nodes());
+        nodes.replaceAll((_, node) -> new NodeView(node.record(), node.live(), Optional.empty()));
+        return new LastKnown(view.withNodes(nodes), Optional.of(view.now()));
+    }
+
     private static long nanos(Instant time) {
         return Duration.between(Instant.EPOCH, time).toNanos();
     }
@@ -148,14 +190,17 @@ final class SimUptime implements Checks.UptimeFigures {
         private final GuestLog log;
         private final Watcher watcher = new Watcher();
         private final Map<NodeId, Instant> heardSince = new HashMap<>();
+        private final SurvivorEvents survivor;
+        private Optional<LastKnown> known = Optional.empty();
         private Instant lastPoll = Instant.MIN;
         private Optional<ClusterView> lastView = Optional.empty();
         private Instant viewedAt = Instant.MIN;
         private Instant shownAt = Instant.EPOCH;
 
-        Recorder(SimAgent agent, GuestRuns stored) {
+        Recorder(SimAgent agent, GuestLog.Stored stored) {
             this.agent = agent;
             this.log = new GuestLog(stored, agent.node().bootId());
+            this.survivor = new SurvivorEvents(agent.machine().id(), _ -> {}, log::add);
         }
 
         private Instant trueTime(Instant shown) {
@@ -188,6 +233,19 @@ final class SimUptime implements Checks.UptimeFigures {
             }
         }
 
+        /** Does what an agent does with its own report: while there is no coordinator, it follows the last records itself. */
+        void followWindows() {
+            Optional<NodeReport> own = agent.node().lastReport();
+            own.flatMap(NodeReport::windows).ifPresent(windows -> log.follow(windows.cluster()));
+            if (cluster.coordinator().isPresent()) {
+                known = Optional.empty();
+                survivor.hasQuorum();
+            } else if (own.flatMap(NodeReport::windows).isPresent()) {
+                known = known.or(() -> latestView.map(SimUptime::withoutReports))
+                        .map(records -> survivor.observe(records, own.get(), Optional.empty(), now));
+            }
+        }
+
         /** The skipped views would have been the same, unless the last one is too old to show a change. */
         void repeatView(Instant lastUpdate) {
             if (now.isAfter(lastUpdate.plus(SKIP))
@@ -207,11 +265,14 @@ final class SimUptime implements Checks.UptimeFigures {
                 heardSince.clear();
             }
             lastView = Optional.of(view);
+            latestView = lastView;
             viewedAt = at;
             watcher.poll(view, at)
-                    .ifPresent(watch -> watches.put(new WatchId(agent.machine().id(), watch.getSince()), watch));
+                    .ifPresent(watch -> watches.put(new WatchId(agent.machine().id(), watch.since()), watch));
             for (NodeId host : watcher.dueLogs()) {
-                Optional.ofNullable(recorders.get(host)).ifPresent(other -> watcher.addLog(host, other.answer(), now));
+                Optional.ofNullable(recorders.get(host))
+                        .ifPresent(
+                                other -> watcher.addLog(host, other.log.stored().log(), Duration.ZERO));
             }
         }
 
@@ -235,13 +296,6 @@ final class SimUptime implements Checks.UptimeFigures {
                 Duration silence = Duration.between(node.heard().orElseThrow().at(), view.now());
                 heardUntil.merge(node.id(), viewedAt.minus(silence).minus(FETCH), TimeOrder::later);
             }
-        }
-
-        private GetGuestLogResponse answer() {
-            return GetGuestLogResponse.newBuilder()
-                    .addAllRuns(log.runs().getRunsList())
-                    .setNow(Times.toProto(now))
-                    .build();
         }
     }
 }

@@ -163,6 +163,11 @@ public final class Stage {
             case Act.SlowToStop slow -> hosts.slowToStop(slow.node(), slow.pausing(), slow.turningOff());
             case Act.ListGuests list ->
                 machine(list.node()).hypervisor().listings().lists(list.extent());
+            case Act.SlowPolls slow ->
+                machine(slow.node())
+                        .hypervisor()
+                        .listings()
+                        .delayPolls(slow.length().toNanos());
             case Act.LoseGuard loss -> hosts.loseGuard(loss.node(), loss.hangs());
             case Act.Sleep sleep -> {
                 if (sleep.isAsleep()) {
@@ -410,6 +415,7 @@ public final class Stage {
             machine.hypervisor().calls().hangNextCall(0);
             machine.stopsGuestsAsUsual();
             machine.hypervisor().listings().lists(GuestList.Extent.ALL);
+            machine.hypervisor().listings().delayPolls(0);
             machine.disk().slow(0);
             machine.disk().become(SimDisk.State.WELL);
             machine.agent().thaw();

@@ -116,6 +116,7 @@ final class Steps {
                 Field.optional("vm", cluster.vm),
                 Field.required("state", ScenarioValues.constant(SimShares.Way.values())));
         add("probe", Act.Probe.class, node, Field.required("level", ScenarioValues.constant(HealthLevel.values())));
+        add("slowPolls", Act.SlowPolls.class, node, Field.optional("by", ScenarioValues.MOMENT, Duration.ZERO));
         add("slowDisk", Act.SlowDisk.class, node, Field.optional("by", ScenarioValues.MOMENT, Duration.ZERO));
         add(
                 "dataFolder",

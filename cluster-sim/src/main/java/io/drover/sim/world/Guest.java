@@ -35,6 +35,9 @@ final class Guest {
     /** Whether the guest was shut down from inside, or looks so to its host. */
     boolean isShutDown;
 
+    /** Hyper-V logs no crash for a guest that the cluster service turns off, so the guest looks shut down. */
+    boolean isStoppedByWindows;
+
     /** Whether its system hangs, and has stopped its heartbeat. */
     boolean hangs;
 

@@ -18,6 +18,8 @@ public final class GuestListings {
     /** Until when self-fencing was left without a listing in time, in virtual time. */
     private long missingUntil = Long.MIN_VALUE / 2;
 
+    private long pollDelay;
+
     GuestListings(SimHypervisor host, HypervisorCalls calls) {
         this.host = host;
         this.calls = calls;
@@ -25,7 +27,12 @@ public final class GuestListings {
 
     /** Lists the guests for a caller. */
     public void poll(Program caller, Consumer<GuestList> found) {
-        answer(caller, this::listing, found);
+        long delay = pollDelay;
+        int life = caller.life();
+        answer(
+                caller,
+                this::listing,
+                delay == 0 ? found : seen -> calls.after(delay, () -> caller.run(life, () -> found.accept(seen))));
     }
 
     /** Describes the guests for a caller. */
@@ -70,6 +77,11 @@ public final class GuestListings {
                         false);
             case NONE -> new GuestList(List.of(), false);
         };
+    }
+
+    /** Makes the answers to polls arrive this many nanoseconds after they were true, as on a busy host. */
+    public void delayPolls(long delay) {
+        pollDelay = delay;
     }
 
     /** Sets how many guests the hypervisor lists from now on. */

@@ -132,7 +132,7 @@ public final class SimHypervisor {
                 "",
                 isKnown ? SimDefinitions.identifierOf(vm) : "",
                 isKnown ? SimDefinitions.pathOf(guest.spec) : "",
-                guest.isShutDown,
+                guest.isShutDown || guest.isStoppedByWindows,
                 isKnown || guest.spec.disks().isEmpty() || guest.state != GuestState.RUNNING
                         ? Optional.empty()
                         : Optional.of(new GuestHardware(
@@ -478,6 +478,7 @@ public final class SimHypervisor {
         GuestState before = guest.state;
         guest.state = next;
         guest.isShutDown = false;
+        guest.isStoppedByWindows = false;
         guest.stall = Guest.Stall.NONE;
         guest.hangs &= before != GuestState.OFF;
         if (guest.sending != null && !guest.hasMemory()) {

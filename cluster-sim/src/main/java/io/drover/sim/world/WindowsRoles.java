@@ -291,6 +291,7 @@ public final class WindowsRoles {
         if (cluster.state(owner) == WindowsNodeState.ISOLATED) {
             return true;
         } else if (!quorum.isMember(owner)) {
+            guest.isStoppedByWindows |= guest.hasMemory();
             hypervisor(owner).kill(role.vm, GuestEvent.STOPPED_BY_WINDOWS);
             role.tried.clear();
             return reassign(role);

@@ -1,5 +1,6 @@
 package io.drover.api.events;
 
+import io.drover.engine.history.OpenIncidents;
 import io.drover.model.NodeId;
 import io.drover.model.event.Event;
 import io.drover.model.event.Reason;
@@ -49,6 +50,9 @@ public final class EventJournal implements AutoCloseable {
     /** The newest events, oldest first; guarded by the lock. */
     private final ArrayDeque<Event> newest = new ArrayDeque<>();
 
+    /** Guarded by the lock. */
+    private final OpenIncidents incidents = new OpenIncidents();
+
     /** Number of the last event; guarded by the lock. */
     private long sequence;
 
@@ -88,7 +92,7 @@ public final class EventJournal implements AutoCloseable {
         Event event;
         synchronized (lock) {
             sequence++;
-            event = new Event(clock.instant(), origin, sequence, reason);
+            event = incidents.place(new Event(clock.instant(), origin, sequence, reason));
             newest.addLast(event);
             if (newest.size() > IN_MEMORY) {
                 newest.removeFirst();

@@ -63,6 +63,9 @@ final class EventLine {
             if (reason.grounds().isPresent()) {
                 json.writeStringField("grounds", reason.grounds().get().label());
             }
+            if (event.incident().isPresent()) {
+                json.writeStringField("incident", event.incident().get());
+            }
             json.writeEndObject();
         } catch (IOException e) {
             throw new UncheckedIOException("writing an event to memory", e);
@@ -78,7 +81,8 @@ final class EventLine {
                     Instant.parse(required(fields, "at")),
                     new NodeId(required(fields, "origin")),
                     Long.parseLong(required(fields, "sequence")),
-                    reason(fields)));
+                    reason(fields),
+                    Optional.ofNullable(fields.get("incident"))));
         } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
             // Any malformed line is skipped.
             return Optional.empty();

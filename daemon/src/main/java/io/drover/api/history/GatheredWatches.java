@@ -5,10 +5,13 @@ import io.drover.api.ClusterAccess;
 import io.drover.api.FanOut;
 import io.drover.api.Observers;
 import io.drover.api.Turns;
+import io.drover.codec.HistoryCodec;
+import io.drover.engine.history.WatchIndex;
 import io.drover.model.NodeId;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.HistoryServiceGrpc;
 import io.drover.proto.v1.ListWatchesRequest;
+import io.drover.proto.v1.WatchedPeriod;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,12 +115,15 @@ final class GatheredWatches {
     private CompletionStage<Optional<Timestamp>> fetchPage(NodeId node, Timestamp after, WatchIndex index) {
         ListWatchesRequest.Builder request = ListWatchesRequest.newBuilder().setAfter(after);
         synchronized (index) {
-            request.addAllKnown(index.known());
+            index.known()
+                    .forEach(period -> request.addKnown(WatchedPeriod.newBuilder()
+                            .setSince(Times.toProto(period.from()))
+                            .setUntil(Times.toProto(period.to()))));
         }
         return Observers.call(cluster.agent(node), HistoryServiceGrpc.getListWatchesMethod(), request.build(), CALL)
                 .thenApply(page -> {
                     synchronized (index) {
-                        page.getWatchesList().forEach(index::put);
+                        page.getWatchesList().forEach(watch -> index.put(HistoryCodec.fromProto(watch)));
                     }
                     return page.getMore()
                             ? Optional.of(

@@ -1,8 +1,13 @@
 package io.drover.api.history;
 
+import io.drover.codec.HistoryCodec;
+import io.drover.engine.history.GuestLog;
+import io.drover.model.history.HostLog;
+import io.drover.model.history.LostGuest;
 import io.drover.model.report.GuestPoll;
+import io.drover.model.windows.WindowsCluster;
 import io.drover.platform.files.SharedFiles;
-import io.drover.proto.v1.GuestRun;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GuestRuns;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +15,6 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +29,7 @@ final class GuestLogFile implements AutoCloseable {
     private final Path folder;
     private final Path file;
     private final GuestLog log;
-    private List<GuestRun> written = List.of();
+    private HostLog written = HostLog.EMPTY;
     private Instant writeAt = Instant.MIN;
     private boolean isFailing;
 
@@ -38,12 +42,15 @@ final class GuestLogFile implements AutoCloseable {
     private static GuestLog read(Path file, String bootId) {
         try {
             if (Files.exists(file)) {
-                return new GuestLog(GuestRuns.parseFrom(Files.readAllBytes(file)), bootId);
+                GuestRuns stored = GuestRuns.parseFrom(Files.readAllBytes(file));
+                HostLog log = HistoryCodec.log(stored.getRunsList(), stored.getLossesList());
+                return new GuestLog(
+                        new GuestLog.Stored(log, Times.fromProto(stored.getUntil()), stored.getBootId()), bootId);
             }
         } catch (IOException | IllegalArgumentException | DateTimeException e) {
             LOG.warn("availability: {} is ignored: {}", file, e.toString());
         }
-        return new GuestLog(GuestRuns.getDefaultInstance(), bootId);
+        return new GuestLog(GuestLog.Stored.NOTHING, bootId);
     }
 
     /** See {@link GuestLog#add}. */
@@ -55,19 +62,37 @@ final class GuestLogFile implements AutoCloseable {
         }
     }
 
-    synchronized List<GuestRun> runs() {
-        return log.runs().getRunsList();
+    /** See {@link GuestLog#follow}. */
+    synchronized void follow(WindowsCluster windows) {
+        log.follow(windows);
+    }
+
+    /** Records that a role has gone down with another host. The next write stores it. */
+    synchronized void add(LostGuest loss) {
+        log.add(loss);
+    }
+
+    synchronized GuestLog.Stored stored() {
+        return log.stored();
     }
 
     private void write() {
-        GuestRuns current = log.runs();
-        if (current.getRunsList().equals(written)) {
+        GuestLog.Stored current = log.stored();
+        if (current.log().equals(written)) {
             return;
         }
         try {
             Files.createDirectories(folder);
-            SharedFiles.keep(file, current.toByteArray());
-            written = current.getRunsList();
+            SharedFiles.keep(
+                    file,
+                    GuestRuns.newBuilder()
+                            .setUntil(Times.toProto(current.polledAt()))
+                            .setBootId(current.bootId())
+                            .addAllRuns(HistoryCodec.runs(current.log()))
+                            .addAllLosses(HistoryCodec.losses(current.log()))
+                            .build()
+                            .toByteArray());
+            written = current.log();
             isFailing = false;
         } catch (IOException e) {
             if (!isFailing) {

@@ -5,11 +5,16 @@ import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
 import io.drover.api.Turns;
 import io.drover.api.events.EventJournal;
+import io.drover.codec.HistoryCodec;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.history.GuestLog;
+import io.drover.engine.history.Watcher;
 import io.drover.model.NodeId;
+import io.drover.model.history.LostGuest;
 import io.drover.model.problem.RecordedFailover;
 import io.drover.model.report.GuestPoll;
 import io.drover.model.report.NodeReport;
+import io.drover.model.windows.WindowsCluster;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetEventSegmentRequest;
 import io.drover.proto.v1.GetEventSegmentResponse;
@@ -78,7 +83,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     private volatile Instant prepareAt = Instant.MIN;
     private final Watcher watcher = new Watcher();
 
-    /** The results of calls, which the next look passes to the watcher on its thread. */
+    /** The results of calls, which the next poll passes to the watcher on its thread. */
     private final Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
 
     /**
@@ -145,12 +150,22 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         guests.add(poll, bootedAt);
     }
 
+    /** See {@link GuestLog#follow}. Call it like {@link #addPoll}. */
+    public void followWindows(WindowsCluster windows) {
+        guests.follow(windows);
+    }
+
+    /** Records that a role has gone down with another host. It may wait for the disk. */
+    public void addLoss(LostGuest loss) {
+        guests.add(loss);
+    }
+
     private void poll(ClusterView view) {
         Duration offset = Duration.between(clock.instant(), view.now());
         while (!answers.isEmpty()) {
             answers.remove().run();
         }
-        watcher.poll(view, view.now()).ifPresent(watch -> {
+        watcher.poll(view, view.now()).map(HistoryCodec::toProto).ifPresent(watch -> {
             watches.extend(watch, true);
             failovers.follow(watch, view.voters().members());
         });
@@ -177,7 +192,13 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
                 .getGuestLog(GetGuestLogRequest.getDefaultInstance(), Observers.completing(answer));
         var _ = answer.whenComplete((log, failure) -> {
             Instant receivedAt = clock.instant().plus(offset);
-            answers.add(failure == null ? () -> watcher.addLog(host, log, receivedAt) : () -> watcher.logFailed(host));
+            answers.add(
+                    failure == null
+                            ? () -> watcher.addLog(
+                                    host,
+                                    HistoryCodec.log(log.getRunsList(), log.getLossesList()),
+                                    Duration.between(Times.fromProto(log.getNow()), receivedAt))
+                            : () -> watcher.logFailed(host));
         });
     }
 
@@ -190,19 +211,22 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
 
     @Override
     public void listHostOutages(ListHostOutagesRequest request, StreamObserver<ListHostOutagesResponse> out) {
-        Observers.answer(queries.hostOutagesAsCoordinator(request), out);
+        Observers.answer(queries.hostOutagesAsCoordinator(request).thenApply(HistoryCodec::toProto), out);
     }
 
     @Override
     public void getGuestLog(GetGuestLogRequest request, StreamObserver<GetGuestLogResponse> out) {
-        Observers.answer(
-                CompletableFuture.supplyAsync(
-                        () -> GetGuestLogResponse.newBuilder()
-                                .addAllRuns(guests.runs())
-                                .setNow(Times.toProto(clock.instant()))
-                                .build(),
-                        AnswerThreads::start),
-                out);
+        Observers.answer(CompletableFuture.supplyAsync(this::ownLog, AnswerThreads::start), out);
+    }
+
+    private GetGuestLogResponse ownLog() {
+        GuestLog.Stored own = guests.stored();
+        return GetGuestLogResponse.newBuilder()
+                .addAllRuns(HistoryCodec.runs(own.log()))
+                .addAllLosses(HistoryCodec.losses(own.log()))
+                .setPolledAt(Times.toProto(own.polledAt()))
+                .setNow(Times.toProto(clock.instant()))
+                .build();
     }
 
     @Override

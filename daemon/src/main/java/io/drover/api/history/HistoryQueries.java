@@ -4,11 +4,15 @@ import com.google.protobuf.Timestamp;
 import io.drover.api.ClusterAccess;
 import io.drover.api.FanOut;
 import io.drover.api.Observers;
+import io.drover.codec.HistoryCodec;
 import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.history.Timelines;
+import io.drover.engine.history.WatchIndex;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
+import io.drover.model.history.RecordedOutages;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
@@ -20,7 +24,6 @@ import io.drover.proto.v1.GetLoadRequest;
 import io.drover.proto.v1.GetLoadResponse;
 import io.drover.proto.v1.HistoryServiceGrpc;
 import io.drover.proto.v1.ListHostOutagesRequest;
-import io.drover.proto.v1.ListHostOutagesResponse;
 import io.drover.proto.v1.ListLoadRequest;
 import io.drover.proto.v1.LoadPoint;
 import io.drover.proto.v1.VmAvailability;
@@ -76,52 +79,61 @@ public final class HistoryQueries {
             Instant until = TimeOrder.earlier(view.now(), request.hasUntil() ? moment(request.getUntil()) : view.now());
             // The first page has fetched what the later ones need.
             Instant enoughUntil = request.getSkip() == 0 ? Instant.MAX : until;
-            return watches.read(view.voters().members(), enoughUntil, (index, silent) -> {
-                GetAvailabilityResponse.Builder answer =
-                        GetAvailabilityResponse.newBuilder().addAllSilentNodes(silent);
-                Set<String> current =
-                        view.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
-                Optional<Uptimes> uptimes = sumUp(index, current, since, until, zone);
-                List<String> all = uptimes.map(Uptimes::vms).orElse(List.of());
-                List<String> named = request.getVmsList().stream()
-                        .map(name -> all.contains(name) ? name : known(view, name))
-                        .toList();
-                uptimes.ifPresent(found -> fill(answer, found, named.isEmpty() ? all : named, request));
-                return answer.build();
-            });
+            Set<String> current = view.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
+            return UnstoredLogs.fetch(cluster, view)
+                    .thenCompose(logs -> watches.read(
+                            view.voters().members(),
+                            enoughUntil,
+                            (index, silent) -> logs.in(
+                                    index,
+                                    () -> answer(request, view, sumUp(index, current, since, until, zone), silent))));
         });
     }
 
+    private static GetAvailabilityResponse answer(
+            GetAvailabilityRequest request, ClusterView view, Optional<Uptimes> uptimes, List<String> silent) {
+        GetAvailabilityResponse.Builder answer =
+                GetAvailabilityResponse.newBuilder().addAllSilentNodes(silent);
+        List<String> all = uptimes.map(Uptimes::vms).orElse(List.of());
+        List<String> named = request.getVmsList().stream()
+                .map(name -> all.contains(name) ? name : known(view, name))
+                .toList();
+        uptimes.ifPresent(found -> fill(answer, found, named.isEmpty() ? all : named, request));
+        return answer.build();
+    }
+
     /** Returns the latest unplanned outages. Runs on any node, and needs no coordinator. */
-    public CompletionStage<ListHostOutagesResponse> hostOutages(ListHostOutagesRequest request) {
-        CompletionStage<ListHostOutagesResponse> prepared = cluster.coordinates()
+    public CompletionStage<RecordedOutages> hostOutages(ListHostOutagesRequest request) {
+        CompletionStage<RecordedOutages> prepared = cluster.coordinates()
                 ? hostOutagesAsCoordinator(request)
                 : Observers.call(
-                        cluster.coordinator(),
-                        HistoryServiceGrpc.getListHostOutagesMethod(),
-                        request,
-                        COORDINATOR_CALL);
-        return prepared.exceptionallyCompose(
-                failure -> hostOutagesFrom(cluster.peers().keySet(), request));
+                                cluster.coordinator(),
+                                HistoryServiceGrpc.getListHostOutagesMethod(),
+                                request,
+                                COORDINATOR_CALL)
+                        .thenApply(HistoryCodec::fromProto);
+        return prepared.exceptionallyCompose(_ -> cluster.lastKnownView()
+                .thenCompose(view -> UnstoredLogs.fetch(cluster, view))
+                .exceptionally(_ -> UnstoredLogs.none())
+                .thenCompose(logs -> hostOutagesFrom(cluster.peers().keySet(), logs, request)));
     }
 
-    CompletionStage<ListHostOutagesResponse> hostOutagesAsCoordinator(ListHostOutagesRequest request) {
+    CompletionStage<RecordedOutages> hostOutagesAsCoordinator(ListHostOutagesRequest request) {
         return cluster.withView(view -> view.voters().members())
-                .thenCompose(voters -> hostOutagesFrom(voters, request));
+                .thenCompose(voters -> hostOutagesFrom(voters, UnstoredLogs.none(), request));
     }
 
-    private CompletionStage<ListHostOutagesResponse> hostOutagesFrom(
-            Set<NodeId> keepers, ListHostOutagesRequest request) {
+    private CompletionStage<RecordedOutages> hostOutagesFrom(
+            Set<NodeId> keepers, UnstoredLogs logs, ListHostOutagesRequest request) {
         Instant until = request.hasUntil() ? Times.fromProto(request.getUntil()) : Instant.MAX;
         return watches.read(
                 keepers,
                 Instant.MAX,
-                (index, silent) -> Uptimes.outagesOf(index, until)
-                        .map(outages -> ListHostOutagesResponse.newBuilder()
-                                .addAllOutages(outages.ofLostHosts(HOST_OUTAGES_MAX))
-                                .addAllUnplanned(outages.unplanned(HOST_OUTAGES_MAX))
-                                .build())
-                        .orElse(ListHostOutagesResponse.getDefaultInstance()));
+                (index, _) -> logs.in(
+                        index,
+                        () -> Timelines.outagesOf(index, until)
+                                .map(outages -> outages.latest(HOST_OUTAGES_MAX))
+                                .orElse(RecordedOutages.NONE)));
     }
 
     private static Optional<Uptimes> sumUp(

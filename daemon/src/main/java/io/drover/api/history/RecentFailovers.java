@@ -1,6 +1,8 @@
 package io.drover.api.history;
 
 import io.drover.api.ClusterAccess;
+import io.drover.engine.history.Outages;
+import io.drover.engine.history.Timelines;
 import io.drover.model.NodeId;
 import io.drover.model.problem.RecordedFailover;
 import io.drover.platform.messages.Times;
@@ -43,7 +45,7 @@ final class RecentFailovers {
         watches.read(
                         voters,
                         Instant.MAX,
-                        (index, silent) -> Uptimes.outagesOf(index, Instant.MAX)
+                        (index, silent) -> Timelines.outagesOf(index, Instant.MAX)
                                 .map(Outages::failovers)
                                 .orElse(List.of()))
                 .whenComplete((found, failure) -> wasRead(Optional.ofNullable(found)));

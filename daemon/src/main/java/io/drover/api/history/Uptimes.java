@@ -1,74 +1,44 @@
 package io.drover.api.history;
 
+import io.drover.engine.history.DownReason;
+import io.drover.engine.history.Outages;
+import io.drover.engine.history.PeriodMap;
+import io.drover.engine.history.Timelines;
+import io.drover.engine.history.WatchIndex;
 import io.drover.model.TimeOrder;
 import io.drover.model.event.OutageCause;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Uptime;
 import io.drover.proto.v1.VmAvailability;
 import io.drover.proto.v1.VmOutage;
-import io.drover.proto.v1.Watch;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Sums watches up for each VM. Does no I/O. Not thread-safe. */
 public final class Uptimes {
-    private final WatchIndex index;
-    private final List<WatchIndex.Head> watches;
-    private final List<PeriodMap.Part<DownReason>> gaps;
+    private final Timelines timelines;
     private final Set<String> current;
     private final Instant since;
     private final Instant until;
-    private final Instant lastSeen;
     private final ZoneId zone;
 
     /**
-     * Reads watches, of which there must be at least one, and each only once.
+     * Reads an index, which must have a watch, and must not change while this is used.
      *
      * @param current the VMs that are in the cluster now
      * @param since the period begins then, or with the first watch if that is later
      * @param zone where months begin
      */
-    public Uptimes(Collection<Watch> watches, Set<String> current, Instant since, Instant until, ZoneId zone) {
-        this(WatchIndex.of(watches), current, since, until, zone);
-    }
-
-    /** The same for an index, which must not change while this is used. */
-    Uptimes(WatchIndex index, Set<String> current, Instant since, Instant until, ZoneId zone) {
-        this.index = index;
-        this.watches = index.watches();
+    public Uptimes(WatchIndex index, Set<String> current, Instant since, Instant until, ZoneId zone) {
+        this.timelines = new Timelines(index, until);
         this.current = current;
-        current.forEach(index::vm);
-        Instant seen = watches.get(0).since();
-        this.since = TimeOrder.later(since, seen);
+        this.since = TimeOrder.later(since, timelines.firstSeen());
         this.until = until;
         this.zone = zone;
-        PeriodMap<DownReason> unwatched = new PeriodMap<>();
-        Instant confirmed = seen;
-        for (WatchIndex.Head watch : watches) {
-            // Only a watch that continues the previous one knows what became of that one's last seconds.
-            if (!watch.since().equals(seen)) {
-                unwatched.put(confirmed, watch.since(), DownReason.UNKNOWN);
-            }
-            seen = TimeOrder.later(seen, watch.until());
-            confirmed = TimeOrder.later(confirmed, watch.confirmedUntil());
-        }
-        unwatched.put(until.isAfter(seen.plus(Watcher.GAP_MAX)) ? confirmed : seen, until, DownReason.UNKNOWN);
-        this.gaps = unwatched.parts();
-        this.lastSeen = seen;
-    }
-
-    /** Returns the outages that began before a time; empty if the index has no watch. */
-    static Optional<Outages> outagesOf(WatchIndex index, Instant until) {
-        return index.end()
-                .map(end -> new Uptimes(index, Set.of(), Instant.EPOCH, TimeOrder.earlier(end, until), ZoneOffset.UTC))
-                .map(Uptimes::outages);
     }
 
     public Instant since() {
@@ -81,32 +51,31 @@ public final class Uptimes {
 
     /** Returns the VMs that are in the cluster now or were during the period, sorted by name. */
     public List<String> vms() {
-        return index.names().stream()
+        return timelines.namesWith(current).stream()
                 .filter(vm -> current.contains(vm)
                         || !membership(vm).parts(since, until).isEmpty())
                 .toList();
     }
 
     private PeriodMap<Boolean> membership(String vm) {
-        return VmMemberships.of(index.vm(vm), watches, current.contains(vm));
+        return timelines.membership(vm, current.contains(vm));
     }
 
     /** Returns the outages that began before the end of the period. */
     public Outages outages() {
-        return new Outages(
-                index.names(), this::timeline, vm -> VmMemberships.of(index.vm(vm), watches, true), until, lastSeen);
+        return timelines.outages();
     }
 
     /** Sums up how these VMs have spent the period. */
     public Uptime total(List<String> vms) {
         Sum sum = new Sum();
-        vms.forEach(vm -> sum.add(membership(vm), timeline(vm).down(), since, until));
+        vms.forEach(vm -> sum.add(membership(vm), timelines.of(vm).down(), since, until));
         return sum.toProto().build();
     }
 
     /** Returns a VM's months, and at most the given number of its latest outages. */
     public VmAvailability of(String vm, int outagesMax) {
-        PeriodMap<DownReason> down = timeline(vm).down();
+        PeriodMap<DownReason> down = timelines.of(vm).down();
         PeriodMap<Boolean> membership = membership(vm);
         VmAvailability.Builder answer = VmAvailability.newBuilder()
                 .setVm(vm)
@@ -134,16 +103,12 @@ public final class Uptimes {
 
     /** Returns how a VM spent a part of the period. */
     public Uptime between(String vm, Instant from, Instant to) {
-        return sum(membership(vm), timeline(vm).down(), TimeOrder.later(since, from), TimeOrder.earlier(until, to))
+        return sum(membership(vm), timelines.of(vm).down(), TimeOrder.later(since, from), TimeOrder.earlier(until, to))
                 .build();
     }
 
     private Instant start(YearMonth month) {
         return month.atDay(1).atStartOfDay(zone).toInstant();
-    }
-
-    private VmTimeline timeline(String vm) {
-        return index.vm(vm).timeline(gaps);
     }
 
     private static Uptime.Builder sum(
@@ -156,7 +121,7 @@ public final class Uptimes {
         return VmOutage.newBuilder()
                 .setSince(Times.toProto(part.from()))
                 .setLength(Times.toProto(part.length()))
-                .setOngoing(!part.to().isBefore(lastSeen))
+                .setOngoing(!part.to().isBefore(timelines.lastSeen()))
                 .setPlanned(cause.isPlanned())
                 .setCause(cause.label())
                 .setWhy(cause.text())

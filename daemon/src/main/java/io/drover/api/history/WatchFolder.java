@@ -3,6 +3,8 @@ package io.drover.api.history;
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.Parser;
 import com.google.protobuf.Timestamp;
+import io.drover.engine.history.PeriodMap;
+import io.drover.engine.history.Watcher;
 import io.drover.model.TimeOrder;
 import io.drover.platform.files.SharedFiles;
 import io.drover.platform.messages.Times;

@@ -1,5 +1,6 @@
 package io.drover.cli.output;
 
+import io.drover.model.history.Outage.Ending;
 import io.drover.model.text.NameOrder;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetIncidentResponse;
@@ -29,6 +30,7 @@ public final class IncidentView {
         incident.getOutagesList().stream()
                 .filter(Outage::hasReplicaFailover)
                 .forEach(outage -> details.line("recovery", told(outage.getReplicaFailover(), zone)));
+        details.line("not clustered", String.join(", ", incident.getOtherVmsList()));
         incident.getToDoList().forEach(problem -> details.line("to do", problem));
         details.line("no answer from", String.join(", ", answer.getSilentNodesList()));
         Table outages = new Table()
@@ -45,7 +47,7 @@ public final class IncidentView {
                     Quantities.date(outage.getSince(), zone),
                     outage.getSource(),
                     outage.hasLength() ? Quantities.duration(outage.getLength()) : "still down",
-                    outage.getTarget());
+                    endingOf(outage));
         }
         if (!outages.isEmpty()) {
             lines.add("");
@@ -58,14 +60,24 @@ public final class IncidentView {
         return lines;
     }
 
+    /** Returns where the VM recovered, or what happened to it instead. */
+    private static String endingOf(Outage outage) {
+        boolean isByPerson = outage.getEnding().equals(Ending.STOPPED.label())
+                || outage.getEnding().equals(Ending.REMOVED.label());
+        return isByPerson
+                ? "(" + outage.getEnding() + (outage.hasEndedBy() ? " by " + outage.getEndedBy() : "") + ")"
+                : outage.getTarget();
+    }
+
     private static String told(Event event, ZoneId zone) {
         return Quantities.date(event.getAt(), zone) + "  " + event.getSubject() + ": " + event.getText();
     }
 
     /** Renders one row for each incident. */
     public static List<String> list(GetIncidentResponse answer, ZoneId zone, boolean colours) {
-        Table table = new Table().column("TIME").column("INCIDENT");
-        answer.getPastList().forEach(past -> table.row(Quantities.date(past.getAt(), zone), past.getSummary()));
+        Table table = new Table().column("TIME").column("INCIDENT").column("ID");
+        answer.getPastList()
+                .forEach(past -> table.row(Quantities.date(past.getAt(), zone), past.getSummary(), past.getId()));
         return table.isEmpty() ? show(answer, zone, colours) : table.lines(colours);
     }
 }

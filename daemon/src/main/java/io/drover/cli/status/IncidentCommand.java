@@ -15,13 +15,14 @@ import io.drover.shell.Surroundings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code drover incident}. */
 @Command(
         name = "incident",
         description = "Shows the timeline of the last failure and its recovery."
                 + " It includes the first symptom, how the host was fenced, each VM's outage, and what"
-                + " you still need to do. Use --since and --until to select an earlier incident.")
+                + " you still need to do. Name an earlier incident, or select one with --since and --until.")
 public final class IncidentCommand extends BaseCommand.Client {
     @Mixin
     private final PeriodOptions period = new PeriodOptions();
@@ -29,12 +30,22 @@ public final class IncidentCommand extends BaseCommand.Client {
     @Option(names = "--list", description = "List all incidents in the period, newest first.")
     private boolean isList;
 
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "The incident, as --list or an event names it.")
+    private String id = "";
+
     @Override
     protected ExitCode run(ClusterClient client) {
         Surroundings here = program().surroundings();
-        GetIncidentRequest.Builder request = GetIncidentRequest.newBuilder();
+        GetIncidentRequest.Builder request = GetIncidentRequest.newBuilder().setId(id);
         period.read(here.clock().instant().atZone(here.zone()), request::setSince, request::setUntil);
         GetIncidentResponse answer = client.read(stub -> stub.getIncident(request.build()));
+        if (!answer.hasIncident() && !id.isEmpty()) {
+            throw CommandException.of(
+                    ExitCode.USAGE,
+                    "there is no incident '" + id + "'",
+                    "it never existed, its events have been deleted, or it was only a warning",
+                    "drover incident --list");
+        }
         if (!answer.hasIncident()
                 && !request.hasUntil()
                 && client.status().getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR) {

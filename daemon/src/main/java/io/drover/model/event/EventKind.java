@@ -66,6 +66,8 @@ public enum EventKind implements Labelled {
 
     /** A VM stopped with its host, and did not fail over. Only incidents have it, from the availability history. */
     VM_DOWN_WITH_HOST(Topic.VM),
+    /** A VM that is not clustered was last seen on a host that is down. */
+    OTHER_VM_LOST(Topic.VM),
     /** An unplanned failover has put a VM's replica in its place, so its latest writes may be lost. */
     VM_FAILS_OVER_TO_REPLICA(Topic.VM),
 
@@ -189,6 +191,8 @@ public enum EventKind implements Labelled {
     /** A node has had no quorum for half a minute, because others do not answer. */
     QUORUM_LOST(Topic.QUORUM),
 
+    /** A node that has logged events without quorum has one again. */
+    QUORUM_REGAINED(Topic.QUORUM),
     /** An operator has forced quorum with a minority of the nodes. */
     QUORUM_FORCED(Topic.QUORUM);
 

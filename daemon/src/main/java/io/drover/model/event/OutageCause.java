@@ -6,6 +6,8 @@ import io.drover.model.Labelled;
 public enum OutageCause implements Labelled {
     /** Its host failed. */
     HOST_LOST(false, "its host failed"),
+    /** It is a role, and the Windows cluster had stopped on its host, as it does without quorum. */
+    WINDOWS_STOPPED(false, "its Windows cluster had stopped"),
     /** Its guest ended by itself. */
     CRASHED(false, "it crashed"),
     /** Its guest had no heartbeat. */
@@ -42,6 +44,11 @@ public enum OutageCause implements Labelled {
     /** Returns whether the time counts against availability. Unknown time is neither planned nor unplanned. */
     public boolean isUnplanned() {
         return !isPlanned && this != UNSEEN;
+    }
+
+    /** Returns whether the VM went down together with all that its host ran. */
+    public boolean isLossOfHost() {
+        return this == HOST_LOST || this == WINDOWS_STOPPED;
     }
 
     public String text() {

@@ -222,6 +222,20 @@ class EventJournalTest {
     }
 
     @Test
+    void anEventKeepsItsIncidentAcrossARestart() {
+        try (EventJournal journal = EventJournal.open(folder, NODE, InstantSource.fixed(NOW))) {
+            journal.append(Reason.of(Severity.WARNING, EventKind.NODE_ISOLATED, "node2", "is silent"));
+            journal.append(Reason.of(Severity.ERROR, EventKind.NODE_FENCED, "node2", "is fenced"));
+        }
+
+        try (EventJournal journal = EventJournal.open(folder, NODE, InstantSource.fixed(NOW))) {
+            assertThat(journal.latest(2))
+                    .map(event -> event.incident().orElseThrow())
+                    .containsExactly("node1-1", "node1-1");
+        }
+    }
+
+    @Test
     void followerGetsWhatOnlyTheFilesHaveAlsoWhileTheyAreReplaced() {
         int all = EventJournal.IN_MEMORY + 300;
         try (EventJournal journal = EventJournal.open(folder, NODE, InstantSource.fixed(NOW), 220_000)) {
@@ -355,7 +369,7 @@ class EventJournalTest {
     }
 
     private static Reason reason(String text) {
-        return Reason.of(Severity.WARNING, EventKind.HEALTH, "node1", text);
+        return Reason.of(Severity.WARNING, EventKind.DRAIN, "node1", text);
     }
 
     private static List<String> texts(List<Event> events) {

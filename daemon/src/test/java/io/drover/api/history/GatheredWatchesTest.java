@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
+import io.drover.codec.HistoryCodec;
+import io.drover.engine.history.PeriodMap;
+import io.drover.engine.history.WatchIndex;
 import io.drover.model.NodeId;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.HistoryServiceGrpc;
@@ -103,8 +106,8 @@ class GatheredWatchesTest {
 
     private static List<Instant> outages(WatchIndex index, int limit) {
         return new Uptimes(index, Set.of(), START, index.end().orElseThrow(), ZoneOffset.UTC)
-                .outages().ofLostHosts(limit).stream()
-                        .map(lapse -> Times.fromProto(lapse.getSince()))
+                .outages().latest(limit).ofLostHosts().stream()
+                        .map(outage -> outage.since())
                         .sorted()
                         .toList();
     }
@@ -153,12 +156,10 @@ class GatheredWatchesTest {
     @Test
     void fullIndexKeepsTheNewestAndDoesNotAskForTheRestAgain() {
         WatchIndex index = new WatchIndex(100);
-        IntStream.range(0, 50).forEach(hour -> index.put(watch(hour, hour + 1)));
+        IntStream.range(0, 50).forEach(hour -> index.put(HistoryCodec.fromProto(watch(hour, hour + 1))));
 
-        assertThat(index.vm("web").entries()).hasSizeBetween(9, 11);
+        assertThat(outages(index, 100)).hasSizeBetween(9, 11);
         assertThat(outages(index, 2)).containsExactly(hour(48), hour(49));
-        assertThat(index.known())
-                .extracting(period -> Times.fromProto(period.getSince()))
-                .containsExactly(Instant.EPOCH);
+        assertThat(index.known()).extracting(PeriodMap.Part::from).containsExactly(Instant.EPOCH);
     }
 }

@@ -2,6 +2,10 @@ package io.drover.api.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.codec.HistoryCodec;
+import io.drover.engine.history.Timelines;
+import io.drover.model.history.Outage.Ending;
+import io.drover.model.history.RecordedOutages;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GuestRun;
 import io.drover.proto.v1.Lapse;
@@ -35,12 +39,12 @@ class HostOutagesTest {
                 .setSince(Times.toProto(START))
                 .setUntil(Times.toProto(end))
                 .addLapses(lapse(cause, 100, 200))
-                .addLapses(lapse("unseen", 200, 500).setPresumedDown(true))
+                .addLapses(lapse("host_lost", 200, 500))
                 .addLapses(lapse("not_started", 500, 520))
                 .build();
-        Uptimes uptimes = new Uptimes(List.of(watch), Set.of("db"), START, end, ZoneOffset.UTC);
+        Uptimes uptimes = new Uptimes(StoredWatches.index(List.of(watch)), Set.of("db"), START, end, ZoneOffset.UTC);
 
-        assertThat(uptimes.outages().ofLostHosts(10))
+        assertThat(told(uptimes.outages().latest(10).ofLostHosts()))
                 .containsExactly(lapse("host_lost", 200, 520).build());
         assertThat(uptimes.of("db", 10).getOutagesList()).hasSize(1);
     }
@@ -56,17 +60,47 @@ class HostOutagesTest {
     private static List<Lapse> outages(Watch.Builder watch) {
         Instant end = START.plusSeconds(900);
         watch.setSince(Times.toProto(START)).setUntil(Times.toProto(end));
-        return new Uptimes(List.of(watch.build()), Set.of("db"), START, end, ZoneOffset.UTC)
+        return told(new Uptimes(StoredWatches.index(List.of(watch.build())), Set.of("db"), START, end, ZoneOffset.UTC)
                 .outages()
-                .unplanned(10);
+                .latest(10)
+                .unplanned());
+    }
+
+    private static List<Lapse> told(List<io.drover.model.history.Outage> outages) {
+        return HistoryCodec.toProto(new RecordedOutages(outages, List.of())).getUnplannedList().stream()
+                .map(outage -> outage.toBuilder().clearEnding().build())
+                .toList();
+    }
+
+    @Test
+    void aHostThatAnEarlierReleasePresumedDeadIsUnknownTime() {
+        assertThat(outages(
+                        Watch.newBuilder().addLapses(lapse("unseen", 200, 280).setPresumedDown(true))))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stopped, STOPPED", "unseen, UNKNOWN"})
+    void anOutageSaysWhatEndedIt(String next, Ending ending) {
+        Watch watch = Watch.newBuilder()
+                .setSince(Times.toProto(START))
+                .setUntil(Times.toProto(START.plusSeconds(900)))
+                .addLapses(lapse("host_lost", 100, 200))
+                .addLapses(lapse(next, 200, 900))
+                .build();
+
+        assertThat(Timelines.outagesOf(StoredWatches.index(List.of(watch)), Instant.MAX)
+                        .orElseThrow()
+                        .latest(1)
+                        .unplanned())
+                .singleElement()
+                .matches(outage -> outage.ending() == ending);
     }
 
     @Test
     void aHostThatOutlivesItsAgentDoesNotFailWithItsLastReport() {
         Watch.Builder watch = Watch.newBuilder()
-                .addLapses(lapse("unseen", 200, 280)
-                        .setPresumedDown(true)
-                        .setHostAliveUntil(Times.toProto(START.plusSeconds(260))))
+                .addLapses(lapse("unseen", 200, 280).setHostAliveUntil(Times.toProto(START.plusSeconds(260))))
                 .addRuns(run("hv2", 0, 200).setEnd("host_lost"));
 
         assertThat(outages(watch)).containsExactly(lapse("host_lost", 260, 280).build());
@@ -85,7 +119,7 @@ class HostOutagesTest {
     @Test
     void aMomentOnAWakingHostDoesNotSplitAnOutageThatChangesItsCauseThere() {
         Watch.Builder watch = Watch.newBuilder()
-                .addLapses(lapse("unseen", 200, 220).setPresumedDown(true))
+                .addLapses(lapse("host_lost", 200, 220))
                 .addLapses(lapse("paused", 220, 240).setBackOn("hv3"));
         List<Lapse> told = outages(watch);
         assertThat(told).hasSize(1);
@@ -198,9 +232,8 @@ class HostOutagesTest {
 
     @Test
     void laterCopiesOfTheHostsLogsDoNotMoveAnOutage() {
-        Watch.Builder watch = Watch.newBuilder()
-                .addLapses(lapse("unseen", 200, 500).setPresumedDown(true))
-                .addRuns(run("hv3", 230, 510));
+        Watch.Builder watch =
+                Watch.newBuilder().addLapses(lapse("host_lost", 200, 500)).addRuns(run("hv3", 230, 510));
         List<Lapse> told = outages(watch);
         assertThat(told)
                 .containsExactly(lapse("host_lost", 200, 230).setBackOn("hv3").build());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.WindowsModel;
+import io.drover.engine.history.GuestLog;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.report.GuestPoll;
@@ -12,7 +13,6 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsNodeState;
-import io.drover.proto.v1.GuestRuns;
 import io.drover.proto.v1.VmAvailability;
 import java.time.Duration;
 import java.util.Locale;
@@ -109,8 +109,8 @@ class RoleUptimeTest {
         GuestStatus role = new GuestStatus(new VmId("renamed"), GuestState.RUNNING, 0, false, "")
                 .withHypervisorId(cluster.vm("r2").spec().hypervisorId().toUpperCase(Locale.ROOT));
         GuestStatus namesake = role.withVm(new VmId("r2")).withHypervisorId("another");
-        GuestLog survivor = new GuestLog(GuestRuns.getDefaultInstance(), "");
-        GuestLog lost = new GuestLog(GuestRuns.getDefaultInstance(), "first boot");
+        GuestLog survivor = new GuestLog(GuestLog.Stored.NOTHING, "");
+        GuestLog lost = new GuestLog(GuestLog.Stored.NOTHING, "first boot");
         for (int second = 0; second < 80; second++) {
             if (second < 2) {
                 lost.add(
@@ -127,7 +127,7 @@ class RoleUptimeTest {
             watched.pass(1);
             survivor.add(new GuestPoll(cluster.now(), Map.of(role.vm(), role), Set.of(), Set.of()), Optional.empty());
         }
-        GuestLog returned = new GuestLog(lost.runs(), "second boot");
+        GuestLog returned = new GuestLog(lost.stored(), "second boot");
         returned.add(new GuestPoll(cluster.now(), Map.of(), Set.of(), Set.of()), Optional.empty());
         watched.fetch("hv2", returned);
         watched.fetch("hv3", survivor);

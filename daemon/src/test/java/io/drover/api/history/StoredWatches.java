@@ -1,12 +1,15 @@
 package io.drover.api.history;
 
+import io.drover.codec.HistoryCodec;
+import io.drover.engine.history.WatchIndex;
 import io.drover.proto.v1.Watch;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 
-/** Lets tests of other packages read a folder of watches. */
+/** Lets tests of other packages read stored watches. */
 public final class StoredWatches {
     private StoredWatches() {}
 
@@ -17,5 +20,9 @@ public final class StoredWatches {
                     .map(name -> watches.read(name).orElseThrow())
                     .toList();
         }
+    }
+
+    public static WatchIndex index(Collection<Watch> stored) {
+        return WatchIndex.of(stored.stream().map(HistoryCodec::fromProto).toList());
     }
 }

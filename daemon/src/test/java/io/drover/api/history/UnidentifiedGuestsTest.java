@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.history.GuestLog;
+import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.report.GuestPoll;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.ProtectionLevel;
-import io.drover.proto.v1.GuestRuns;
 import io.drover.proto.v1.VmAvailability;
 import java.util.Map;
 import java.util.Optional;
@@ -46,11 +48,14 @@ class UnidentifiedGuestsTest {
         WatchedCluster watched = new WatchedCluster(cluster);
         watched.pass(30);
         cluster.host("hv1").powerOff();
-        watched.pass(60);
+        watched.pass(50);
+        cluster.ask(new Request.ConfirmDead(
+                new Request.Context("admin", "it is off", false, ""), new NodeId("hv1"), false));
+        watched.pass(10);
         GuestStatus guest = new GuestStatus(WEB, GuestState.RUNNING, 0, false, "")
                 .withHypervisorId("5A17")
                 .withDefinition(hasTheVmsFiles ? FILES : "R:\\restored.vmcx");
-        GuestLog log = new GuestLog(GuestRuns.getDefaultInstance(), "");
+        GuestLog log = new GuestLog(GuestLog.Stored.NOTHING, "");
         VmAvailability before = watched.uptimes().of("web", 10);
         for (int second = 0; second < 40; second++) {
             log.add(

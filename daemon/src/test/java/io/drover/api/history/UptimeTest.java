@@ -3,6 +3,7 @@ package io.drover.api.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Timestamp;
+import io.drover.codec.HistoryCodec;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.FakeHost;
 import io.drover.engine.coordinator.ReplicaPairModel;
@@ -11,9 +12,9 @@ import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.status.HealthChanges;
 import io.drover.engine.coordinator.status.VmStates;
-import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HealthFindings;
-import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.engine.history.GuestLog;
+import io.drover.engine.history.Watcher;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
@@ -26,16 +27,11 @@ import io.drover.model.report.NodeReport;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
-import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmFailure;
-import io.drover.model.vm.VmRecord;
-import io.drover.model.vm.VmRecordBuilder;
 import io.drover.model.vm.VmSpec;
 import io.drover.platform.messages.Times;
-import io.drover.proto.v1.GetGuestLogResponse;
 import io.drover.proto.v1.GuestRun;
-import io.drover.proto.v1.GuestRuns;
 import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.VmAvailability;
 import io.drover.proto.v1.VmOutage;
@@ -46,14 +42,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -76,15 +70,11 @@ class UptimeTest {
             cluster.hosts().values().stream()
                     .filter(FakeHost::isExecutingAnything)
                     .forEach(this::poll);
-            watcher.poll(cluster.view(), cluster.now()).ifPresent(watch -> watches.put(watch.getSince(), watch));
+            watcher.poll(cluster.view(), cluster.now())
+                    .map(HistoryCodec::toProto)
+                    .ifPresent(watch -> watches.put(watch.getSince(), watch));
             for (NodeId host : watcher.dueLogs()) {
-                watcher.addLog(
-                        host,
-                        GetGuestLogResponse.newBuilder()
-                                .addAllRuns(log(host).runs().getRunsList())
-                                .setNow(Times.toProto(hostTime()))
-                                .build(),
-                        cluster.now());
+                watcher.addLog(host, log(host).stored().log(), Duration.between(hostTime(), cluster.now()));
             }
         }
     }
@@ -95,7 +85,7 @@ class UptimeTest {
     }
 
     private GuestLog log(NodeId host) {
-        return logs.computeIfAbsent(host, id -> new GuestLog(GuestRuns.getDefaultInstance(), "first boot"));
+        return logs.computeIfAbsent(host, id -> new GuestLog(GuestLog.Stored.NOTHING, "first boot"));
     }
 
     private void poll(FakeHost host) {
@@ -130,7 +120,7 @@ class UptimeTest {
                 .map(watch -> Times.fromProto(watch.getUntil()))
                 .reduce(Instant.MIN, TimeOrder::later);
         Set<String> current = cluster.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
-        return new Uptimes(watches.values(), current, Instant.EPOCH, seen, ZoneOffset.UTC);
+        return new Uptimes(StoredWatches.index(watches.values()), current, Instant.EPOCH, seen, ZoneOffset.UTC);
     }
 
     private static void assertLasts(com.google.protobuf.Duration found, Duration expected) {
@@ -161,45 +151,6 @@ class UptimeTest {
     }
 
     @Test
-    void timeBeforeTheFirstConfirmationIsNotUptime() {
-        List<Lapse> ended = new ArrayList<>();
-        Instant elected = cluster.now();
-        ClusterView confirming = cluster.view();
-        ClusterView withoutReports = confirming.with().nodes(new TreeMap<>()).build();
-        LapseTracker tracker = new LapseTracker(new VmId("web"), elected, false, ended::add);
-
-        tracker.poll(cluster.vm("web"), withoutReports, new WindowsClusters(withoutReports), elected);
-        tracker.poll(cluster.vm("web"), confirming, new WindowsClusters(confirming), elected.plusSeconds(4));
-
-        assertThat(ended).map(Lapse::getCause).containsExactly("unseen");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aFailoverBetweenTwoPollsIsBlamedOnTheFormerHost(boolean isFailureRecorded) {
-        Instant now = cluster.now();
-        ClusterView withoutReports =
-                cluster.view().with().nodes(new TreeMap<>()).build();
-        VmRecord before = cluster.vm("web");
-        VmRecord after = VmRecordBuilder.builder(before)
-                .phase(new Phase.Assigned(new NodeId("hv1")))
-                .build();
-        VmFailure failure = VmFailure.failover(now, new NodeId("hv2"), before.generation());
-        LapseTracker tracker = new LapseTracker(before.id(), now, false, ended -> {});
-
-        tracker.poll(before, withoutReports, new WindowsClusters(withoutReports), now);
-        tracker.poll(
-                isFailureRecorded ? after.withFailure(failure) : after,
-                withoutReports,
-                new WindowsClusters(withoutReports),
-                now.plusSeconds(1));
-
-        assertThat(tracker.current(now.plusSeconds(2)).orElseThrow())
-                .extracting(Lapse::getCause, Lapse::getHost)
-                .containsExactly("host_lost", "hv2");
-    }
-
-    @Test
     void theUnconfirmedEndOfACoordinatorsTermIsNotUptime() {
         pass(Duration.ofSeconds(30));
         Instant death = cluster.now();
@@ -222,7 +173,7 @@ class UptimeTest {
 
     private void cutAllPower(Duration time) {
         cluster.skip(time).newCoordinator();
-        logs.replaceAll((host, log) -> new GuestLog(log.runs(), "second boot"));
+        logs.replaceAll((host, log) -> new GuestLog(log.stored(), "second boot"));
     }
 
     @Test
@@ -251,7 +202,7 @@ class UptimeTest {
     }
 
     @Test
-    void aVmOfASilentHostIsDownUntilTheHostReportsThatItRan() {
+    void aVmOfASilentHostIsUnknownUntilTheHostReportsThatItRan() {
         cluster.ask(new Request.SuspendFailover(Requests.ADMIN, Optional.empty()));
         pass(Duration.ofSeconds(10));
         cluster.host("hv2").cut(true);
@@ -260,7 +211,8 @@ class UptimeTest {
             poll(cluster.host("hv2").guest("web", GuestState.RUNNING, 4));
             pass(Duration.ofSeconds(1));
         }
-        assertOneOutage("web", "host_lost", Duration.ofSeconds(90));
+        assertThat(of("web").getOutagesList()).isEmpty();
+        assertLasts(of("web").getAll().getUnknown(), Duration.ofSeconds(90));
 
         cluster.host("hv2").cut(false).guest("web", GuestState.RUNNING, 4);
         pass(Duration.ofSeconds(10));
@@ -365,7 +317,7 @@ class UptimeTest {
                 new GuestPoll(hostTime().plusSeconds(90), running, Set.of(web), Set.of()),
                 Optional.of(hostTime().plusSeconds(60)));
 
-        assertThat(next.runs()).map(GuestRun::getEnd).containsExactly("host_lost", "");
+        assertThat(HistoryCodec.runs(next.stored().log())).map(GuestRun::getEnd).containsExactly("host_lost", "");
     }
 
     @Test
@@ -495,7 +447,7 @@ class UptimeTest {
             cluster.tick();
         }
 
-        assertThat(log.runs().getRunsList()).map(GuestRun::getEnd).containsExactly("crashed", "");
+        assertThat(HistoryCodec.runs(log.stored().log())).map(GuestRun::getEnd).containsExactly("crashed", "");
     }
 
     @Test
@@ -512,7 +464,7 @@ class UptimeTest {
         assertThat(cluster.host("hv2").isExecuting(new VmId("db"))).isTrue();
         assertThat(of("db").getOutagesList()).singleElement().satisfies(outage -> {
             assertThat(outage.getPlanned()).isTrue();
-            assertThat(Times.fromProto(outage.getLength())).isGreaterThan(LapseTracker.START_TIME);
+            assertThat(Times.fromProto(outage.getLength())).isGreaterThan(Duration.ofMinutes(2));
         });
     }
 }

@@ -243,7 +243,9 @@ class WatchReplicationTest {
 
         calls.clear();
         assertThat(report("hv2", cluster.now())).isEqualTo(report("hv1", cluster.now()));
-        assertThat(calls).containsExactly("hv2 ListWatches", "hv1 ListWatches");
+        assertThat(calls)
+                .filteredOn(call -> !call.endsWith("GetGuestLog"))
+                .containsExactly("hv2 ListWatches", "hv1 ListWatches");
     }
 
     @Test

@@ -2,19 +2,20 @@ package io.drover.api.history;
 
 import com.google.protobuf.Timestamp;
 import io.drover.api.StatusResponses;
+import io.drover.codec.HistoryCodec;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.FakeHost;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.history.GuestLog;
+import io.drover.engine.history.Watcher;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.report.GuestPoll;
 import io.drover.model.vm.GuestStatus;
-import io.drover.platform.messages.Times;
-import io.drover.proto.v1.GetGuestLogResponse;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.GuestRuns;
 import io.drover.proto.v1.Watch;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -38,7 +39,9 @@ public final class WatchedCluster {
     public void pass(int ticks) {
         for (int i = 0; i < ticks; i++) {
             cluster.tick();
-            watcher.poll(cluster.view(), cluster.now()).ifPresent(watch -> watches.put(watch.getSince(), watch));
+            watcher.poll(cluster.view(), cluster.now())
+                    .map(HistoryCodec::toProto)
+                    .ifPresent(watch -> watches.put(watch.getSince(), watch));
             cluster.hosts().values().stream()
                     .filter(FakeHost::isExecutingAnything)
                     .forEach(this::poll);
@@ -47,7 +50,7 @@ public final class WatchedCluster {
     }
 
     private GuestLog log(NodeId host) {
-        return logs.computeIfAbsent(host, id -> new GuestLog(GuestRuns.getDefaultInstance(), ""));
+        return logs.computeIfAbsent(host, id -> new GuestLog(GuestLog.Stored.NOTHING, ""));
     }
 
     private void poll(FakeHost host) {
@@ -60,18 +63,13 @@ public final class WatchedCluster {
 
     /** The coordinator receives a host's log, whose clock is the same as its own. */
     void fetch(String host, GuestLog log) {
-        watcher.addLog(
-                new NodeId(host),
-                GetGuestLogResponse.newBuilder()
-                        .addAllRuns(log.runs().getRunsList())
-                        .setNow(Times.toProto(cluster.now()))
-                        .build(),
-                cluster.now());
+        watcher.addLog(new NodeId(host), log.stored().log(), Duration.ZERO);
     }
 
     public Uptimes uptimes() {
         Set<String> current = cluster.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
-        return new Uptimes(watches.values(), current, Instant.EPOCH, cluster.now(), ZoneOffset.UTC);
+        return new Uptimes(
+                StoredWatches.index(watches.values()), current, Instant.EPOCH, cluster.now(), ZoneOffset.UTC);
     }
 
     public GetStatusResponse status() {

@@ -67,7 +67,8 @@ public final class Fencing {
                     .ifPresent(node -> round.put(
                             node.withFencing(FencingState.FENCING, ""),
                             Reason.of(
-                                            Severity.WARNING,
+                                            // A drained host is expected to reboot.
+                                            node.isDrained() ? Severity.INFO : Severity.WARNING,
                                             EventKind.FENCING,
                                             node.id(),
                                             OwnQuorum.isUnneeded(view)

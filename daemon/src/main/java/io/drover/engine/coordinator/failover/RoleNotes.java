@@ -110,6 +110,10 @@ public final class RoleNotes {
         boolean hasLostRoles = answer.isPresent()
                 && hasRebootedInIsolation()
                 && !before.roles().isEmpty();
+        if (before.loss().filter(RoleLoss::isNodeOut).isPresent()) {
+            events.add(Reason.of(
+                    Severity.INFO, EventKind.NODE_STATE_CHANGED, host.id(), "is back in its Windows cluster"));
+        }
         Optional<RoleLoss> loss = hasLostRoles ? Optional.of(lose(before.roles())) : before.loss();
         return new WindowsNotes(
                 WindowsClusters.nameOf(host),

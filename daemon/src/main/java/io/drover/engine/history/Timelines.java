@@ -1,0 +1,71 @@
+package io.drover.engine.history;
+
+import io.drover.model.TimeOrder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads each VM's timeline from an index, up to a time. The index must not change meanwhile. Not thread-safe. */
+public final class Timelines {
+    private final WatchIndex index;
+    private final List<WatchIndex.Head> watches;
+    private final List<PeriodMap.Part<DownReason>> gaps;
+    private final Instant until;
+    private final Instant lastSeen;
+
+    /** Takes an index that has at least one watch. */
+    public Timelines(WatchIndex index, Instant until) {
+        this.index = index;
+        this.watches = index.watches();
+        this.until = until;
+        PeriodMap<DownReason> unwatched = new PeriodMap<>();
+        Instant seen = firstSeen();
+        Instant confirmed = seen;
+        for (WatchIndex.Head watch : watches) {
+            // Only a watch that continues the previous one knows what became of that one's last seconds.
+            if (!watch.since().equals(seen)) {
+                unwatched.put(confirmed, watch.since(), DownReason.UNKNOWN);
+            }
+            seen = TimeOrder.later(seen, watch.until());
+            confirmed = TimeOrder.later(confirmed, watch.confirmedUntil());
+        }
+        unwatched.put(until.isAfter(seen.plus(Watcher.GAP_MAX)) ? confirmed : seen, until, DownReason.UNKNOWN);
+        this.gaps = unwatched.parts();
+        this.lastSeen = seen;
+    }
+
+    /** Returns the outages that began before a time; empty if the index has no watch. */
+    public static Optional<Outages> outagesOf(WatchIndex index, Instant until) {
+        return index.end().map(end -> new Timelines(index, TimeOrder.earlier(end, until)).outages());
+    }
+
+    /** Returns when the first watch began. */
+    public Instant firstSeen() {
+        return watches.getFirst().since();
+    }
+
+    /** Returns when the last watch ended. */
+    public Instant lastSeen() {
+        return lastSeen;
+    }
+
+    /** Returns these VMs and all that a watch names, sorted by name. */
+    public List<String> namesWith(Set<String> current) {
+        current.forEach(index::vm);
+        return index.names();
+    }
+
+    /** Returns when a VM was in the cluster, given whether it is now. */
+    public PeriodMap<Boolean> membership(String vm, boolean isCurrent) {
+        return VmMemberships.of(index.vm(vm), watches, isCurrent);
+    }
+
+    public VmTimeline of(String vm) {
+        return index.vm(vm).timeline(gaps);
+    }
+
+    public Outages outages() {
+        return new Outages(index.names(), this::of, vm -> membership(vm, true), until, lastSeen);
+    }
+}

@@ -1,0 +1,114 @@
+package io.drover.engine.history;
+
+import io.drover.model.history.VmFact;
+import java.lang.ref.SoftReference;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** What the watches say about one VM, in 24 bytes for each entry: a tenth of the parsed messages. Not thread-safe. */
+final class VmHistory {
+
+    /** Numbers the VM in {@link WatchIndex.Head#members}. */
+    private final int number;
+
+    private WatchIndex.Head[] watches = {};
+    private VmFact[] facts = {};
+    private long[] sinceNanos = {};
+    private long[] untilNanos = {};
+    private int size;
+    private SoftReference<Resolved> resolved = new SoftReference<>(null);
+
+    /**
+     * One statement of a watch.
+     *
+     * @param fact without its VM and its period, so that entries can share it
+     */
+    record Entry(WatchIndex.Head watch, VmFact fact, Instant since, Instant until) {
+
+        /** Whether this makes an earlier entry needless. Each watch repeats the lapses that still last. */
+        boolean continues(Entry earlier) {
+            return since.equals(earlier.since) && fact.equals(earlier.fact) && !until.isBefore(earlier.until);
+        }
+    }
+
+    private record Resolved(List<PeriodMap.Part<DownReason>> gaps, VmTimeline timeline) {}
+
+    VmHistory(int number) {
+        this.number = number;
+    }
+
+    int number() {
+        return number;
+    }
+
+    void add(WatchIndex.Head watch, VmFact fact, Instant since, Instant until) {
+        if (size == facts.length) {
+            resize();
+        }
+        watches[size] = watch;
+        facts[size] = fact;
+        sinceNanos[size] = nanos(since);
+        untilNanos[size] = nanos(until);
+        size++;
+        resolved.clear();
+    }
+
+    private static long nanos(Instant time) {
+        return Instant.EPOCH.until(time, ChronoUnit.NANOS);
+    }
+
+    private void resize() {
+        int room = size + size / 4 + 4;
+        watches = Arrays.copyOf(watches, room);
+        facts = Arrays.copyOf(facts, room);
+        sinceNanos = Arrays.copyOf(sinceNanos, room);
+        untilNanos = Arrays.copyOf(untilNanos, room);
+    }
+
+    void removeIf(Predicate<WatchIndex.Head> isDropped) {
+        int kept = 0;
+        for (int i = 0; i < size; i++) {
+            if (!isDropped.test(watches[i])) {
+                watches[kept] = watches[i];
+                facts[kept] = facts[i];
+                sinceNanos[kept] = sinceNanos[i];
+                untilNanos[kept] = untilNanos[i];
+                kept++;
+            }
+        }
+        if (kept < size) {
+            size = kept;
+            resize();
+            resolved.clear();
+        }
+    }
+
+    /** Returns the entries in the order of their watches, and within one watch as they were added. */
+    List<Entry> entries() {
+        List<Entry> entries = new ArrayList<>(size);
+        for (int i = 0; i < size; i++) {
+            entries.add(new Entry(
+                    watches[i],
+                    facts[i],
+                    Instant.EPOCH.plusNanos(sinceNanos[i]),
+                    Instant.EPOCH.plusNanos(untilNanos[i])));
+        }
+        entries.sort(Comparator.comparing(entry -> entry.watch().since()));
+        return entries;
+    }
+
+    /** Returns the VM's timeline, which is kept until its entries or the gaps between watches change. */
+    VmTimeline timeline(List<PeriodMap.Part<DownReason>> gaps) {
+        Resolved known = resolved.get();
+        if (known == null || !known.gaps.equals(gaps)) {
+            known = new Resolved(gaps, new VmTimeline(entries(), gaps));
+            resolved = new SoftReference<>(known);
+        }
+        return known.timeline;
+    }
+}

@@ -1,0 +1,53 @@
+package io.drover.model.history;
+
+import io.drover.model.event.OutageCause;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A period in which a host saw a guest working without interruption.
+ *
+ * @param end why it ended; empty if it has not
+ * @param host empty in the host's own log
+ * @param guestId the guest's identifier in the hypervisor, if it may be a copy of the VM; otherwise empty
+ * @param definition with that identifier, and only in the host's own log: the path of the guest's configuration
+ * @param bootedAt the host's boot, if the guest was found running after it
+ * @param earliestStart how early the guest may have started, if it was found running after a time without polls
+ */
+@RecordBuilder
+public record GuestRun(
+        String vm,
+        Instant since,
+        Instant until,
+        Optional<OutageCause> end,
+        String host,
+        String guestId,
+        String definition,
+        Optional<Instant> bootedAt,
+        Optional<Instant> earliestStart)
+        implements VmFact, GuestRunBuilder.With {
+    /** Creates a run of the VM itself that has not ended. */
+    public static GuestRun of(String vm, String host, Instant since, Instant until) {
+        return new GuestRun(vm, since, until, Optional.empty(), host, "", "", Optional.empty(), Optional.empty());
+    }
+
+    public boolean mayBeOfCopy() {
+        return !guestId.isEmpty();
+    }
+
+    /** Returns this run by a clock that is ahead by so much. */
+    public GuestRun shifted(Duration by) {
+        return new GuestRun(
+                vm,
+                since.plus(by),
+                until.plus(by),
+                end,
+                host,
+                guestId,
+                definition,
+                bootedAt.map(at -> at.plus(by)),
+                earliestStart.map(at -> at.plus(by)));
+    }
+}
