@@ -155,12 +155,18 @@ function Move-DroverVM {
         [switch] $NoWait
     )
 
+    begin {
+        $changes = [System.Collections.Generic.List[hashtable]]::new()
+    }
     process {
         foreach ($each in $Name) {
             $kind = @{ Live = 'Live'; Quick = 'Quick'; Restart = 'Restart' }[$MigrationType]
             $request = @{ vm = $each; target = $Node; kind = $kind }
-            Invoke-Change -Caller $PSCmdlet -Target $each -Action 'move' -Method 'MigrateVm' -Request $request -Reason $Reason -Wait (-not $NoWait)
+            $changes.Add(@{ Target = $each; Request = $request })
         }
+    }
+    end {
+        Invoke-VMChange -Caller $PSCmdlet -Changes $changes -Action 'move' -Method 'MigrateVm' -Reason $Reason -Wait (-not $NoWait)
     }
 }
 
@@ -217,11 +223,17 @@ function Start-DroverVM {
         [switch] $NoWait
     )
 
+    begin {
+        $changes = [System.Collections.Generic.List[hashtable]]::new()
+    }
     process {
         foreach ($each in $Name) {
             $request = @{ vm = $each }
-            Invoke-Change -Caller $PSCmdlet -Target $each -Action 'start' -Method 'StartVm' -Request $request -Reason $Reason -Wait (-not $NoWait)
+            $changes.Add(@{ Target = $each; Request = $request })
         }
+    }
+    end {
+        Invoke-VMChange -Caller $PSCmdlet -Changes $changes -Action 'start' -Method 'StartVm' -Reason $Reason -Wait (-not $NoWait)
     }
 }
 
@@ -250,10 +262,16 @@ function Restart-DroverVM {
         [switch] $NoWait
     )
 
+    begin {
+        $changes = [System.Collections.Generic.List[hashtable]]::new()
+    }
     process {
         foreach ($each in $Name) {
-            Invoke-Change -Caller $PSCmdlet -Target $each -Action 'restart' -Method 'RestartVm' -Request @{ vm = $each } -Reason $Reason -Wait (-not $NoWait)
+            $changes.Add(@{ Target = $each; Request = @{ vm = $each } })
         }
+    }
+    end {
+        Invoke-VMChange -Caller $PSCmdlet -Changes $changes -Action 'restart' -Method 'RestartVm' -Reason $Reason -Wait (-not $NoWait)
     }
 }
 
@@ -286,10 +304,16 @@ function Stop-DroverVM {
         [switch] $NoWait
     )
 
+    begin {
+        $changes = [System.Collections.Generic.List[hashtable]]::new()
+    }
     process {
         foreach ($each in $Name) {
             $request = @{ vm = $each; turnOff = $TurnOff.IsPresent }
-            Invoke-Change -Caller $PSCmdlet -Target $each -Action 'stop' -Method 'StopVm' -Request $request -Reason $Reason -Wait (-not $NoWait)
+            $changes.Add(@{ Target = $each; Request = $request })
         }
+    }
+    end {
+        Invoke-VMChange -Caller $PSCmdlet -Changes $changes -Action 'stop' -Method 'StopVm' -Reason $Reason -Wait (-not $NoWait)
     }
 }

@@ -135,9 +135,19 @@ function ConvertTo-Failure {
     New-Failure -Message ($lines -join "`n") -Kind $problem.kind
 }
 
+# A retry says how long ago the first try was, so that a new coordinator can tell that it may have taken effect.
+function ConvertTo-Body {
+    param([hashtable] $Request, [timespan] $Elapsed, [bool] $IsRetry)
+
+    if ($IsRetry -and $Request.context) {
+        $Request.context.retryAfter = [Math]::Ceiling($Elapsed.TotalSeconds)
+    }
+    , [System.Text.Encoding]::UTF8.GetBytes((ConvertTo-Json -InputObject $Request -Depth 6 -Compress))
+}
+
 # Calls a method of the API on the first agent that can answer. All attempts have one key, so they take effect once.
 function Invoke-Method {
-    param([string] $Method, [hashtable] $Request)
+    param([string] $Method, [hashtable] $Request, [string] $Key = [guid]::NewGuid().ToString())
 
     if ($null -eq $script:connection) {
         try {
@@ -147,8 +157,7 @@ function Invoke-Method {
             throw
         }
     }
-    $body = [System.Text.Encoding]::UTF8.GetBytes((ConvertTo-Json -InputObject $Request -Depth 5 -Compress))
-    $key = [guid]::NewGuid().ToString()
+    $isRetry = $false
     $watch = [System.Diagnostics.Stopwatch]::StartNew()
     while ($true) {
         $busy = $null
@@ -160,7 +169,9 @@ function Invoke-Method {
             }
             Write-Verbose -Message "$Method at $agent"
             try {
-                $answer = Send-Request -Url "$agent/api/v1/$Method" -Body $body -Key $key
+                $body = ConvertTo-Body -Request $Request -Elapsed $watch.Elapsed -IsRetry $isRetry
+                $isRetry = $true
+                $answer = Send-Request -Url "$agent/api/v1/$Method" -Body $body -Key $Key
             } catch {
                 $silent += "${agent}: $($_.Exception.GetBaseException().Message)"
                 continue

@@ -65,6 +65,9 @@ function Add-DroverVM {
         [string] $Reason
     )
 
+    begin {
+        $changes = [System.Collections.Generic.List[hashtable]]::new()
+    }
     process {
         foreach ($each in $Name) {
             $request = @{ spec = @{ name = $each; hypervisorId = $HypervisorId }; node = $Node; takeOver = $TakeOver.IsPresent }
@@ -73,8 +76,11 @@ function Add-DroverVM {
                 Watched = 'Watched'; Moved = 'Moved'; Protected = 'Protected'
             }
             if ($Protection) { $request.spec.care = $levels[$Protection] }
-            Invoke-Change -Caller $PSCmdlet -Target $each -Action 'add' -Method 'AddVm' -Request $request -Reason $Reason
+            $changes.Add(@{ Target = $each; Request = $request })
         }
+    }
+    end {
+        Invoke-VMChange -Caller $PSCmdlet -Changes $changes -Action 'add' -Method 'AddVm' -Reason $Reason
     }
 }
 
@@ -104,10 +110,16 @@ function Set-DroverVM {
         [string] $Reason
     )
 
+    begin {
+        $changes = [System.Collections.Generic.List[hashtable]]::new()
+    }
     process {
         foreach ($each in $Name) {
-            Invoke-Change -Caller $PSCmdlet -Target $each -Action 'change' -Method 'SetVm' -Request @{ vm = $each; values = ConvertTo-SettingText -Setting $Setting } -Reason $Reason
+            $changes.Add(@{ Target = $each; Request = @{ vm = $each; values = ConvertTo-SettingText -Setting $Setting } })
         }
+    }
+    end {
+        Invoke-VMChange -Caller $PSCmdlet -Changes $changes -Action 'change' -Method 'SetVm' -Reason $Reason
     }
 }
 
@@ -131,9 +143,15 @@ function Remove-DroverVM {
         [string] $Reason
     )
 
+    begin {
+        $changes = [System.Collections.Generic.List[hashtable]]::new()
+    }
     process {
         foreach ($each in $Name) {
-            Invoke-Change -Caller $PSCmdlet -Target $each -Action 'remove from the cluster' -Method 'RemoveVm' -Request @{ vm = $each } -Reason $Reason
+            $changes.Add(@{ Target = $each; Request = @{ vm = $each } })
         }
+    }
+    end {
+        Invoke-VMChange -Caller $PSCmdlet -Changes $changes -Action 'remove from the cluster' -Method 'RemoveVm' -Reason $Reason
     }
 }

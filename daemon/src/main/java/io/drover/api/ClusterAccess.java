@@ -21,6 +21,7 @@ import io.grpc.Channel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -57,6 +58,9 @@ public interface ClusterAccess {
 
     /** Carries out a request, as the coordinator. */
     CompletionStage<Submitted> submit(Request request);
+
+    /** Submits requests about one VM each. Completes once all are answered, each as {@link #submit} would. */
+    CompletionStage<List<CompletableFuture<Submitted>>> submitTogether(List<Request> parts);
 
     /** A VM as the coordinator sees it. */
     CompletionStage<Optional<VmStatus>> vm(String name);

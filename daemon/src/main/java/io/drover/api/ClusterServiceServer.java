@@ -1,10 +1,7 @@
 package io.drover.api;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.drover.api.ClusterAccess.Submitted;
 import io.drover.api.history.HistoryQueries;
-import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.VmId;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RefusalCode;
@@ -12,7 +9,6 @@ import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.model.text.NameMatch;
 import io.drover.platform.backup.BackupFile;
-import io.drover.platform.messages.RemedyText;
 import io.drover.platform.update.Interruption;
 import io.drover.proto.v1.CancelMaintenanceResponse;
 import io.drover.proto.v1.ClusterServiceGrpc;
@@ -24,7 +20,6 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListOperationsRequest;
 import io.drover.proto.v1.ListOperationsResponse;
 import io.drover.proto.v1.MaintenanceRecord;
-import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.PauseMaintenanceResponse;
 import io.drover.proto.v1.RequestContext;
@@ -37,7 +32,6 @@ import io.drover.proto.v1.WatchOperationResponse;
 import io.drover.tls.CertificateLedger;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -47,7 +41,6 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,6 +63,7 @@ public final class ClusterServiceServer implements BindableService {
     private static final int QUERIES_AT_ONCE = 2;
 
     private final ClusterAccess cluster;
+    private final FirstAnswers answers;
     private final Map<MethodDescriptor<?, ?>, UnaryMethod<?, ?>> unary = new HashMap<>();
     private final ServerServiceDefinition.Builder service =
             ServerServiceDefinition.builder(ClusterServiceGrpc.getServiceDescriptor());
@@ -82,26 +76,35 @@ public final class ClusterServiceServer implements BindableService {
             Supplier<Optional<CertificateLedger>> ledger,
             InstantSource clock) {
         this.cluster = cluster;
-        coordinate(ClusterServiceGrpc.getMigrateVmMethod(), new VmMoves(cluster)::migrate);
+        this.answers = new FirstAnswers(cluster);
+        change(ClusterServiceGrpc.getMigrateVmMethod(), new VmMoves(cluster)::migrate);
         VmDiscovery discovery = new VmDiscovery(cluster);
         query(
                 ClusterServiceGrpc.getDiscoverVmsMethod(),
                 request -> discovery.discover(request.getNode()).thenApply(AdoptionCodec::toProto));
-        coordinate(ClusterServiceGrpc.getAddVmMethod(), new VmAdoption(cluster, discovery)::add);
-        coordinate(ClusterServiceGrpc.getSetVmMethod(), this::setVm);
-        coordinate(
+        change(ClusterServiceGrpc.getAddVmMethod(), new VmAdoption(cluster, discovery)::add);
+        change(ClusterServiceGrpc.getSetVmMethod(), this::setVm);
+        VmWishes wishes = new VmWishes(cluster, discovery);
+        coordinate(ClusterServiceGrpc.getAddVmsMethod(), wishes::add);
+        coordinate(ClusterServiceGrpc.getSetVmsMethod(), wishes::set);
+        coordinate(ClusterServiceGrpc.getRemoveVmsMethod(), wishes::remove);
+        coordinate(ClusterServiceGrpc.getStartVmsMethod(), wishes::start);
+        coordinate(ClusterServiceGrpc.getStopVmsMethod(), wishes::stop);
+        coordinate(ClusterServiceGrpc.getRestartVmsMethod(), wishes::restart);
+        coordinate(ClusterServiceGrpc.getMigrateVmsMethod(), wishes::migrate);
+        change(
                 ClusterServiceGrpc.getSetIntegrationMethod(),
                 request -> integrations.set(RequestCodec.context(request.getContext()), request));
-        coordinate(
+        change(
                 ClusterServiceGrpc.getRemoveIntegrationMethod(),
                 request -> integrations.remove(RequestCodec.context(request.getContext()), request));
-        coordinate(
+        change(
                 ClusterServiceGrpc.getPauseMaintenanceMethod(),
                 request -> interrupt(request.getContext(), Interruption::pause)
                         .thenApply(effect -> PauseMaintenanceResponse.newBuilder()
                                 .addEffects(effect)
                                 .build()));
-        coordinate(
+        change(
                 ClusterServiceGrpc.getCancelMaintenanceMethod(),
                 request -> interrupt(request.getContext(), Interruption::cancel)
                         .thenApply(effect -> CancelMaintenanceResponse.newBuilder()
@@ -206,40 +209,16 @@ public final class ClusterServiceServer implements BindableService {
         });
     }
 
-    private <Q, R extends Message> void decide(MethodDescriptor<Q, R> method) {
-        coordinate(
-                method,
-                request ->
-                        cluster.submit(RequestCodec.read(method, request)).thenApply(done -> response(method, done)));
+    /** Serves a call that changes something. Its message has a {@link RequestContext}. */
+    private <Q, R extends Message> void change(MethodDescriptor<Q, R> method, Function<Q, CompletionStage<R>> here) {
+        coordinate(method, request -> answers.of(method, request, () -> ConfirmedPreviews.check(request, here)));
     }
 
-    /** Fills in those of the fields {@code effects}, {@code plan}, {@code notes}, {@code replicas} and {@code operation} that it has. */
-    private static <R extends Message> R response(MethodDescriptor<?, R> method, Submitted done) {
-        PrototypeMarshaller<R> type = (PrototypeMarshaller<R>) method.getResponseMarshaller();
-        Message.Builder response =
-                Objects.requireNonNull(type.getMessagePrototype()).newBuilderForType();
-        boolean hasPlan = response.getDescriptorForType().findFieldByName("plan") != null;
-        for (FieldDescriptor field : response.getDescriptorForType().getFields()) {
-            switch (field.getName()) {
-                case "effects" -> response.setField(field, done.effects());
-                case "plan" -> response.setField(field, RequestCodec.toProto(done.plan()));
-                case "replicas" ->
-                    response.setField(
-                            field,
-                            done.plan().replicas().stream()
-                                    .map(ReplicationResponses::of)
-                                    .toList());
-                case "notes" -> response.setField(field, hasPlan ? done.plan().notes() : withRemedies(done.plan()));
-                case "operation" -> {
-                    // A dry run that has no plan to show is answered with an empty operation.
-                    if (done.operation().isPresent() || !hasPlan) {
-                        response.setField(field, done.operation().orElse(OperationRecord.getDefaultInstance()));
-                    }
-                }
-                default -> throw new AssertionError("nothing fills " + field.getFullName());
-            }
-        }
-        return type.getMessageClass().cast(response.build());
+    private <Q, R extends Message> void decide(MethodDescriptor<Q, R> method) {
+        change(
+                method,
+                request -> cluster.submit(RequestCodec.read(method, request))
+                        .thenApply(done -> ChangeResponses.of(method, done)));
     }
 
     private CompletionStage<GetStatusResponse> wholeStatus() {
@@ -362,13 +341,5 @@ public final class ClusterServiceServer implements BindableService {
                                         "drover op list")
                                 .coded(RefusalCode.NO_SUCH_OPERATION))))
                         .build());
-    }
-
-    /** Returns the notes for a response that cannot hold the plan's obstacles, followed by their remedies. */
-    private static List<String> withRemedies(Plan plan) {
-        Stream<String> remedies = plan.blocked().stream()
-                .flatMap(obstacle ->
-                        obstacle.vm().map(vm -> "for " + vm + ": " + RemedyText.of(obstacle.remedy())).stream());
-        return Stream.concat(plan.notes().stream(), remedies).toList();
     }
 }

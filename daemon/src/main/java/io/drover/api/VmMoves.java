@@ -52,7 +52,7 @@ final class VmMoves {
         return submitted.thenCompose(planned -> asked(request, planned));
     }
 
-    private static MigrateVmResponse answer(Submitted submitted) {
+    static MigrateVmResponse answer(Submitted submitted) {
         MigrateVmResponse.Builder answer = MigrateVmResponse.newBuilder()
                 .setPlan(RequestCodec.toProto(submitted.plan()))
                 .addAllNotes(submitted.plan().notes());

@@ -1,8 +1,7 @@
 package io.drover.client;
 
-import com.google.common.base.Suppliers;
-import com.google.common.collect.Lists;
 import io.drover.model.problem.RefusalCode;
+import io.drover.platform.messages.Times;
 import io.drover.platform.polling.Deadline;
 import io.drover.platform.polling.MonotonicClock;
 import io.drover.proto.v1.AccessServiceGrpc;
@@ -12,12 +11,13 @@ import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.Problem;
 import io.drover.proto.v1.ProblemKind;
+import io.drover.proto.v1.RequestContext;
+import io.drover.proto.v1.VmResults;
 import io.drover.proto.v1.VmSelection;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.time.Duration;
@@ -26,14 +26,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,9 +47,6 @@ public final class ClusterClient implements AutoCloseable {
 
     /** The default per-agent timeout for a change. */
     public static final Duration WRITE_TRY = Duration.ofSeconds(10);
-
-    /** The coordinator decides requests before all else, so a failover may wait for a whole batch. */
-    public static final int BATCH = 64;
 
     private static final Duration STREAM_WINDOW = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(250);
@@ -146,43 +142,39 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Prepares changes whose order does not matter. They go out in batches, each when one of its answers is first asked
-     * for, so that they share the wait for the hosts' next reports.
+     * Makes a request about several VMs, and repeats it until all results are there.
      *
-     * @return the answers in the same order; each throws as {@link #write(Function)} does
+     * @param progress told how many VMs are done, while some are not
      */
-    public <Q, R> List<Supplier<R>> writeAll(MethodDescriptor<Q, R> method, List<Q> requests, Duration within) {
-        List<Supplier<R>> answers = new ArrayList<>();
-        for (List<Q> batch : Lists.partition(requests, BATCH)) {
-            Supplier<Optional<List<Future<R>>>> sent = Suppliers.memoize(() -> once(
-                    stub -> batch.stream()
-                            .<Future<R>>map(request -> ClientCalls.futureUnaryCall(
-                                    stub.getChannel().newCall(method, stub.getCallOptions()), request))
-                            .toList(),
-                    shorter(within, timeout)));
-            IntStream.range(0, batch.size())
-                    .forEach(index -> answers.add(Suppliers.memoize(() -> sent.get()
-                            .flatMap(calls -> answerOf(calls.get(index)))
-                            .orElseGet(() -> write(stub -> call(stub, method, batch.get(index)), within)))));
+    public VmResults writeForVms(RequestContext context, VmsCall call, IntConsumer progress) {
+        Supplier<RequestContext> tries = triesOf(context);
+        VmResults.Builder all = VmResults.newBuilder();
+        while (true) {
+            VmResults next = write(stub -> call.make(stub, tries.get(), all.getResultsCount()));
+            all.mergeFrom(next);
+            if (all.getResultsCount() >= all.getTotal()) {
+                return all.build();
+            } else if (all.getDone() < all.getTotal()) {
+                progress.accept(all.getDone());
+            }
         }
-        return answers;
     }
 
-    /** Returns empty if the call is worth repeating. */
-    private <R> Optional<R> answerOf(Future<R> call) {
-        try {
-            return Optional.of(call.get());
-        } catch (ExecutionException e) {
-            StatusRuntimeException failure =
-                    Status.fromThrowable(e).asRuntimeException(Status.trailersFromThrowable(e));
-            Problem problem = CallFailures.of(failure, connections.get(current).address());
-            if (CallFailures.worthAnotherTry(failure, problem)) {
-                return Optional.empty();
-            }
-            throw CommandException.of(problem);
-        } catch (InterruptedException e) {
-            throw interrupted();
-        }
+    /** One call of a request about several VMs. */
+    public interface VmsCall {
+        /** Makes the call, and leaves out so many results. */
+        VmResults make(ClusterServiceBlockingStub stub, RequestContext context, int skip);
+    }
+
+    /** Returns the context for each try of a request. All but the first say how long ago that was. */
+    public static Supplier<RequestContext> triesOf(RequestContext context) {
+        AtomicBoolean isRetry = new AtomicBoolean();
+        long first = MonotonicClock.SYSTEM.nanos();
+        return () -> isRetry.getAndSet(true)
+                ? context.toBuilder()
+                        .setRetryAfter(Times.toProto(MonotonicClock.SYSTEM.since(first)))
+                        .build()
+                : context;
     }
 
     /** Calls a method that is not known at compile time. */

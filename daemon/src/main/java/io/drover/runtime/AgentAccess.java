@@ -275,13 +275,27 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<Submitted> submit(Request request) {
-        return loop.ask(() -> seat.submit(request).thenApply(this::submitted));
+        return loop.ask(() -> seat.submit(request).thenApply(answer -> submitted(answer, publishView())));
     }
 
-    private Submitted submitted(AcceptedRequest answer) {
-        // The caller's next status must show what the request has changed.
-        Optional<Operation> operation = publishView()
-                .flatMap(view -> answer.operation().map(id -> view.operations().get(id)));
+    @Override
+    public CompletionStage<List<CompletableFuture<Submitted>>> submitTogether(List<Request> parts) {
+        return loop.ask(() -> {
+            List<CompletableFuture<AcceptedRequest>> answers = seat.submitTogether(parts);
+            return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                    .handle((_, _) -> {
+                        Optional<ClusterView> published = publishView();
+                        return answers.stream()
+                                .map(answer -> answer.thenApply(done -> submitted(done, published)))
+                                .toList();
+                    });
+        });
+    }
+
+    /** Takes a view that was published after the change, because the caller's next status must show that. */
+    private static Submitted submitted(AcceptedRequest answer, Optional<ClusterView> published) {
+        Optional<Operation> operation = published.flatMap(
+                view -> answer.operation().map(id -> view.operations().get(id)));
         return new Submitted(operation.map(OperationCodec::toProto), answer.plan(), answer.effects());
     }
 

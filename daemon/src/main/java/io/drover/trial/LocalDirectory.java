@@ -154,4 +154,9 @@ final class LocalDirectory {
         }
         return ClientFile.read(pointer).directory().map(Path::of);
     }
+
+    /** Returns whether the cluster's hosts are emulated Hyper-V hosts. */
+    boolean isEmulated() {
+        return Files.exists(path().resolve(HypervHosts.NAME + ".json"));
+    }
 }

@@ -1,5 +1,6 @@
 package io.drover.trial;
 
+import io.drover.client.AddedVms;
 import io.drover.client.ClusterClient;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.Care;
@@ -8,11 +9,14 @@ import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.RequestContext;
-import io.drover.proto.v1.StopVmRequest;
+import io.drover.proto.v1.StopVmsRequest;
 import io.drover.proto.v1.VmPriority;
+import io.drover.proto.v1.VmResult;
+import io.drover.proto.v1.VmResults;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
+import io.drover.shell.CommandException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** The guests of a local cluster. */
 final class LocalGuests {
@@ -45,28 +50,42 @@ final class LocalGuests {
         return guests;
     }
 
-    /** Adds a guest to the cluster, to be started on this node. */
-    static void add(ClusterClient client, String account, VmSpec guest, String node) {
-        AddVmRequest request = AddVmRequest.newBuilder()
-                .setContext(context(account))
-                .setSpec(guest)
-                .setNode(node)
-                .setDesired(DesiredState.DESIRED_STATE_RUNNING)
-                .build();
-        client.write(stub -> stub.addVm(request));
+    /** Adds guests to the cluster, to be started on these nodes. Returns one result for each. */
+    static List<VmResult> add(
+            ClusterClient client, String account, List<VmSpec> guests, Function<VmSpec, String> nodes) {
+        List<AddVmRequest> requests = guests.stream()
+                .map(guest -> AddVmRequest.newBuilder()
+                        .setSpec(guest)
+                        .setNode(nodes.apply(guest))
+                        .setDesired(DesiredState.DESIRED_STATE_RUNNING)
+                        .build())
+                .toList();
+        return AddedVms.add(client, requests, () -> context(account), _ -> {});
     }
 
     /** Turns off every guest that is not already off. The roles of an emulated Windows cluster end with its hosts. */
     static void turnOff(ClusterClient client, String account) {
-        for (VmStatus vm : managed(client.status())) {
-            if (vm.getDesired() != DesiredState.DESIRED_STATE_OFF || vm.getState() != VmState.VM_STATE_OFF) {
-                StopVmRequest request = StopVmRequest.newBuilder()
-                        .setContext(context(account))
-                        .setVm(vm.getName())
-                        .setTurnOff(true)
-                        .build();
-                client.write(stub -> stub.stopVm(request));
-            }
+        List<String> vms = managed(client.status()).stream()
+                .filter(vm ->
+                        vm.getDesired() != DesiredState.DESIRED_STATE_OFF || vm.getState() != VmState.VM_STATE_OFF)
+                .map(VmStatus::getName)
+                .toList();
+        if (!vms.isEmpty()) {
+            VmResults results = client.writeForVms(
+                    context(account),
+                    (stub, context, skip) -> stub.stopVms(StopVmsRequest.newBuilder()
+                            .setContext(context)
+                            .addAllVms(vms)
+                            .setSkip(skip)
+                            .setTurnOff(true)
+                            .build()),
+                    _ -> {});
+            results.getResultsList().stream()
+                    .filter(VmResult::hasRefusal)
+                    .findFirst()
+                    .ifPresent(refused -> {
+                        throw CommandException.of(refused.getRefusal());
+                    });
         }
     }
 

@@ -7,12 +7,15 @@ import io.drover.proto.v1.LeaseState;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.QuorumStatus;
 import io.drover.proto.v1.SetConfigRequest;
+import io.drover.proto.v1.VmResult;
 import io.drover.proto.v1.VmSpec;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -77,8 +80,17 @@ final class LocalStartup {
 
     /** Adds guests to these nodes in turn, and waits until they run. */
     void runGuests(List<VmSpec> guests, List<String> nodes) {
+        Map<VmSpec, String> nodeOf = new HashMap<>();
+        guests.forEach(guest -> nodeOf.put(guest, nodes.get(nodeOf.size() % nodes.size())));
+        List<VmResult> results =
+                LocalGuests.add(client, account, guests, guest -> Objects.requireNonNull(nodeOf.get(guest)));
         for (int i = 0; i < guests.size(); i++) {
-            add(guests.get(i), nodes.get(i % nodes.size()));
+            if (results.get(i).hasRefusal()) {
+                addAgain(
+                        guests.get(i),
+                        nodes.get(i % nodes.size()),
+                        CommandException.of(results.get(i).getRefusal()));
+            }
         }
         until(LocalGuests::notRunning);
         notes.accept("the VMs are running");
@@ -93,29 +105,20 @@ final class LocalStartup {
         return poller.until(status -> Optional.empty());
     }
 
-    private void add(VmSpec guest, String node) {
-        try {
-            LocalGuests.add(client, account, guest, node);
-        } catch (CommandException first) {
-            if (first.code() == ExitCode.USAGE) {
-                throw first;
-            }
-            addAgain(guest, node, first);
-        }
-    }
-
     private void addAgain(VmSpec guest, String node, CommandException first) {
         GetStatusResponse now = until(status -> Optional.empty());
-        if (!has(now, guest) && lacksMemory(now, guest, node)) {
+        if (first.code() == ExitCode.USAGE || (!has(now, guest) && lacksMemory(now, guest, node))) {
             throw first;
         }
         notes.accept(first.getMessage() + " (" + first.why() + "); trying again");
         until(status -> {
-            // A call whose answer was lost may have added it.
-            if (!has(status, guest)) {
-                LocalGuests.add(client, account, guest, node);
-            }
-            return Optional.empty();
+            return has(status, guest)
+                    ? Optional.empty()
+                    : LocalGuests.add(client, account, List.of(guest), _ -> node).stream()
+                            .filter(VmResult::hasRefusal)
+                            .map(result ->
+                                    CommandException.of(result.getRefusal()).getMessage())
+                            .findFirst();
         });
     }
 

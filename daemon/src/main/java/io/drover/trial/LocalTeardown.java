@@ -59,7 +59,10 @@ public final class LocalTeardown {
      */
     public void down(boolean keep) {
         List<ProcessHandle> agents = LocalProcess.alive(directory.processes());
-        if (!agents.isEmpty()) {
+        if (!keep && directory.isEmulated()) {
+            // Emulated guests end with their hosts, and nothing that an agent would store is kept.
+            agents.forEach(ProcessHandle::destroyForcibly);
+        } else if (!agents.isEmpty()) {
             turnGuestsOff();
         }
         List<ProcessHandle> left = new Reaper(directory.path()).end(agents, LocalProcess.alive(directory.children()));

@@ -1,9 +1,12 @@
 package io.drover.cli;
 
+import io.drover.api.Observers;
+import io.drover.api.ProblemTrailer;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddRuleResponse;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
+import io.drover.proto.v1.AddVmsRequest;
 import io.drover.proto.v1.AddVoterRequest;
 import io.drover.proto.v1.AddVoterResponse;
 import io.drover.proto.v1.ArmRequest;
@@ -60,6 +63,7 @@ import io.drover.proto.v1.RemoveRuleRequest;
 import io.drover.proto.v1.RemoveRuleResponse;
 import io.drover.proto.v1.RemoveVmRequest;
 import io.drover.proto.v1.RemoveVmResponse;
+import io.drover.proto.v1.RemoveVmsRequest;
 import io.drover.proto.v1.RemoveVoterRequest;
 import io.drover.proto.v1.RemoveVoterResponse;
 import io.drover.proto.v1.ReplicaRecovery;
@@ -69,12 +73,17 @@ import io.drover.proto.v1.SetConfigRequest;
 import io.drover.proto.v1.SetConfigResponse;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.SetVmResponse;
+import io.drover.proto.v1.SetVmsRequest;
 import io.drover.proto.v1.StartVmRequest;
 import io.drover.proto.v1.StartVmResponse;
+import io.drover.proto.v1.StartVmsRequest;
 import io.drover.proto.v1.StopVmRequest;
 import io.drover.proto.v1.StopVmResponse;
+import io.drover.proto.v1.StopVmsRequest;
 import io.drover.proto.v1.TestReplicasRequest;
 import io.drover.proto.v1.TestReplicasResponse;
+import io.drover.proto.v1.VmResult;
+import io.drover.proto.v1.VmResults;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.WatchEventsRequest;
@@ -96,7 +105,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** An agent that answers what a test wants, over real gRPC on the loopback address. */
 public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase implements AutoCloseable {
@@ -588,5 +601,101 @@ public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase
                         .setOperation(unlessDry(request.getContext().getDryRun()))
                         .addAllReplicas(nextPreview())
                         .build());
+    }
+
+    @Override
+    public void addVms(AddVmsRequest wish, StreamObserver<VmResults> observer) {
+        each(
+                wish.getVmsList().stream()
+                        .map(vm -> vm.toBuilder().setContext(wish.getContext()).build()),
+                vm -> vm.getSpec().getName(),
+                this::addVm,
+                VmResult.Builder::setAdded,
+                observer);
+    }
+
+    @Override
+    public void setVms(SetVmsRequest wish, StreamObserver<VmResults> observer) {
+        each(
+                wish.getVmsList().stream()
+                        .map(vm -> SetVmRequest.newBuilder()
+                                .setContext(wish.getContext())
+                                .setVm(vm)
+                                .putAllValues(wish.getValuesMap())
+                                .build()),
+                SetVmRequest::getVm,
+                this::setVm,
+                VmResult.Builder::setChanged,
+                observer);
+    }
+
+    @Override
+    public void removeVms(RemoveVmsRequest wish, StreamObserver<VmResults> observer) {
+        each(
+                wish.getVmsList().stream()
+                        .map(vm -> RemoveVmRequest.newBuilder()
+                                .setContext(wish.getContext())
+                                .setVm(vm)
+                                .build()),
+                RemoveVmRequest::getVm,
+                this::removeVm,
+                VmResult.Builder::setRemoved,
+                observer);
+    }
+
+    @Override
+    public void startVms(StartVmsRequest wish, StreamObserver<VmResults> observer) {
+        each(
+                wish.getVmsList().stream()
+                        .map(vm -> StartVmRequest.newBuilder()
+                                .setContext(wish.getContext())
+                                .setVm(vm)
+                                .build()),
+                StartVmRequest::getVm,
+                this::startVm,
+                VmResult.Builder::setStarted,
+                observer);
+    }
+
+    @Override
+    public void stopVms(StopVmsRequest wish, StreamObserver<VmResults> observer) {
+        each(
+                wish.getVmsList().stream()
+                        .map(vm -> StopVmRequest.newBuilder()
+                                .setContext(wish.getContext())
+                                .setVm(vm)
+                                .setTurnOff(wish.getTurnOff())
+                                .build()),
+                StopVmRequest::getVm,
+                this::stopVm,
+                VmResult.Builder::setStopped,
+                observer);
+    }
+
+    /** Answers a request about several VMs by the calls for one. Any failure but a refusal ends it. */
+    private static <Q, R> void each(
+            Stream<Q> parts,
+            Function<Q, String> name,
+            BiConsumer<Q, StreamObserver<R>> single,
+            BiConsumer<VmResult.Builder, R> put,
+            StreamObserver<VmResults> observer) {
+        VmResults.Builder all = VmResults.newBuilder();
+        for (Q part : parts.toList()) {
+            CompletableFuture<R> answer = new CompletableFuture<>();
+            single.accept(part, Observers.completing(answer));
+            VmResult.Builder result = all.addResultsBuilder().setVm(name.apply(part));
+            if (!answer.isCompletedExceptionally()) {
+                put.accept(result, answer.join());
+            } else if (Status.fromThrowable(answer.exceptionNow()).getCode() == Status.Code.UNAVAILABLE) {
+                observer.onError(answer.exceptionNow());
+                return;
+            } else {
+                result.setRefusal(ProblemTrailer.of(answer.exceptionNow()).orElseThrow());
+            }
+        }
+        observer.onNext(all.setTotal(all.getResultsCount())
+                .setDone(all.getResultsCount())
+                .build());
+        observer.onCompleted();
     }
 }

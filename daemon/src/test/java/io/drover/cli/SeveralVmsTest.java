@@ -3,7 +3,6 @@ package io.drover.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.drover.client.ClusterClient;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DiscoverVmsResponse;
@@ -21,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -174,10 +172,9 @@ class SeveralVmsTest {
     }
 
     @Test
-    void aRefusalHoldsUpNoOtherChangeOfItsBatchOrTheNext() {
+    void aRefusalHoldsUpNoOtherChange() {
         GetStatusResponse.Builder status = Samples.status().toBuilder().clearVms();
-        IntStream.rangeClosed(0, ClusterClient.BATCH)
-                .forEach(number -> status.addVmsBuilder().setName("vm" + number));
+        IntStream.rangeClosed(0, 3).forEach(number -> status.addVmsBuilder().setName("vm" + number));
         cluster.status(status.build())
                 .atNext(RemoveVmRequest.class)
                 .refuse(Status.FAILED_PRECONDITION, ProblemKind.PROBLEM_KIND_REFUSED, "not removed", "it migrates");
@@ -186,11 +183,11 @@ class SeveralVmsTest {
 
         assertThat(result.exit()).isEqualTo(ExitCode.REFUSED.number());
         assertThat(result.err()).contains("it migrates");
-        assertThat(result.out().lines()).hasSize(ClusterClient.BATCH).endsWith("removed VM vm" + ClusterClient.BATCH);
+        assertThat(result.out().lines()).hasSize(3).endsWith("removed VM vm3");
     }
 
     @Test
-    void aChangeOfABatchThatMeetsNoCoordinatorIsRepeatedWithItsId() {
+    void aRequestThatMeetsNoCoordinatorIsRepeatedWithItsId() {
         cluster.atNext(RemoveVmRequest.class)
                 .refuse(Status.UNAVAILABLE, ProblemKind.PROBLEM_KIND_NO_COORDINATOR, "not now", "no coordinator");
 
@@ -199,7 +196,13 @@ class SeveralVmsTest {
         assertThat(result.exit()).isZero();
         assertThat(result.out().lines()).containsExactly("removed VM Web1", "removed VM web2");
         assertThat(cluster.requests(RemoveVmRequest.class)).hasSize(3);
-        assertThat(Set.copyOf(cluster.requests(RemoveVmRequest.class))).hasSize(2);
+        assertThat(cluster.requests(RemoveVmRequest.class).stream()
+                        .map(request -> request.getContext().getRequestId())
+                        .distinct())
+                .hasSize(1);
+        assertThat(cluster.requests(RemoveVmRequest.class))
+                .map(request -> request.getContext().hasRetryAfter())
+                .containsExactly(false, true, true);
     }
 
     @Test

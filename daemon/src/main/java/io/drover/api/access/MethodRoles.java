@@ -71,6 +71,10 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getRestartVmMethod(),
                 ClusterServiceGrpc.getStopVmMethod(),
                 ClusterServiceGrpc.getMigrateVmMethod(),
+                ClusterServiceGrpc.getStartVmsMethod(),
+                ClusterServiceGrpc.getStopVmsMethod(),
+                ClusterServiceGrpc.getRestartVmsMethod(),
+                ClusterServiceGrpc.getMigrateVmsMethod(),
                 ClusterServiceGrpc.getCancelVmMethod(),
                 ClusterServiceGrpc.getCancelOperationMethod());
         declare(
@@ -99,6 +103,9 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getFailOverReplicasMethod(),
                 ClusterServiceGrpc.getTestReplicasMethod(),
                 ClusterServiceGrpc.getSetVmMethod(),
+                ClusterServiceGrpc.getAddVmsMethod(),
+                ClusterServiceGrpc.getSetVmsMethod(),
+                ClusterServiceGrpc.getRemoveVmsMethod(),
                 HostServiceGrpc.getLeaveMethod(),
                 RehearsalServiceGrpc.getRehearseMethod(),
                 RepairServiceGrpc.getRevertConfigurationMethod(),

@@ -86,13 +86,20 @@ final class ApiCalls {
         return tag.equals(exchange.getRequestHeaders().getFirst("If-None-Match"));
     }
 
+    /** The calls for the further results of one request differ only in how many they skip. */
+    private static Message withoutSkip(Message.Builder request) {
+        Optional.ofNullable(request.getDescriptorForType().findFieldByName("skip"))
+                .ifPresent(request::clearField);
+        return request.build();
+    }
+
     /** Names the caller in the events, whatever the request says. */
     private static void attribute(Message.Builder request, Visitor visitor, @Nullable String key) {
         FieldDescriptor field = request.getDescriptorForType().findFieldByName("context");
         if (field != null && request.getField(field) instanceof RequestContext given) {
             String id = key == null
                     ? given.getRequestId()
-                    : requestId(key, visitor, request.clone().clearField(field).build());
+                    : requestId(key, visitor, withoutSkip(request.clone().clearField(field)));
             request.setField(
                     field,
                     given.toBuilder().setActor(visitor.name()).setRequestId(id).build());

@@ -40,6 +40,7 @@ final class PageFiles {
             "dialog",
             "fields",
             "choosing",
+            "wish",
             "failover",
             "replicas",
             "replica-preview",

@@ -34,7 +34,7 @@ import picocli.CommandLine.Command;
             "Requires --reason, and --yes when run without a terminal."
                     + " Forced quorum ends when a majority of the nodes is reachable again."
         })
-final class QuorumForceCommand extends WriteCommand {
+public final class QuorumForceCommand extends WriteCommand {
     private static final String CONFIRMATION = "force";
     private static final Duration WITH_ELECTION = Duration.ofSeconds(50);
 

@@ -3,17 +3,16 @@ package io.drover.cli.cluster;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import io.drover.cli.cluster.RestoreCommand.Step;
-import io.drover.cli.command.Lookup;
 import io.drover.cli.command.WriteCommand;
+import io.drover.client.AddedVms;
 import io.drover.client.ClusterClient;
 import io.drover.model.problem.RefusalCode;
 import io.drover.proto.v1.AddVmRequest;
-import io.drover.proto.v1.AddVmResponse;
 import io.drover.proto.v1.Backup;
-import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.VmPriority;
+import io.drover.proto.v1.VmResult;
 import io.drover.proto.v1.VmSpec;
 import io.drover.shell.CommandException;
 import java.util.ArrayList;
@@ -25,9 +24,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The steps of a restore that add VMs. Those that start nothing go out in batches. */
+/** The steps of a restore that add VMs. They share a request, which the first of them makes. */
 final class RestoredVms {
+    /** Limits the time between the finding that a VM runs, and its addition as running. */
+    private static final int CHECKED_AT_ONCE = 1_000;
+
     private final WriteCommand command;
     private final ClusterClient client;
 
@@ -39,9 +42,7 @@ final class RestoredVms {
     /** Makes no call before a step is taken. */
     List<Step> steps(Backup missing, GetStatusResponse status) {
         Set<String> stopped = Set.copyOf(missing.getStoppedVmsList());
-        Set<String> running = Lookup.runningOutside(status);
         List<VmSpec> asTheyAre = new ArrayList<>();
-        List<VmSpec> runningAlready = new ArrayList<>();
         List<VmSpec> toStart = new ArrayList<>();
         for (VmSpec vm : inStartOrder(missing.getVmsList())) {
             // Unless records were lost, somebody has removed the VM, and it may now run in another cluster.
@@ -49,69 +50,60 @@ final class RestoredVms {
                     && !vm.getDiscovered()
                     && !stopped.contains(vm.getName())
                     && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
-            (!mayStart ? asTheyAre : running.contains(vm.getName()) ? runningAlready : toStart).add(vm);
+            (!mayStart ? asTheyAre : toStart).add(vm);
         }
-        List<Step> steps = new ArrayList<>();
-        Lists.partition(asTheyAre, ClusterClient.BATCH).forEach(batch -> steps.addAll(offOrAdopted(batch)));
-        steps.addAll(started(runningAlready));
-        toStart.forEach(vm -> steps.addAll(started(List.of(vm))));
-        return steps;
-    }
-
-    private List<Step> started(List<VmSpec> vms) {
-        Map<VmSpec, Supplier<AddVmResponse>> answers = add(vms, DesiredState.DESIRED_STATE_RUNNING);
-        return vms.stream()
-                .map(vm -> step("add " + vm.getName() + ", and start it if it is off", vm, () -> answers))
+        Supplier<Map<VmSpec, VmResult>> kept = Suppliers.memoize(() -> offOrAdopted(asTheyAre));
+        Supplier<Map<VmSpec, VmResult>> started =
+                Suppliers.memoize(() -> add(toStart, DesiredState.DESIRED_STATE_RUNNING));
+        return Stream.concat(
+                        asTheyAre.stream().map(vm -> step("add " + vm.getName() + " without starting it", vm, kept)),
+                        toStart.stream()
+                                .map(vm -> step("add " + vm.getName() + ", and start it if it is off", vm, started)))
                 .toList();
     }
 
     /** A VM is added as running only just after the cluster has said that it runs. */
-    private List<Step> offOrAdopted(List<VmSpec> batch) {
-        Supplier<Map<VmSpec, Supplier<AddVmResponse>>> answers = Suppliers.memoize(() -> {
-            Map<VmSpec, Supplier<AddVmResponse>> last = add(batch, DesiredState.DESIRED_STATE_OFF);
-            List<VmSpec> running = batch.stream()
-                    .filter(vm -> isRefusedAsRunning(Objects.requireNonNull(last.get(vm))))
+    private Map<VmSpec, VmResult> offOrAdopted(List<VmSpec> vms) {
+        Map<VmSpec, VmResult> results = new HashMap<>();
+        for (List<VmSpec> some : Lists.partition(vms, CHECKED_AT_ONCE)) {
+            results.putAll(add(some, DesiredState.DESIRED_STATE_OFF));
+            List<VmSpec> running = some.stream()
+                    .filter(vm -> isRefusedAsRunning(Objects.requireNonNull(results.get(vm))))
                     .toList();
-            last.putAll(add(running, DesiredState.DESIRED_STATE_RUNNING));
-            return last;
-        });
-        return batch.stream()
-                .map(vm -> step("add " + vm.getName() + " without starting it", vm, answers))
-                .toList();
-    }
-
-    /** Asking for the VM's answer sends its batch, and throws its refusal. */
-    private static Step step(String text, VmSpec vm, Supplier<Map<VmSpec, Supplier<AddVmResponse>>> answers) {
-        return new Step(text, false, () -> {
-            var _ = Objects.requireNonNull(answers.get().get(vm)).get();
-        });
-    }
-
-    private static boolean isRefusedAsRunning(Supplier<AddVmResponse> answer) {
-        try {
-            var _ = answer.get();
-            return false;
-        } catch (CommandException e) {
-            if (!RestoreCommand.isRefusal(e)) {
-                throw e;
-            }
-            return e.refusal() == RefusalCode.VM_RUNS;
+            results.putAll(add(running, DesiredState.DESIRED_STATE_RUNNING));
         }
+        return results;
     }
 
-    private Map<VmSpec, Supplier<AddVmResponse>> add(List<VmSpec> vms, DesiredState desired) {
+    /** The step throws its VM's refusal. */
+    private static Step step(String text, VmSpec vm, Supplier<Map<VmSpec, VmResult>> results) {
+        return new Step(text, false, () -> {
+            VmResult result = Objects.requireNonNull(results.get().get(vm));
+            if (result.hasRefusal()) {
+                throw CommandException.of(result.getRefusal());
+            }
+        });
+    }
+
+    private static boolean isRefusedAsRunning(VmResult result) {
+        return result.hasRefusal() && CommandException.of(result.getRefusal()).refusal() == RefusalCode.VM_RUNS;
+    }
+
+    private Map<VmSpec, VmResult> add(List<VmSpec> vms, DesiredState desired) {
         List<AddVmRequest> requests = vms.stream()
                 .map(vm -> AddVmRequest.newBuilder()
-                        .setContext(command.context(false))
                         .setSpec(vm)
                         .setDesired(desired)
                         .build())
                 .toList();
-        Iterator<Supplier<AddVmResponse>> answers = client.writeAll(
-                        ClusterServiceGrpc.getAddVmMethod(), requests, ClusterClient.WRITE_TRY)
+        Iterator<VmResult> results = AddedVms.add(
+                        client,
+                        requests,
+                        () -> command.context(false),
+                        done -> command.program().note(done + " of " + vms.size() + " VMs done"))
                 .iterator();
-        Map<VmSpec, Supplier<AddVmResponse>> byVm = new HashMap<>();
-        vms.forEach(vm -> byVm.put(vm, answers.next()));
+        Map<VmSpec, VmResult> byVm = new HashMap<>();
+        vms.forEach(vm -> byVm.put(vm, results.next()));
         return byVm;
     }
 

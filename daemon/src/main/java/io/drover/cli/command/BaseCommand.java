@@ -18,6 +18,11 @@ public abstract class BaseCommand implements Callable<Integer> {
         return (RootCommand) spec().root().userObject();
     }
 
+    /** Makes a command that was not parsed a part of this one, with its global options. */
+    final void adopt(BaseCommand step) {
+        step.spec = spec();
+    }
+
     /** Returns the parsed command spec. */
     CommandSpec spec() {
         CommandSpec set = spec;

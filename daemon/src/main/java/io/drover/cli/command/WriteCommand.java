@@ -7,6 +7,7 @@ import io.drover.cli.output.Printer;
 import io.drover.cli.output.ReportView;
 import io.drover.cli.output.StateLabels;
 import io.drover.client.ClusterClient;
+import io.drover.model.problem.RefusalCode;
 import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.CompatibilityReport;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -34,6 +36,8 @@ public abstract class WriteCommand extends BaseCommand.Client {
             names = "--dry-run",
             description = "Show what would be done and what would block it, without changing anything.")
     private boolean dryRun;
+
+    private boolean isStep;
 
     /** A command that acts on a node. */
     public abstract static class OfNode extends WriteCommand {
@@ -57,20 +61,20 @@ public abstract class WriteCommand extends BaseCommand.Client {
             T answer = write(client, call, true, within);
             print(answer, foreseen("would be done: " + title, answer));
             program().note("nothing was changed; run it without --dry-run to apply the changes");
-            boolean isBlocked = plan(answer).getBlockedCount() > 0
-                    || report(answer).filter(ReportView::isBlocked).isPresent();
-            return isBlocked ? ExitCode.REFUSED : ExitCode.DONE;
+            return isBlocked(answer) ? ExitCode.REFUSED : ExitCode.DONE;
         }
         if (program().asks()) {
-            foreseen(title, write(client, call, true, within)).forEach(program()::note);
-            if (!confirmed()) {
-                return ExitCode.FAILED;
-            }
+            Supplier<String> show = () -> {
+                T preview = write(client, call, true, within);
+                foreseen(title, preview).forEach(program()::note);
+                return digestOf(preview);
+            };
+            return onceConfirmed(show, context -> write(client, call, context, within))
+                    .map(answer -> follow(client, answer, wait))
+                    .orElse(ExitCode.FAILED);
         }
         T answer = write(client, call, false, within);
-        if (!program().asks()) {
-            foreseen(title, answer).forEach(program()::note);
-        }
+        foreseen(title, answer).forEach(program()::note);
         return follow(client, answer, wait);
     }
 
@@ -240,7 +244,11 @@ public abstract class WriteCommand extends BaseCommand.Client {
             }
             return ExitCode.DONE;
         }
-        OperationRecord ended = new OperationWatch(program(), client).untilEnd(started.getId());
+        return printEnd(answer, new OperationWatch(program(), client).untilEnd(started.getId()));
+    }
+
+    /** Prints a response with its operation as that has ended, and returns the exit code for that end. */
+    public final ExitCode printEnd(Message answer, OperationRecord ended) {
         Printer printer = program().printer();
         Message last = answer.toBuilder()
                 .setField(answer.getDescriptorForType().findFieldByName("operation"), ended)
@@ -251,7 +259,20 @@ public abstract class WriteCommand extends BaseCommand.Client {
 
     /** Prints the response for programs, or the lines for people. */
     public final void print(Message answer, List<String> lines) {
-        program().printer().print(() -> ProtoJson.tree(answer), () -> program().inLocalTime(lines));
+        if (isStep) {
+            program().inLocalTime(lines).forEach(program()::note);
+        } else {
+            program()
+                    .printer()
+                    .print(() -> ProtoJson.tree(answer), () -> program().inLocalTime(lines));
+        }
+    }
+
+    /** Runs another command first, with its own questions. What it prints is no part of this command's result. */
+    protected final ExitCode runAsStep(WriteCommand step, ClusterClient client) {
+        adopt(step);
+        step.isStep = true;
+        return step.run(client);
     }
 
     public final boolean isDryRun() {
@@ -269,8 +290,67 @@ public abstract class WriteCommand extends BaseCommand.Client {
             BiFunction<ClusterServiceBlockingStub, RequestContext, T> call,
             boolean dry,
             Duration within) {
-        RequestContext context = context(dry);
-        return client.write(stub -> call.apply(stub, context), within);
+        return write(client, call, context(dry), within);
+    }
+
+    private static <T> T write(
+            ClusterClient client,
+            BiFunction<ClusterServiceBlockingStub, RequestContext, T> call,
+            RequestContext context,
+            Duration within) {
+        Supplier<RequestContext> tries = ClusterClient.triesOf(context);
+        return client.write(stub -> call.apply(stub, tries.get()), within);
+    }
+
+    /**
+     * Shows a preview, and makes the change once the operator has confirmed it. If the cluster has changed meanwhile, it
+     * shows the preview anew.
+     *
+     * @param show shows the preview, and returns its digest
+     * @return empty if the operator declines
+     */
+    public final <T> Optional<T> onceConfirmed(Supplier<String> show, Function<RequestContext, T> change) {
+        while (true) {
+            String digest = show.get();
+            if (!confirmed()) {
+                return Optional.empty();
+            }
+            try {
+                return Optional.of(change.apply(
+                        context(false).toBuilder().setConfirmedPreview(digest).build()));
+            } catch (CommandException e) {
+                if (e.refusal() != RefusalCode.PREVIEW_OUTDATED) {
+                    throw e;
+                }
+                program().note("nothing was changed: " + e.why());
+            }
+        }
+    }
+
+    /** Returns the digest that a preview has; empty if it has none. */
+    public static String digestOf(Message preview) {
+        return Optional.ofNullable(preview.getDescriptorForType().findFieldByName("preview"))
+                .map(field -> (String) preview.getField(field))
+                .orElse("");
+    }
+
+    /** Returns the lines that tell what a response foresees, with or without a plan. */
+    public final List<String> previewOf(String title, Message answer) {
+        return answer.getDescriptorForType().findFieldByName("plan") == null
+                ? withEffects(title, answer)
+                : foreseen(title, answer);
+    }
+
+    /** Returns whether a preview shows that the change would fail. */
+    public static boolean isBlocked(Message answer) {
+        return plan(answer).getBlockedCount() > 0
+                || report(answer).filter(ReportView::isBlocked).isPresent();
+    }
+
+    /** Returns the operation that a response has begun, if any. */
+    public static Optional<OperationRecord> operationOf(Message answer) {
+        return part(answer, "operation", OperationRecord.class)
+                .filter(operation -> !operation.getId().isEmpty());
     }
 
     /** Returns who asks and why, with a new request ID. */

@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The {@code drover node} commands for nodes that are dead or need fencing. */
-final class FencingCommands {
+public final class FencingCommands {
     private FencingCommands() {}
 
     /** {@code drover node fence}. */
@@ -76,7 +76,7 @@ final class FencingCommands {
                 "Requires --reason, stating how you verified that the node is off."
                         + " Requires --yes when run without a terminal."
             })
-    static final class ConfirmDead extends WriteCommand.OfNode {
+    public static final class ConfirmDead extends WriteCommand.OfNode {
         @Option(
                 names = "--force",
                 description =

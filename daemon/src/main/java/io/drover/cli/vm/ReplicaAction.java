@@ -15,6 +15,7 @@ import io.drover.proto.v1.RequestContext;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
@@ -29,7 +30,7 @@ abstract class ReplicaAction<T extends Message> extends WriteCommand {
             names = "--node",
             paramLabel = "NODE",
             description = "Instead of names: the VMs whose primary copy is on this host.")
-    private String host = "";
+    String host = "";
 
     @Option(names = "--wait", description = "Show progress until the operation has finished.")
     private boolean wait;
@@ -45,6 +46,11 @@ abstract class ReplicaAction<T extends Message> extends WriteCommand {
 
     abstract CommandException withoutQuorum(String why);
 
+    /** Does what has to come first. Returns false if the operator declines that. */
+    boolean prepare(ClusterClient client) {
+        return true;
+    }
+
     @Override
     protected ExitCode run(ClusterClient client) {
         if (given.isEmpty() == host.isEmpty()) {
@@ -53,6 +59,9 @@ abstract class ReplicaAction<T extends Message> extends WriteCommand {
                     "specify either VMs or --node",
                     "",
                     "list the replicated VMs with: drover validate");
+        }
+        if (!prepare(client)) {
+            return ExitCode.FAILED;
         }
         T preview = preview(client);
         List<ReplicaRecovery> replicas = replicas(preview);
@@ -69,7 +78,15 @@ abstract class ReplicaAction<T extends Message> extends WriteCommand {
             return isRefused || !leftOut(replicas).isEmpty() ? ExitCode.REFUSED : ExitCode.DONE;
         } else if (program().asks()) {
             lines(view, replicas).forEach(program()::note);
-            return confirm() ? finish(client, beginAsPreviewed(client, replicas), replicas) : ExitCode.FAILED;
+            if (!confirm()) {
+                return ExitCode.FAILED;
+            }
+            return beginAsPreviewed(client, replicas)
+                    .map(answer -> finish(client, answer, replicas))
+                    .orElseGet(() -> {
+                        program().note("nothing was changed: the cluster has changed since the preview");
+                        return run(client);
+                    });
         }
         T answer = request(client, host.isEmpty() ? names(replicas) : List.of(), host, false);
         lines(view, replicas(answer)).forEach(program()::note);
@@ -116,15 +133,17 @@ abstract class ReplicaAction<T extends Message> extends WriteCommand {
                 program().colours());
     }
 
-    /** Names the VMs, so that none is included whose obstacle went away while the question was open. */
-    private T beginAsPreviewed(ClusterClient client, List<ReplicaRecovery> preview) {
+    /**
+     * Names the VMs, so that none is included whose obstacle went away while the question was open. Returns empty if the
+     * preview no longer holds.
+     */
+    private Optional<T> beginAsPreviewed(ClusterClient client, List<ReplicaRecovery> preview) {
         List<String> vms =
                 names(preview.stream().filter(RecoveryView::isPossible).toList());
         if (!routes(replicas(request(client, vms, "", true))).equals(routes(preview))) {
-            throw CommandException.of(
-                    ExitCode.REFUSED, "nothing was changed", "the preview is out of date", "run the command again");
+            return Optional.empty();
         }
-        return request(client, vms, "", false);
+        return Optional.of(request(client, vms, "", false));
     }
 
     private static Set<List<String>> routes(List<ReplicaRecovery> replicas) {
@@ -134,7 +153,7 @@ abstract class ReplicaAction<T extends Message> extends WriteCommand {
                 .collect(Collectors.toSet());
     }
 
-    private T request(ClusterClient client, List<String> vms, String node, boolean isDry) {
+    T request(ClusterClient client, List<String> vms, String node, boolean isDry) {
         return write(client, (stub, context) -> send(stub, context, vms, node), isDry);
     }
 

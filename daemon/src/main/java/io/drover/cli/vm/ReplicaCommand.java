@@ -1,13 +1,17 @@
 package io.drover.cli.vm;
 
+import io.drover.cli.cluster.QuorumForceCommand;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.Lookup;
+import io.drover.cli.node.FencingCommands;
 import io.drover.cli.output.RecoveryView;
 import io.drover.cli.output.ReplicationView;
 import io.drover.client.ClusterClient;
+import io.drover.model.problem.ObstacleKind;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.ReplicationFindingKind;
 import io.drover.platform.json.ProtoJson;
+import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.FailOverReplicasRequest;
 import io.drover.proto.v1.FailOverReplicasResponse;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code drover replica}. */
 @Command(
@@ -37,11 +42,57 @@ public final class ReplicaCommand {
             description = {
                 "Starts the Hyper-V replicas of VMs whose host has failed, in start order."
                         + " Writes that were not replicated are lost.",
-                "A fencing device or 'drover node confirm-dead' must have confirmed that the host is off."
-                        + " If the cluster has lost quorum, run 'drover quorum force' first.",
-                "Requires --yes when run without a terminal."
+                "The cluster needs quorum, and proof that the host is off. Where they are missing, --node asks for the"
+                        + " confirmations of 'drover quorum force' and 'drover node confirm-dead', which need --reason.",
+                "Requires --yes when run without a terminal. That alone gives neither of those confirmations."
             })
     static final class FailOver extends ReplicaAction<FailOverReplicasResponse> {
+        @Option(
+                names = "--force-quorum",
+                description =
+                        "With --node and --yes: force quorum if it is lost. Power off every unresponsive host first.")
+        private boolean forcesQuorum;
+
+        @Option(
+                names = "--confirm-dead",
+                description = "With --node and --yes: confirm that the host is powered off, if nothing proves that.")
+        private boolean confirmsDead;
+
+        @Override
+        boolean prepare(ClusterClient client) {
+            if (host.isEmpty() || isDryRun()) {
+                return true;
+            }
+            if ((forcesQuorum || program().asks())
+                    && lacksQuorum(client)
+                    && runAsStep(new QuorumForceCommand(), client) != ExitCode.DONE) {
+                return false;
+            }
+            if ((confirmsDead || program().asks()) && lacksProof(client)) {
+                FencingCommands.ConfirmDead confirmation = new FencingCommands.ConfirmDead();
+                confirmation.name = host;
+                return runAsStep(confirmation, client) == ExitCode.DONE;
+            }
+            return true;
+        }
+
+        /** An election alone is no loss of quorum. A mistyped host is found before anything is forced. */
+        private boolean lacksQuorum(ClusterClient client) {
+            GetStatusResponse status = client.status();
+            if (status.getNodesCount() > 0) {
+                var _ = Lookup.nodeToFence(status, host);
+            }
+            return status.getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR
+                    ? !status.getQuorate()
+                    : status.getQuorum().getSpare() < 0;
+        }
+
+        private boolean lacksProof(ClusterClient client) {
+            return replicas(request(client, List.of(), host, true)).stream()
+                    .flatMap(replica -> replica.getObstaclesList().stream())
+                    .anyMatch(obstacle -> obstacle.getKind().equals(ObstacleKind.NOT_CONFIRMED_OFF.label()));
+        }
+
         @Override
         protected ExitCode run(ClusterClient client) {
             requireAnswer("", "loses the writes that were not replicated");
@@ -81,7 +132,9 @@ public final class ReplicaCommand {
                     why,
                     "if an unresponsive node can be started, start it; otherwise:",
                     "1. switch every unresponsive host off, and keep it off",
-                    "2. on a remaining host: drover quorum force --reason TEXT",
+                    host.isEmpty()
+                            ? "2. on a remaining host: drover quorum force --reason TEXT"
+                            : "2. add --force-quorum --reason TEXT, or run on a remaining host: drover quorum force --reason TEXT",
                     "3. run this command again");
         }
     }

@@ -2,20 +2,20 @@ package io.drover.cli.vm;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.drover.cli.command.Lookup;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.StateLabels;
 import io.drover.cli.output.Table;
+import io.drover.client.AddedVms;
 import io.drover.client.ClusterClient;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
 import io.drover.proto.v1.Care;
-import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.DiscoverVmsResponse;
 import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.Manager;
+import io.drover.proto.v1.VmResult;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -34,13 +33,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Adds several VMs, one request each, so that one refusal does not hold up the others. It can be repeated. */
+/** Adds several VMs. One refusal does not hold up the others, so it can be repeated. */
 final class VmBatch {
-    private static final int PROGRESS_STEP = 50;
 
     private final WriteCommand command;
     private final ClusterClient client;
@@ -194,57 +191,39 @@ final class VmBatch {
     }
 
     private List<Outcome> tryEach(List<AddVmRequest> requests, boolean isDry) {
-        // Only VMs that run already are added together. For the others, the order decides where they start.
-        Set<String> running = Lookup.runningOutside(client.statusOf());
-        List<AddVmRequest> atOnce = requests.stream()
-                .filter(request -> !request.getTakeOver())
-                .filter(request -> runningOn.isEmpty()
-                        ? running.contains(request.getSpec().getName())
-                        : runningOn.containsKey(request))
-                .toList();
-        Iterator<Supplier<AddVmResponse>> answers = client.writeAll(
-                        ClusterServiceGrpc.getAddVmMethod(),
-                        atOnce.stream()
-                                .map(request -> request.toBuilder()
-                                        .setContext(command.context(isDry))
-                                        .build())
-                                .toList(),
-                        WriteCommand.WITH_HOSTS)
-                .iterator();
-        Map<AddVmRequest, Supplier<AddVmResponse>> sent = new HashMap<>();
-        atOnce.forEach(request -> sent.put(request, answers.next()));
+        List<VmResult> results = AddedVms.add(
+                client,
+                requests,
+                () -> command.context(isDry),
+                done -> command.program().note(done + " of " + requests.size() + " done"));
         List<Outcome> outcomes = new ArrayList<>();
-        for (AddVmRequest request : requests) {
-            outcomes.add(
-                    tryOne(request, sent.getOrDefault(request, () -> call(command, client, request, isDry)), isDry));
-            if (!isDry && outcomes.size() % PROGRESS_STEP == 0) {
-                command.program().note(outcomes.size() + " of " + requests.size() + " done");
-            }
+        for (int i = 0; i < requests.size(); i++) {
+            outcomes.add(outcome(requests.get(i), results.get(i), isDry));
         }
         outcomes.addAll(leftOut);
         return outcomes;
     }
 
-    private Outcome tryOne(AddVmRequest request, Supplier<AddVmResponse> call, boolean isDry) {
+    private Outcome outcome(AddVmRequest request, VmResult result, boolean isDry) {
         String name = request.getSpec().getName();
-        try {
-            AddVmResponse answer = call.get();
-            VmStatus vm = answer.getVm();
-            String node = vm.getNode().isEmpty() ? runningOn.getOrDefault(request, "") : vm.getNode();
-            return isDry
-                    ? new Outcome(name, Result.PLANNED, "", "", answer.getNotesList())
-                    : new Outcome(
-                            vm.getName().isEmpty() ? name : vm.getName(),
-                            Result.ADDED,
-                            node,
-                            StateLabels.protectionLevel(vm),
-                            answer.getNotesList());
-        } catch (CommandException e) {
-            if (e.code() != ExitCode.REFUSED && e.code() != ExitCode.USAGE) {
-                throw e;
-            }
-            return new Outcome(name, Result.REFUSED, "", "", List.of(e.why()));
+        AddVmResponse answer = result.getAdded();
+        VmStatus vm = answer.getVm();
+        if (result.hasRefusal()) {
+            return new Outcome(
+                    name,
+                    Result.REFUSED,
+                    "",
+                    "",
+                    List.of(CommandException.of(result.getRefusal()).why()));
+        } else if (isDry) {
+            return new Outcome(name, Result.PLANNED, "", "", answer.getNotesList());
         }
+        return new Outcome(
+                vm.getName().isEmpty() ? name : vm.getName(),
+                Result.ADDED,
+                vm.getNode().isEmpty() ? runningOn.getOrDefault(request, "") : vm.getNode(),
+                answer.hasVm() ? StateLabels.protectionLevel(vm) : "",
+                answer.getNotesList());
     }
 
     private ExitCode print(List<Outcome> outcomes) {

@@ -3,7 +3,6 @@ package io.drover.cli.vm;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.Choices;
 import io.drover.cli.command.Lookup;
-import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StatusView;
@@ -11,15 +10,19 @@ import io.drover.cli.output.VmDetails;
 import io.drover.client.ClusterClient;
 import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.CancelVmRequest;
-import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.DiskPlace;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.MigrateVmRequest;
+import io.drover.proto.v1.MigrateVmsRequest;
 import io.drover.proto.v1.MoveKind;
 import io.drover.proto.v1.RemoveVmRequest;
+import io.drover.proto.v1.RemoveVmsRequest;
 import io.drover.proto.v1.RestartVmRequest;
+import io.drover.proto.v1.RestartVmsRequest;
 import io.drover.proto.v1.StartVmRequest;
+import io.drover.proto.v1.StartVmsRequest;
 import io.drover.proto.v1.StopVmRequest;
+import io.drover.proto.v1.StopVmsRequest;
 import io.drover.proto.v1.StoragePlan;
 import io.drover.proto.v1.VmStatus;
 import io.drover.shell.CommandException;
@@ -90,21 +93,36 @@ public final class VmCommand {
 
     /** {@code drover vm remove}. */
     @Command(name = "remove", description = "Removes a VM from the cluster. The VM is not stopped or deleted.")
-    static final class Remove extends WriteCommand {
-        @Parameters(paramLabel = "VM", arity = "1..*", description = VmsCommand.NAMES)
-        private List<String> given = List.of();
+    static final class Remove extends VmsCommand {
+        private static String title(String name) {
+            return "remove VM " + name + " from the cluster; the VM is not stopped or deleted";
+        }
 
         @Override
-        protected ExitCode run(ClusterClient client) {
-            return new BulkChange<>(
-                            ClusterServiceGrpc.getRemoveVmMethod(),
-                            vm -> "remove VM " + vm + " from the cluster; the VM is not stopped or deleted",
-                            (vm, context) -> RemoveVmRequest.newBuilder()
+        ExitCode runForOne(ClusterClient client, String name) {
+            return carryOutAtOnce(
+                    client,
+                    title(name),
+                    (stub, context) -> stub.removeVm(RemoveVmRequest.newBuilder()
+                            .setContext(context)
+                            .setVm(name)
+                            .build()),
+                    _ -> List.of("removed VM " + name));
+        }
+
+        @Override
+        ExitCode runForSeveral(ClusterClient client, List<String> names) {
+            return new VmWish(
+                            this,
+                            client,
+                            names,
+                            Remove::title,
+                            (stub, context, skip) -> stub.removeVms(RemoveVmsRequest.newBuilder()
                                     .setContext(context)
-                                    .setVm(vm)
-                                    .build(),
-                            (vm, answer) -> List.of("removed VM " + vm))
-                    .applyTo(new VmNames(given), this, client);
+                                    .addAllVms(names)
+                                    .setSkip(skip)
+                                    .build()))
+                    .carryOut(result -> List.of("removed VM " + result.getVm()));
         }
     }
 
@@ -114,16 +132,35 @@ public final class VmCommand {
         @Option(names = "--wait", description = "Show progress until the VM is running.")
         private boolean wait;
 
+        private static String title(String name) {
+            return "start VM " + name;
+        }
+
         @Override
-        protected ExitCode run(ClusterClient client, String name) {
+        ExitCode runForOne(ClusterClient client, String name) {
             return carryOutOperation(
                     client,
-                    "start VM " + name,
+                    title(name),
                     wait,
                     (stub, context) -> stub.startVm(StartVmRequest.newBuilder()
                             .setContext(context)
                             .setVm(name)
                             .build()));
+        }
+
+        @Override
+        ExitCode runForSeveral(ClusterClient client, List<String> names) {
+            return new VmWish(
+                            this,
+                            client,
+                            names,
+                            Start::title,
+                            (stub, context, skip) -> stub.startVms(StartVmsRequest.newBuilder()
+                                    .setContext(context)
+                                    .addAllVms(names)
+                                    .setSkip(skip)
+                                    .build()))
+                    .begin(wait);
         }
     }
 
@@ -144,19 +181,37 @@ public final class VmCommand {
         @Option(names = "--wait", description = "Show progress until the VM is off.")
         private boolean wait;
 
+        private String title(String name) {
+            return off ? "turn VM " + name + " off immediately" : "ask the guest of VM " + name + " to shut down";
+        }
+
         @Override
-        protected ExitCode run(ClusterClient client, String name) {
-            String title =
-                    off ? "turn VM " + name + " off immediately" : "ask the guest of VM " + name + " to shut down";
+        ExitCode runForOne(ClusterClient client, String name) {
             return carryOutOperation(
                     client,
-                    title,
+                    title(name),
                     wait,
                     (stub, context) -> stub.stopVm(StopVmRequest.newBuilder()
                             .setContext(context)
                             .setVm(name)
                             .setTurnOff(off)
                             .build()));
+        }
+
+        @Override
+        ExitCode runForSeveral(ClusterClient client, List<String> names) {
+            return new VmWish(
+                            this,
+                            client,
+                            names,
+                            this::title,
+                            (stub, context, skip) -> stub.stopVms(StopVmsRequest.newBuilder()
+                                    .setContext(context)
+                                    .addAllVms(names)
+                                    .setSkip(skip)
+                                    .setTurnOff(off)
+                                    .build()))
+                    .begin(wait);
         }
     }
 
@@ -172,16 +227,35 @@ public final class VmCommand {
         @Option(names = "--wait", description = "Show progress until the VM is running again.")
         private boolean wait;
 
+        private static String title(String name) {
+            return "shut VM " + name + " down and start it again";
+        }
+
         @Override
-        protected ExitCode run(ClusterClient client, String name) {
+        ExitCode runForOne(ClusterClient client, String name) {
             return carryOutOperation(
                     client,
-                    "shut VM " + name + " down and start it again",
+                    title(name),
                     wait,
                     (stub, context) -> stub.restartVm(RestartVmRequest.newBuilder()
                             .setContext(context)
                             .setVm(name)
                             .build()));
+        }
+
+        @Override
+        ExitCode runForSeveral(ClusterClient client, List<String> names) {
+            return new VmWish(
+                            this,
+                            client,
+                            names,
+                            Restart::title,
+                            (stub, context, skip) -> stub.restartVms(RestartVmsRequest.newBuilder()
+                                    .setContext(context)
+                                    .addAllVms(names)
+                                    .setSkip(skip)
+                                    .build()))
+                    .begin(wait);
         }
     }
 
@@ -242,31 +316,52 @@ public final class VmCommand {
         @Option(names = "--wait", description = "Show progress until the VM has moved.")
         private boolean wait;
 
-        @Override
-        protected ExitCode run(ClusterClient client, String name) {
+        /** Returns the request without its context and its VM. */
+        private MigrateVmRequest move() {
             boolean isAuto = type.equals(Optional.of(Choices.AUTO));
             if (otherwise != MoveKind.MOVE_KIND_UNSPECIFIED && !isAuto) {
                 throw CommandException.of(
                         ExitCode.USAGE,
-                        "VM '" + name + "' was not migrated",
+                        "no VM was migrated",
                         "--otherwise applies only to --type auto",
                         "add --type auto, or omit --otherwise");
             }
+            return MigrateVmRequest.newBuilder()
+                    .setTarget(target)
+                    .setKind(type.orElse(MoveKind.MOVE_KIND_UNSPECIFIED))
+                    .setAutomatic(isAuto)
+                    .setOtherwise(otherwise)
+                    .setStorage(StoragePlan.newBuilder().setFolder(folder).addAllDisks(disks))
+                    .build();
+        }
+
+        @Override
+        ExitCode runForOne(ClusterClient client, String name) {
+            MigrateVmRequest move = move();
             return carryOut(
                     client,
                     "migrate VM " + name,
                     WITH_HOSTS,
                     wait,
-                    (stub, context) -> stub.migrateVm(MigrateVmRequest.newBuilder()
-                            .setContext(context)
-                            .setVm(name)
-                            .setTarget(target)
-                            .setKind(type.orElse(MoveKind.MOVE_KIND_UNSPECIFIED))
-                            .setAutomatic(isAuto)
-                            .setOtherwise(otherwise)
-                            .setStorage(
-                                    StoragePlan.newBuilder().setFolder(folder).addAllDisks(disks))
-                            .build()));
+                    (stub, context) -> stub.migrateVm(
+                            move.toBuilder().setContext(context).setVm(name).build()));
+        }
+
+        @Override
+        ExitCode runForSeveral(ClusterClient client, List<String> names) {
+            MigrateVmRequest move = move();
+            return new VmWish(
+                            this,
+                            client,
+                            names,
+                            name -> "migrate VM " + name,
+                            (stub, context, skip) -> stub.migrateVms(MigrateVmsRequest.newBuilder()
+                                    .setContext(context)
+                                    .addAllVms(names)
+                                    .setSkip(skip)
+                                    .setMove(move)
+                                    .build()))
+                    .begin(wait);
         }
     }
 
@@ -274,7 +369,12 @@ public final class VmCommand {
     @Command(name = "cancel", description = "Cancels a VM's migration. The VM stays on its current host.")
     static final class Cancel extends VmsCommand {
         @Override
-        protected ExitCode run(ClusterClient client, String name) {
+        ExitCode runForSeveral(ClusterClient client, List<String> names) {
+            return VmNames.eachOf(names, program(), name -> runForOne(client, name));
+        }
+
+        @Override
+        ExitCode runForOne(ClusterClient client, String name) {
             return carryOutOperation(
                     client,
                     "cancel the migration of VM " + name,

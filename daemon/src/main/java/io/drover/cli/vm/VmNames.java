@@ -42,20 +42,21 @@ record VmNames(List<String> given) {
                 .asMatchPredicate();
     }
 
-    /** Acts on the clustered VMs that are meant, one after the other. With several, a refusal does not hold up the rest. */
-    ExitCode each(RootCommand program, ClusterClient client, Function<String, ExitCode> act) {
+    /** Acts on the clustered VM that is named, or else on all that are meant. */
+    ExitCode act(ClusterClient client, Function<String, ExitCode> one, Function<List<String>, ExitCode> several) {
         if (isOne()) {
             String typed = given.get(0);
             // Only a name that the cluster cannot have needs the status.
-            return act.apply(
+            return one.apply(
                     VmId.of(typed).value().equals(typed)
                             ? typed
                             : Lookup.byNameOnHost(client.statusOf(typed), typed).orElse(typed));
         }
         // A mistyped name is found before anything is changed.
-        return eachOf(in(client.status()), program, act);
+        return several.apply(in(client.status()));
     }
 
+    /** Acts on VMs one after the other. A refusal does not hold up the rest. */
     static ExitCode eachOf(List<String> names, RootCommand program, Function<String, ExitCode> act) {
         return program.printingOneList(() -> {
             ExitCode code = ExitCode.DONE;

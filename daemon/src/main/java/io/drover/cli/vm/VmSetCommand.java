@@ -5,12 +5,14 @@ import io.drover.cli.command.WriteCommand;
 import io.drover.client.ClusterClient;
 import io.drover.model.settings.SettingDefinition;
 import io.drover.model.vm.VmSpec;
-import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.SetVmRequest;
+import io.drover.proto.v1.SetVmResponse;
+import io.drover.proto.v1.SetVmsRequest;
 import io.drover.shell.ExitCode;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -82,15 +84,30 @@ final class VmSetCommand extends WriteCommand {
         String what = values.entrySet().stream()
                 .map(value -> value.getKey() + "=" + value.getValue())
                 .collect(Collectors.joining(", "));
-        return new BulkChange<>(
-                        ClusterServiceGrpc.getSetVmMethod(),
-                        vm -> "set VM " + vm + ": " + what,
-                        (vm, context) -> SetVmRequest.newBuilder()
-                                .setContext(context)
-                                .setVm(vm)
-                                .putAllValues(values)
-                                .build(),
-                        (vm, answer) -> told(answer.getEffectsList()))
-                .applyTo(new VmNames(names), this, client);
+        UnaryOperator<String> title = vm -> "set VM " + vm + ": " + what;
+        return new VmNames(names)
+                .act(
+                        client,
+                        vm -> carryOutChange(
+                                client,
+                                title.apply(vm),
+                                (stub, context) -> stub.setVm(SetVmRequest.newBuilder()
+                                        .setContext(context)
+                                        .setVm(vm)
+                                        .putAllValues(values)
+                                        .build()),
+                                SetVmResponse::getEffectsList),
+                        vms -> new VmWish(
+                                        this,
+                                        client,
+                                        vms,
+                                        title,
+                                        (stub, context, skip) -> stub.setVms(SetVmsRequest.newBuilder()
+                                                .setContext(context)
+                                                .addAllVms(vms)
+                                                .setSkip(skip)
+                                                .putAllValues(values)
+                                                .build()))
+                                .carryOut(result -> told(result.getChanged().getEffectsList())));
     }
 }

@@ -35,7 +35,7 @@ final class LapseTracker {
 
     private Instant migratingAt = Instant.MIN;
 
-    /** The hosts of the last migration. */
+    /** The hosts that may have taken part in the last migration. */
     private List<NodeId> migrationHosts = List.of();
 
     /** When a view first lacked a confirmation; empty while the latest has one. */
@@ -113,6 +113,9 @@ final class LapseTracker {
         if (vm.phase() instanceof Phase.Migrating) {
             migratingAt = now;
             migrationHosts = List.copyOf(vm.phase().nodes());
+        } else if (confirmation.isEmpty() && VmWork.hasVanished(vm, workedOn, view)) {
+            migratingAt = now;
+            migrationHosts = List.copyOf(view.nodes().keySet());
         }
         missedAt = confirmation.isPresent() ? Optional.empty() : missedAt.or(() -> Optional.of(now));
         // A crash and its restart may both fall between two polls.
@@ -260,7 +263,7 @@ final class LapseTracker {
 
     /**
      * Returns whether the record and the reports may only disagree about a migration's switch-over. They show a stop
-     * once both hosts have polled their guests well after the VM was first missed.
+     * once all its hosts have polled their guests well after the VM was first missed.
      */
     private boolean mayBeOutOfStep(ClusterView view, Instant now) {
         Instant missed = missedAt.orElse(now);

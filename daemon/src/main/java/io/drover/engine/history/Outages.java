@@ -17,10 +17,12 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The VMs' outages, of which the uptime report, incidents and the summaries of failovers all tell. Not thread-safe. */
 public final class Outages {
     private final List<String> vms;
+    private final Predicate<String> hasFailedOver;
     private final Function<String, VmTimeline> timelines;
     private final Function<String, PeriodMap<Boolean>> memberships;
     private final Instant until;
@@ -29,17 +31,20 @@ public final class Outages {
     /**
      * Reads timelines.
      *
+     * @param hasFailedOver answers without the work of a timeline
      * @param memberships when each VM was in the cluster
      * @param until outages that begin later are left out
      * @param lastSeen the end of the history
      */
     Outages(
             List<String> vms,
+            Predicate<String> hasFailedOver,
             Function<String, VmTimeline> timelines,
             Function<String, PeriodMap<Boolean>> memberships,
             Instant until,
             Instant lastSeen) {
         this.vms = vms;
+        this.hasFailedOver = hasFailedOver;
         this.timelines = timelines;
         this.memberships = memberships;
         this.until = until;
@@ -140,7 +145,7 @@ public final class Outages {
     /** Returns the failovers that were decided, each with the outage in which it was. */
     public List<RecordedFailover> failovers() {
         List<RecordedFailover> all = new ArrayList<>();
-        for (String vm : vms) {
+        for (String vm : vms.stream().filter(hasFailedOver).toList()) {
             VmTimeline timeline = timelines.apply(vm);
             timeline.failovers().forEach(failover -> all.add(recorded(new VmId(vm), timeline, failover)));
         }

@@ -66,6 +66,12 @@ public final class Timelines {
     }
 
     public Outages outages() {
-        return new Outages(index.names(), this::of, vm -> membership(vm, true), until, lastSeen);
+        return new Outages(
+                index.names(),
+                vm -> index.vm(vm).hasFailedOver(),
+                this::of,
+                vm -> membership(vm, true),
+                until,
+                lastSeen);
     }
 }

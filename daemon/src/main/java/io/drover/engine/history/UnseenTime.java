@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,9 +26,11 @@ final class UnseenTime {
     /** How far a host's and a coordinator's times for one change may differ, by their clocks and unwritten data. */
     static final Duration TOLERANCE = Duration.ofSeconds(15);
 
+    private static final Duration MOMENT = Duration.ofSeconds(1);
+
     /** What a host finds whose guest has left it live, if it polls during the switch-over, or only after its next boot. */
     private static final Set<OutageCause> LIKE_A_MIGRATION =
-            Set.of(OutageCause.PAUSED, OutageCause.STOPPED, OutageCause.HOST_LOST);
+            Set.of(OutageCause.PAUSED, OutageCause.STOPPED, OutageCause.CRASHED, OutageCause.HOST_LOST);
 
     private static final Set<OutageCause> OFF = Set.of(OutageCause.CRASHED, OutageCause.NOT_STARTED);
     private static final Set<OutageCause> IN_MEMORY = Set.of(OutageCause.PAUSED, OutageCause.HUNG, OutageCause.STORAGE);
@@ -127,14 +128,25 @@ final class UnseenTime {
         Instant end = run.flatMap(GuestRun::bootedAt)
                 .map(boot -> TimeOrder.earlier(gap.to(), boot))
                 .orElse(gap.to());
-        // A host that has outlived its agent did not fail with its last report.
-        Instant hostLostAt = Objects.requireNonNullElse(
-                signsOfLife.headSet(gap.to(), true).higher(gap.from().plus(Watcher.GAP_MAX)), gap.from());
+        Instant start =
+                before.isEmpty() && outage.filter(UnseenTime::isHostLost).isPresent()
+                        ? lastSignOfLife(gap)
+                        : gap.from();
+        if (!start.isAfter(gap.from().plus(Watcher.GAP_MAX))) {
+            // As between two polls, so short a time is uptime. The outage then begins alike with and without the host's
+            // log.
+            down.remove(gap.from(), start);
+        }
         Instant mayHaveStartedAt = TimeOrder.earlier(end, earliestStarts.getOrDefault(gap.to(), end));
-        outage.ifPresent(found -> down.put(
-                isHostLost(found) && before.isEmpty() ? hostLostAt : gap.from(),
-                isHostLost(found) ? end : mayHaveStartedAt,
-                found));
+        outage.ifPresent(found -> down.put(start, isHostLost(found) ? end : mayHaveStartedAt, found));
+    }
+
+    /** Returns how long a host is known to have outlived its last report in a gap. */
+    private Instant lastSignOfLife(PeriodMap.Part<DownReason> gap) {
+        NavigableSet<Instant> signs = signsOfLife.subSet(gap.from(), false, gap.to(), true);
+        return Optional.ofNullable(signs.higher(gap.from().plus(Watcher.GAP_MAX)))
+                .or(() -> signs.stream().findFirst())
+                .orElse(gap.from());
     }
 
     private List<PeriodMap.Part<DownReason>> unknown() {
@@ -152,8 +164,11 @@ final class UnseenTime {
 
     private Optional<DownReason> afterUptime(PeriodMap.Part<DownReason> gap, Optional<DownReason> reported) {
         Optional<DownReason> next = down.at(gap.to()).or(() -> Optional.ofNullable(downUntilStart.get(gap.to())));
-        Optional<DownReason> evidence =
-                loss(gap).or(() -> reported.filter(found -> !found.isUnknown() && !mayHaveMigrated(gap, found)));
+        Optional<DownReason> evidence = loss(gap)
+                .or(() -> reported.filter(found -> !found.isUnknown() && !mayHaveMigrated(gap, found))
+                        // The end of a run is dated too roughly to explain a moment.
+                        .filter(_ ->
+                                down.at(gap.to()).isPresent() || gap.length().compareTo(MOMENT) > 0));
         Optional<DownReason> lostOwner = next.filter(UnseenTime::isHostLost);
         // A host that dies just after a migration still has the VM in its log. A longer gap can hide a failover.
         return next.filter(found -> found.cause().isLossOfHost())
@@ -200,6 +215,8 @@ final class UnseenTime {
     private Optional<DownReason> loss(PeriodMap.Part<DownReason> gap) {
         String lastHost = runEndingAt(gap.from()).map(GuestRun::host).orElse("");
         return losses.stream()
+                // No host is given up as quickly as a guest migrates.
+                .filter(_ -> gap.length().compareTo(Watcher.GAP_MAX) > 0)
                 .filter(loss -> loss.at().isAfter(gap.from())
                         && loss.at().isBefore(gap.to().plus(SHORT)))
                 .filter(loss -> lastHost.isEmpty() || lastHost.equals(loss.host()))

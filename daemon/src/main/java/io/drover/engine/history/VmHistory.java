@@ -1,5 +1,6 @@
 package io.drover.engine.history;
 
+import io.drover.model.history.DecidedFailover;
 import io.drover.model.history.VmFact;
 import java.lang.ref.SoftReference;
 import java.time.Instant;
@@ -86,6 +87,10 @@ final class VmHistory {
             resize();
             resolved.clear();
         }
+    }
+
+    boolean hasFailedOver() {
+        return Arrays.stream(facts, 0, size).anyMatch(DecidedFailover.class::isInstance);
     }
 
     /** Returns the entries in the order of their watches, and within one watch as they were added. */

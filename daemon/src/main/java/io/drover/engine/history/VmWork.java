@@ -118,6 +118,17 @@ final class VmWork {
                         && Suspicion.of(host, view).isEmpty());
     }
 
+    /** Returns whether the VM is gone from the host on which it last worked, as when somebody migrates it by hand. */
+    static boolean hasVanished(VmRecord vm, String lastHost, ClusterView view) {
+        return vm.has(OutsideAct.Kind.TAKEN_AWAY)
+                || (vm.phase() instanceof Phase.Placed placed
+                        && placed.owner().value().equals(lastHost)
+                        && Reports.isHeard(view, placed.owner())
+                        && Reports.guest(view, vm.id(), placed.owner())
+                                .filter(GuestReport::isInMemory)
+                                .isEmpty());
+    }
+
     /** Returns how long ago the host with the oldest report has polled its guests, of these hosts that are heard. */
     static Duration sinceOldestPoll(Collection<NodeId> hosts, ClusterView view) {
         return hosts.stream()
@@ -153,7 +164,7 @@ final class VmWork {
                 && (vm.spec().isUnleased()
                         ? host.record().isConfirmedOff() || PowerReadings.isOffNow(host, view)
                         : !new SilentHost(view, host).mayStillRun(vm));
-        if (vm.isParked() || vm.has(OutsideAct.Kind.SAVED) || vm.desired() == DesiredState.OFF || isProvedOff) {
+        if (vm.isParked() || vm.has(OutsideAct.Kind.SAVED) || isProvedOff) {
             return intent(vm, view).orElse(OutageCause.HOST_LOST);
         }
         return OutageCause.UNSEEN;

@@ -74,7 +74,13 @@ public final class Watcher {
                 .forEach(vm -> Objects.requireNonNull(vms.get(vm.id())).poll(vm, view, windows, now));
         requestLogs(view, isFirst);
         noteInheritedLosses(view);
-        watch.add(ended, NamedLogs.of(received, view), failovers.newIn(view));
+        Duration offset = Duration.between(view.now(), now);
+        watch.add(
+                ended,
+                NamedLogs.of(received, view),
+                failovers.newIn(view).stream()
+                        .map(each -> each.withAt(each.at().plus(offset)))
+                        .toList());
         ended.clear();
         received.clear();
         List<Lapse> open = new ArrayList<>();

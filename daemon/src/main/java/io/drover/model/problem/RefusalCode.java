@@ -36,6 +36,10 @@ public enum RefusalCode implements Labelled {
 
     /** The node is not a configured voter. */
     NOT_A_VOTER,
+    /** The VM that is to be added is in the cluster already. */
+    VM_EXISTS,
+    /** The request would no longer do what its confirmed preview showed. */
+    PREVIEW_OUTDATED,
 
     /** The agent does not offer the call: it is too old, or the call needs TLS. */
     UNKNOWN_CALL,

@@ -15,6 +15,8 @@ import io.drover.engine.coordinator.health.GuestResets;
 import io.drover.engine.coordinator.requests.AwaitedReports;
 import io.drover.engine.coordinator.requests.GuestNames;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.SeveralVms;
+import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.round.ClockStep;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.scheduling.operations.RoleOrders;
@@ -429,12 +431,29 @@ public final class CoordinatorSeat implements Election.Listener {
      */
     public CompletionStage<AcceptedRequest> submit(Request request) {
         CompletableFuture<AcceptedRequest> answer = new CompletableFuture<>();
-        if (!isSeated()) {
-            answer.completeExceptionally(WaitingRequests.noCoordinator("this node does not coordinate"));
-        } else if (requests.add(request, answer, loop.instant())) {
+        if (enqueue(request, answer, false)) {
             changed();
         }
         return answer;
+    }
+
+    /** Like {@link #submit}, for requests about one VM each. They are decided in order, and stored side by side. */
+    public List<CompletableFuture<AcceptedRequest>> submitTogether(List<Request> parts) {
+        List<CompletableFuture<AcceptedRequest>> answers = new ArrayList<>();
+        for (Request part : parts) {
+            answers.add(new CompletableFuture<>());
+            enqueue(part, answers.getLast(), true);
+        }
+        changed();
+        return answers;
+    }
+
+    private boolean enqueue(Request request, CompletableFuture<AcceptedRequest> answer, boolean isPart) {
+        if (!isSeated()) {
+            answer.completeExceptionally(WaitingRequests.noCoordinator("this node does not coordinate"));
+            return false;
+        }
+        return requests.add(request, answer, loop.instant(), isPart);
     }
 
     /** Coalesces a burst of changes into one round. Requests are not delayed. */
@@ -468,22 +487,48 @@ public final class CoordinatorSeat implements Election.Listener {
         if (isEngineDue || !requests.hasNext()) {
             runEngine();
         }
-        if (isSeated() && storing == 0) {
-            requests.next().ifPresent(this::decide);
+        if (!isSeated() || storing > 0 || !requests.hasNext()) {
+            return;
         }
-    }
-
-    private void decide(WaitingRequests.Waiting waiting) {
         if (engineDueAt.isEmpty()) {
             // Where rounds are long, requests still get half of the time.
             engineDueAt = OptionalLong.of(loop.nanos()
                     + TimeOrder.longer(REQUESTS_TURN, lastRoundTook).toNanos());
         }
-        requests.decide(waiting, view().orElseThrow(), loop.instant(), this::handOver)
-                .ifPresentOrElse(
-                        accepted ->
-                                store(accepted.proposal(), outcome -> requests.conclude(waiting, accepted, outcome)),
-                        this::changed);
+        ClusterView view = view().orElseThrow();
+        List<Request> parts = requests.nextParts();
+        if (!parts.isEmpty()) {
+            // The engine would take the preparation back, so the parts follow it at once.
+            SeveralVms.preparation(view, parts)
+                    .ifPresentOrElse(notes -> store(notes, _ -> decideParts()), this::decideParts);
+        } else if (decide(requests.next().orElseThrow(), view).isEmpty()) {
+            changed();
+        }
+    }
+
+    /** Decides a request, and returns what is being stored for it. */
+    private Optional<Proposal> decide(WaitingRequests.Waiting waiting, ClusterView view) {
+        Optional<Verdict.Accepted> verdict = requests.decide(waiting, view, loop.instant(), this::handOver);
+        verdict.ifPresent(
+                accepted -> store(accepted.proposal(), outcome -> requests.conclude(waiting, accepted, outcome)));
+        return verdict.map(Verdict.Accepted::proposal);
+    }
+
+    /** Decides the next parts for one turn, each as if those before it were stored. */
+    private void decideParts() {
+        Optional<ClusterView> view = view();
+        long end = loop.nanos() + REQUESTS_TURN.toNanos();
+        while (view.isPresent() && loop.nanos() - end < 0) {
+            ClusterView soFar = view.get();
+            view = requests.nextPart()
+                    .flatMap(part -> decide(part, soFar)
+                            .map(stored ->
+                                    Optional.of(stored.appliedTo(soFar)).filter(_ -> !SeveralVms.affectsOthers(stored)))
+                            .orElse(Optional.of(soFar)));
+        }
+        if (storing == 0) {
+            loop.execute(this::changed);
+        }
     }
 
     private void runEngine() {

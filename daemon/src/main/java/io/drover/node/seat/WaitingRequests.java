@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.requests.AwaitedReports;
 import io.drover.engine.coordinator.requests.Intake;
 import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.requests.SeveralVms;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.problem.ErrorKind;
@@ -51,11 +52,13 @@ final class WaitingRequests {
      *
      * @param arrivedAt from when its waits for host reports count
      * @param tries the number of write conflicts so far
+     * @param isPart whether it is one VM's part of a wish about several
      */
-    record Waiting(Request request, CompletableFuture<AcceptedRequest> answer, Instant arrivedAt, int tries) {}
+    record Waiting(
+            Request request, CompletableFuture<AcceptedRequest> answer, Instant arrivedAt, int tries, boolean isPart) {}
 
     /** Queues a request, or refuses it and returns false if the queue is full. */
-    boolean add(Request request, CompletableFuture<AcceptedRequest> answer, Instant now) {
+    boolean add(Request request, CompletableFuture<AcceptedRequest> answer, Instant now, boolean isPart) {
         if (queue.size() + aside.size() >= LIMIT) {
             answer.completeExceptionally(new RequestException(RequestError.of(
                     ErrorKind.REFUSED,
@@ -64,7 +67,7 @@ final class WaitingRequests {
                     "try again in a few seconds")));
             return false;
         }
-        queue.add(new Waiting(request, answer, now, 0));
+        queue.add(new Waiting(request, answer, now, 0, isPart));
         return true;
     }
 
@@ -78,9 +81,20 @@ final class WaitingRequests {
         return Optional.ofNullable(queue.poll());
     }
 
+    /** Returns the parts of wishes about several VMs that are next in the queue, and leaves them there. */
+    List<Request> nextParts() {
+        return queue.stream().takeWhile(Waiting::isPart).map(Waiting::request).toList();
+    }
+
+    /** Removes and returns the next request, if it is such a part. */
+    Optional<Waiting> nextPart() {
+        return queue.isEmpty() || !queue.element().isPart ? Optional.empty() : next();
+    }
+
     /** Requeues a request at the front. */
     private void tryAgain(Waiting waiting) {
-        queue.addFirst(new Waiting(waiting.request, waiting.answer, waiting.arrivedAt, waiting.tries + 1));
+        queue.addFirst(
+                new Waiting(waiting.request, waiting.answer, waiting.arrivedAt, waiting.tries + 1, waiting.isPart));
     }
 
     List<Request> aside() {
@@ -114,8 +128,9 @@ final class WaitingRequests {
     Optional<Verdict.Accepted> decide(Waiting waiting, ClusterView view, Instant now, Consumer<String> stepDown) {
         Request request = References.resolve(view, waiting.request());
         if (awaitsOwners(view, request, waiting.arrivedAt(), now)
+                || (waiting.isPart && SeveralVms.follows(view, request, aside()))
                 || (now.isBefore(waiting.arrivedAt().plus(HOSTS_WORD)) && AwaitedReports.isAwaited(view, request))) {
-            aside.add(new Waiting(request, waiting.answer, waiting.arrivedAt, waiting.tries));
+            aside.add(new Waiting(request, waiting.answer, waiting.arrivedAt, waiting.tries, waiting.isPart));
             return Optional.empty();
         }
         Verdict verdict = Intake.answer(view, request);

@@ -4,6 +4,7 @@ import { plain, sentence, size, table, words } from "./format.js";
 import { refusal, remedy, stepsOr } from "./remedy.js";
 import { field, offers } from "./fields.js";
 import { call } from "./live.js";
+import { carryOut, wishOf } from "./wish.js";
 
 /** @import * as api from "./api.js" */
 /** @import {Field, Offers} from "./fields.js" */
@@ -32,13 +33,16 @@ import { call } from "./live.js";
 /**
  * @typedef {Record<string, any>} Form by field: a boolean for a checkbox, otherwise a text
  * @typedef {{values: Record<string, string>, note: string}} Proposal values that are put into the form, and need another dry run
- * @typedef {{plan?: api.Plan, report?: api.CompatibilityReport, notes?: string[], effects?: string[]}} Foresight
+ * @typedef {{plan?: api.Plan, report?: api.CompatibilityReport, notes?: string[], effects?: string[], preview?: string}} Foresight
  * @typedef {{subject?: string, request: object, key: string, answer?: Foresight, problem?: Problem, isDone?: boolean,
  *   isIncomplete?: boolean}} Change
  */
 
 const TYPING_MILLIS = 250;
+const OUTDATED = "preview_outdated";
 const REASON = { name: "reason", label: "Reason (recorded in the event history)" };
+
+const newKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
 
 const dialog = /** @type {HTMLDialogElement} */ (document.querySelector("dialog"));
 
@@ -121,6 +125,9 @@ export function ask(action) {
   /** @type {Offers | undefined} */
   let offered;
   let isBusy = false;
+  // The digest of the one preview of several VMs, and whether the cluster has just refused a preview as outdated.
+  let together = "";
+  let wasOutdated = false;
   /** @type {number | undefined} */
   let typing;
 
@@ -149,6 +156,7 @@ export function ask(action) {
   /** @param {{target: HTMLInputElement}} [event] */
   function edited(event) {
     if (event?.target.name === "reason") return;
+    wasOutdated = false;
     if (!isManual) return check(event ? TYPING_MILLIS : 0);
     changes = [];
     isBusy = false;
@@ -190,7 +198,7 @@ export function ask(action) {
   /** @param {number} afterMillis */
   function check(afterMillis) {
     // A repeated submission keeps its key, so that a lost answer cannot start a second operation.
-    changes = requests(values(), offered).map((change) => ({ ...change, key: crypto.getRandomValues(new Uint32Array(4)).join("-") }));
+    changes = requests(values(), offered).map((change) => ({ ...change, key: newKey() }));
     draw();
     clearTimeout(typing);
     /** @param {Change} change */
@@ -199,7 +207,36 @@ export function ask(action) {
       if (!change.problem) Object.assign(change, await call(method, { ...change.request, context: { dryRun: true } }));
       propose(change);
     };
-    typing = setTimeout(() => inTurn(changes, dryRun), afterMillis);
+    typing = setTimeout(async () => {
+      if (!wish()) return inTurn(changes, dryRun);
+      const shown = changes;
+      const { preview = "", problem } = await atOnce({ dryRun: true }, newKey(), Object.assign);
+      if (changes !== shown) return;
+      together = preview;
+      if (problem) changes.forEach((change) => Object.assign(change, { answer: undefined, problem }));
+      draw();
+    }, afterMillis);
+  }
+
+  const wish = () => (prepare ? undefined : wishOf(method, changes.map(({ request }) => request)));
+
+  /**
+   * Makes one request for all changes, and draws their outcomes as they come.
+   * @type {(context: object, key: string, take: (change: Change, outcome: {answer?: object, problem?: Problem}) => void) =>
+   *   Promise<{preview?: string, problem?: Problem}>}
+   */
+  async function atOnce(context, key, take) {
+    const shown = changes;
+    const all = wish();
+    isBusy = true;
+    draw();
+    const goesOn = () => {
+      if (changes === shown && holder.isConnected) draw();
+      return changes === shown && dialog.open && holder.isConnected;
+    };
+    const end = all ? await carryOut(all, context, key, (index, outcome) => take(shown[index], outcome), goesOn) : {};
+    if (changes === shown) isBusy = false;
+    return end;
   }
 
   /** @param {Change} change */
@@ -209,10 +246,22 @@ export function ask(action) {
   async function submit(event) {
     event.preventDefault();
     const submitted = changes.filter(isReady);
-    await inTurn(submitted, async (change) => {
-      const { problem } = await call(method, { ...change.request, context: { reason: values().reason } }, change.key);
-      Object.assign(change, { problem, isDone: !problem });
-    });
+    const { reason } = values();
+    if (wish()) {
+      const { problem } = await atOnce({ reason, confirmedPreview: together }, changes[0].key, (change, { problem }) =>
+        Object.assign(change, { answer: problem ? undefined : change.answer, problem, isDone: !problem }),
+      );
+      if (problem) submitted.filter((change) => !change.isDone).forEach((change) => Object.assign(change, { problem }));
+      draw();
+    } else {
+      await inTurn(submitted, async (change) => {
+        const context = { reason, confirmedPreview: change.answer?.preview };
+        const { problem } = await call(method, { ...change.request, context }, change.key);
+        Object.assign(change, { problem, isDone: !problem });
+      });
+    }
+    wasOutdated = submitted.some((change) => change.problem?.code === OUTDATED);
+    if (wasOutdated) return check(0);
     if (holder.isConnected && submitted.every((change) => change.isDone)) dialog.close();
   }
 
@@ -235,6 +284,7 @@ export function ask(action) {
       html`
         <section class="preview" aria-live="polite" aria-labelledby="preview" tabindex="0">
           <h3 id="preview">Preview</h3>
+          ${wasOutdated ? html`<p class="refusal" role="alert">Nothing was changed, because the cluster has changed since the preview. This is the new one.</p>` : nothing}
           ${changes.length ? preview(changes, present, asFields) : html`<p class="muted">${hint}</p>`}
         </section>`,
     ];

@@ -104,6 +104,11 @@ public final class Adoption {
         return copy.found().isRole() && outcome instanceof Add add ? ofRole(asked, copy, add) : outcome;
     }
 
+    /** Returns whether a name has lost letters, as in an export of Windows PowerShell, so that its GUID has to decide. */
+    private static boolean isGarbled(String typed, Copy copy, String identifier) {
+        return (typed.contains("?") || typed.contains("\uFFFD")) && isIdentifierOf(copy, identifier);
+    }
+
     private static List<Copy> named(AskedVm asked, Discovery found) {
         String typed = Printable.line(asked.name());
         String name = NameMatch.of(typed, found.names()).orElse(typed);
@@ -111,7 +116,9 @@ public final class Adoption {
         return found.copies().stream()
                 .filter(copy -> copy.vm().hypervisorId().isEmpty()
                         ? copy.vm().name().equals(asked.name())
-                        : copy.names().anyMatch(name::equals) || isIdentifierOf(copy, typed))
+                        : copy.names().anyMatch(name::equals)
+                                || isIdentifierOf(copy, typed)
+                                || isGarbled(typed, copy, identifier))
                 .filter(copy -> identifier.isEmpty() || copy.vm().hypervisorId().equalsIgnoreCase(identifier))
                 .toList();
     }

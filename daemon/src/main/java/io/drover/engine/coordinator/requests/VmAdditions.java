@@ -171,7 +171,10 @@ final class VmAdditions {
         return namesake(view, id)
                 .filter(_ -> isNew)
                 .map(known -> Verdicts.refused(
-                        what, "the cluster has a VM of that name", Remedy.of(ActionKind.SHOW_VM, known)))
+                        RefusalCode.VM_EXISTS,
+                        what,
+                        "the cluster has a VM of that name",
+                        Remedy.of(ActionKind.SHOW_VM, known)))
                 .or(() -> view.vms()
                         .withIdentifier(request.spec().hypervisorId())
                         .filter(_ -> isNew)

@@ -167,10 +167,20 @@ final class VmRequests {
     private static Optional<Proposal.Put> ofOwner(ClusterView view, VmRecord vm) {
         return vm.phase() instanceof Phase.Placed placed
                 ? view.node(placed.owner())
-                        .map(node -> mayKeepRunning(view, vm, node)
+                        .map(node -> ownerToNote(view, vm).isPresent()
                                 ? new Proposal.Put.Node(node.record()
                                         .withUnmanaged(node.record().unmanaged().with(vm.id())))
                                 : new Proposal.Put.Unchanged(node.id()))
+                : Optional.empty();
+    }
+
+    /** Returns the VM's owner, if that may keep running the VM after its removal, and its record does not say so yet. */
+    static Optional<NodeId> ownerToNote(ClusterView view, VmRecord vm) {
+        return vm.phase() instanceof Phase.Placed placed
+                ? view.node(placed.owner())
+                        .filter(node -> mayKeepRunning(view, vm, node)
+                                && !node.record().unmanaged().vms().contains(vm.id()))
+                        .map(NodeView::id)
                 : Optional.empty();
     }
 

@@ -127,7 +127,15 @@ public final class StartOrder {
         boolean isComing = vm.phase() instanceof Phase.Stopped
                 ? StartPolicy.startsByItself(round, vm)
                 : (vm.phase() instanceof Phase.Assigned || isAbsent(round.view(), vm)) && !waitsForItsHost(round, vm);
-        return (isComing || isInPlannedFailover(round, vm)) && !vm.isBlockedByCopy();
+        return (isComing || isInPlannedFailover(round, vm) || isRestarting(round, vm)) && !vm.isBlockedByCopy();
+    }
+
+    /** Whether a VM is being shut down for a restart that somebody has asked for. */
+    private static boolean isRestarting(Round round, VmRecord vm) {
+        return vm.stopRequest()
+                .flatMap(request -> round.operation(request.operation()))
+                .filter(operation -> operation.isRestart() && !operation.state().isFinal())
+                .isPresent();
     }
 
     /** Whether a VM is about to restart by a planned failover, although it may still be running. */
