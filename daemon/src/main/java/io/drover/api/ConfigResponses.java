@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.SettingTable;
@@ -56,7 +57,11 @@ public final class ConfigResponses {
             RuleStatus.Builder status = RuleStatus.newBuilder().setRule(PolicyCodec.toProto(rule));
             RuleStates.Broken state = broken.get(rule.name());
             if (state == null) {
-                status.setHolds(true);
+                List<VmId> unknown = rule.vms().stream()
+                        .filter(vm -> !view.vms().containsKey(vm))
+                        .toList();
+                status.setHolds(true)
+                        .addAllUnknownVms(unknown.stream().map(VmId::value).toList());
             } else {
                 status.setWhere(state.where()).setWhy(state.why());
             }
@@ -81,6 +86,7 @@ public final class ConfigResponses {
                                 .orElse(""))
                         .setDefaultValue(setting.defaultText())
                         .setLabel(setting.label())
+                        .setTerm(setting.term())
                         .setMeaning(setting.meaning())
                         .addAllChoices(setting.choices())
                         .setListOf(setting.listOf())

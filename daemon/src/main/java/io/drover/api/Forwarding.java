@@ -5,6 +5,8 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
+import io.drover.model.remedy.ActionKind;
+import io.drover.model.remedy.Remedy;
 import io.drover.platform.remote.LostCalls;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -105,8 +107,8 @@ public final class Forwarding {
                         ErrorKind.NO_COORDINATOR,
                         what,
                         "no coordinator answers; another is elected within seconds",
-                        "try again in a few seconds",
-                        "drover status")
-                : RequestError.of(ErrorKind.NO_COORDINATOR, what, why.text(), "drover status");
+                        Remedy.of("try again in a few seconds"),
+                        Remedy.of(ActionKind.SHOW_STATUS))
+                : RequestError.of(ErrorKind.NO_COORDINATOR, what, why.text(), Remedy.of(ActionKind.SHOW_STATUS));
     }
 }

@@ -463,8 +463,8 @@ public final class RequestCodec {
         try {
             return read.get();
         } catch (IllegalArgumentException e) {
-            throw new RequestException(RequestError.of(
-                    ErrorKind.USAGE, "the request is not accepted", String.valueOf(e.getMessage()), "drover --help"));
+            throw new RequestException(
+                    RequestError.of(ErrorKind.USAGE, "the request is not accepted", String.valueOf(e.getMessage())));
         }
     }
 

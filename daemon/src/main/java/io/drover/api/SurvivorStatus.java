@@ -82,7 +82,8 @@ public final class SurvivorStatus {
         status.getVmsBuilderList().forEach(this::correct);
 
         Fault lead = recent.flatMap(coordinator -> handover(coordinator, missing))
-                .orElseGet(() -> out.isEmpty() ? withReplicas(why) : WindowsFaults.withoutCoordinator(why, out));
+                .orElseGet(() ->
+                        out.isEmpty() ? withWindows(withReplicas(why)) : WindowsFaults.withoutCoordinator(why, out));
         Stream<Fault> others = FaultMessages.problems(status)
                 .filter(fault -> isKnown(fault, out))
                 .map(SurvivorStatus::withPossibleRemedy);
@@ -126,6 +127,22 @@ public final class SurvivorStatus {
     /** A host that has left disturbs nothing, unless a rolling update is about to bring it back. */
     private static boolean mayHoldVote(NodeView node) {
         return node.live().isPresent() || node.record().isPausedByUpdate();
+    }
+
+    /** Says that the roles do not depend on Drover, as long as their Windows cluster answers. */
+    private Fault withWindows(Fault why) {
+        return new WindowsClusters(view).all().isEmpty()
+                ? why
+                : new Fault(
+                        why.kind(),
+                        why.subject(),
+                        why.cause(),
+                        why.nodes(),
+                        why.vms(),
+                        why.remedy(),
+                        why.text() + "; Windows still fails its roles over",
+                        why.isPlanned(),
+                        why.ownToDo());
     }
 
     /** With a third voter, the others may have quorum, and forcing it here would split the cluster. */

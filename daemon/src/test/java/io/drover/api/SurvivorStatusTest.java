@@ -225,7 +225,9 @@ class SurvivorStatusTest {
         void aPartnerThatWindowsCountsAsUpIsNotCalledDown() {
             GetStatusResponse.Builder status = status();
 
-            assertThat(FaultMessages.all(status)).containsExactly(FaultCatalog.cutOff(HV1));
+            assertThat(FaultMessages.all(status))
+                    .map(Fault::text)
+                    .containsExactly(FaultCatalog.cutOff(HV1).text() + "; Windows still fails its roles over");
             assertThat(status.getNodes(1).getMessage()).isEqualTo("its state is not known without a coordinator");
         }
 

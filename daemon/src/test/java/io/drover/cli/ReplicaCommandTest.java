@@ -206,11 +206,12 @@ class ReplicaCommandTest {
     }
 
     @Test
-    void aPreviewThatHasChangedIsNotCarriedOut() {
+    void aPreviewThatHasChangedIsShownAnew() {
         cluster.replicas(DC).replicas(DC.toBuilder().setTarget("hv3").build());
         run.atTerminal("failover");
 
-        assertThat(drover(3, "replica failover dc1").err()).contains("out of date");
+        assertThat(drover(1, "replica failover dc1").err())
+                .containsSubsequence("hv2", "has changed since the preview", "hv3");
         assertThat(failovers()).isEmpty();
     }
 

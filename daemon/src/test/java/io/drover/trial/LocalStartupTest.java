@@ -8,20 +8,23 @@ import io.drover.client.AgentList;
 import io.drover.client.ClusterClient;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.proto.v1.AddVmRequest;
-import io.drover.proto.v1.AddVmResponse;
+import io.drover.proto.v1.AddVmsRequest;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
+import io.drover.proto.v1.Problem;
+import io.drover.proto.v1.ProblemKind;
 import io.drover.proto.v1.SetConfigRequest;
 import io.drover.proto.v1.SetConfigResponse;
+import io.drover.proto.v1.VmResult;
+import io.drover.proto.v1.VmResults;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.Server;
-import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -160,22 +163,24 @@ class LocalStartupTest {
         }
 
         @Override
-        public synchronized void addVm(AddVmRequest request, StreamObserver<AddVmResponse> answer) {
-            String name = request.getSpec().getName();
-            if (refusals-- > 0) {
-                answer.onError(Status.FAILED_PRECONDITION
-                        .withDescription(name + " is refused")
-                        .asRuntimeException());
-                return;
+        public synchronized void addVms(AddVmsRequest request, StreamObserver<VmResults> answer) {
+            VmResults.Builder results = VmResults.newBuilder().setTotal(request.getVmsCount());
+            for (AddVmRequest vm : request.getVmsList()) {
+                String name = vm.getSpec().getName();
+                boolean isRefused = refusals-- > 0;
+                if (!isRefused) {
+                    changes.add("add " + name);
+                    status.addVmsBuilder().setName(name).setState(VmState.VM_STATE_RUNNING);
+                }
+                VmResult.Builder result = results.addResultsBuilder().setVm(name);
+                if (isRefused || failsAfterAdding) {
+                    result.setRefusal(Problem.newBuilder()
+                            .setKind(ProblemKind.PROBLEM_KIND_REFUSED)
+                            .setWhat(name + " is refused"));
+                }
             }
-            changes.add("add " + name);
-            status.addVmsBuilder().setName(name).setState(VmState.VM_STATE_RUNNING);
-            if (failsAfterAdding) {
-                answer.onError(Status.INTERNAL.asRuntimeException());
-            } else {
-                answer.onNext(AddVmResponse.getDefaultInstance());
-                answer.onCompleted();
-            }
+            answer.onNext(results.build());
+            answer.onCompleted();
         }
     }
 }

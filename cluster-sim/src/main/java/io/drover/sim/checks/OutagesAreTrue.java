@@ -63,7 +63,7 @@ final class OutagesAreTrue extends Invariant {
 
     private final Set<Checks.UptimeFigures.Outage> told = new LinkedHashSet<>();
 
-    /** When each guest stopped, other than for the switch-over of a migration. */
+    /** When each guest stopped or began anew, other than for the switch-over of a migration. */
     private final Map<VmId, NavigableSet<Long>> stops = new TreeMap<>();
 
     /** The roles that went down with their host or its cluster service, and are still down. */
@@ -93,6 +93,10 @@ final class OutagesAreTrue extends Invariant {
         long now = cluster.world().kernel().now();
         boolean wasWorking = workingTime(vm, now - MOMENT, now) == MOMENT;
         note(vm, now);
+        if (isExecuting && why == GuestEvent.STARTS) {
+            // A guest that a fenced host still runs is replaced, and what it did meanwhile is lost.
+            stops.computeIfAbsent(vm, _ -> new TreeSet<>()).add(now);
+        }
         if (isExecuting) {
             Optional.ofNullable(lostAt.remove(vm))
                     .filter(_ -> why == GuestEvent.STARTED_BY_WINDOWS)

@@ -111,11 +111,14 @@ final class SimUptime implements Checks.UptimeFigures {
                 .collect(Collectors.toSet());
         Instant seen = watches.values().stream().map(Watch::until).reduce(Instant.EPOCH, TimeOrder::later);
         WatchIndex index = WatchIndex.of(watches.values());
-        if (cluster.coordinator().isEmpty()) {
+        // What only the logs of the survivors show is final once a coordinator has stored it.
+        boolean isStored = cluster.coordinator().isPresent();
+        if (!isStored) {
             survivorsLogs().filter(_ -> now.isAfter(seen)).ifPresent(logs -> index.put(Watch.ofLogs(logs, now)));
         }
         Uptimes uptimes = new Uptimes(index, current, Instant.EPOCH, now, ZoneOffset.UTC);
-        return Optional.of(new Sums(uptimes, nanos(seen), nanos(index.end().orElseThrow())));
+        return Optional.of(
+                new Sums(uptimes, isStored ? nanos(seen) : 0, nanos(index.end().orElseThrow())));
     }
 
     /** Returns what a node without a coordinator would fetch from the agents that run. */

@@ -18,6 +18,7 @@ import io.drover.platform.json.ProtoJson;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.RemedyMessages;
 import io.drover.platform.messages.VmProtection;
+import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.GetStatusResponse;
@@ -39,8 +40,8 @@ final class Headline {
     /**
      * Returns the numbers {@code guarded}, {@code recoverable} and {@code unguarded} of the VMs that should run, the number that should be
      * {@code off}, and the first {@code causes} of {@code problems} in all. The {@code roles} of Windows clusters are counted
-     * apart, whether or not they are monitored; the {@code guardedRoles} are known to fail over. An {@code occupied} host is paused,
-     * and still runs VMs.
+     * apart, whether or not they are monitored; the {@code guardedRoles} are known to fail over. An {@code occupied} host looks ready
+     * for a reboot, and is not. The {@code mood} is good only if the status is Healthy, and there is no such host.
      */
     static ObjectNode of(GetStatusResponse status) {
         List<VmStatus> own =
@@ -77,16 +78,36 @@ final class Headline {
                                 .filter(role -> role.getFailOver().getAnswer().equals(Grade.YES.text()))
                                 .count())
                 .put("problems", groups.size());
-        status.getNodesList().stream()
-                .filter(node -> node.getStillRunningCount() > 0)
-                .findFirst()
-                .ifPresent(node -> tree.putObject("occupied")
-                        .put("name", node.getName())
-                        .put("vms", node.getStillRunningCount())
-                        .put("isDraining", node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS));
+        Optional<NodeStatus> occupied = status.getNodesList().stream()
+                .filter(node -> node.getStillRunningCount() > 0
+                        || node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS)
+                .findFirst();
+        tree.put("mood", mood(status, groups, occupied));
+        occupied.ifPresent(node -> tree.putObject("occupied")
+                .put("name", node.getName())
+                .put("vms", node.getStillRunningCount())
+                .put("isDraining", node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS));
         ArrayNode causes = tree.putArray("causes");
         groups.stream().limit(CAUSES_MAX).forEach(group -> describe(group, causes.addObject()));
         return tree;
+    }
+
+    private static String mood(GetStatusResponse status, List<FaultGroup> groups, Optional<NodeStatus> occupied) {
+        List<FaultGroup> unplanned = groups.stream()
+                .filter(group -> !group.all().allMatch(Fault::isPlanned))
+                .toList();
+        boolean isUpdating = status.getNodesList().stream()
+                .anyMatch(node -> node.getRollingUpdate().getOwnsPause() || node.hasTurnAnswers());
+        if (!unplanned.isEmpty()) {
+            return unplanned.stream().anyMatch(FaultGroup::isCritical)
+                            || status.getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR
+                    ? "bad"
+                    : "warn";
+        } else if (!groups.isEmpty() || isUpdating) {
+            return "busy";
+        }
+        return occupied.map(node -> node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS ? "busy" : "warn")
+                .orElse(status.getHealth() == ClusterHealth.CLUSTER_HEALTH_HEALTHY ? "good" : "bad");
     }
 
     private static void describe(FaultGroup group, ObjectNode cause) {
@@ -100,7 +121,10 @@ final class Headline {
                 .put("remedy", lead.remedy().label())
                 .put("subject", group.isOfEquals() ? "" : lead.subject())
                 .put("vmCount", vms.size());
-        cause.set("steps", steps(lead.toDo()));
+        // One VM's remedy may harm another, as when it overwrites a copy.
+        boolean hasOneRemedy = !group.isOfEquals()
+                || group.all().allMatch(each -> each.ownToDo().equals(lead.ownToDo()));
+        cause.set("steps", steps(hasOneRemedy ? lead.toDo() : Remedy.NONE));
         vms.stream().sorted(NameOrder::compare).limit(Summaries.NAMES_LISTED).forEach(cause.putArray("vms")::add);
         lead.nodes().stream().map(NodeId::value).forEach(cause.putArray("nodes")::add);
         // What keeps VMs down is not folded away. A VM that only waits for another does not show the reason,
@@ -110,7 +134,7 @@ final class Headline {
                 .min(Comparator.comparing(problem -> problem.cause() == Cause.DEPENDENCY));
         waiting.ifPresent(problem -> cause.put("why", problem.text()));
         List<Fault> folded = group.all()
-                .filter(problem -> !waiting.equals(Optional.of(problem)))
+                .filter(problem -> !hasOneRemedy || !waiting.equals(Optional.of(problem)))
                 .toList();
         cause.put("count", folded.size());
         ArrayNode details = cause.putArray("details");
@@ -118,7 +142,7 @@ final class Headline {
                 .limit(DETAILS_MAX)
                 .forEach(problem -> details.addObject()
                         .put("text", problem.text())
-                        .set("steps", steps(group.besidesLead(problem))));
+                        .set("steps", steps(hasOneRemedy ? group.besidesLead(problem) : problem.toDo())));
     }
 
     private static ArrayNode steps(Remedy remedy) {

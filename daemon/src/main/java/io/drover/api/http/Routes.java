@@ -1,5 +1,6 @@
 package io.drover.api.http;
 
+import com.google.common.base.Suppliers;
 import com.sun.net.httpserver.HttpExchange;
 import io.drover.api.http.Pages.Condition;
 import io.drover.tls.AccessRole;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** The table of all paths. They must match exactly, and never name a file. Thread-safe. */
 final class Routes {
@@ -64,7 +66,8 @@ final class Routes {
         get("/status.json", json(pages::statusJson));
         get("/operations.json", json(pages::operationsJson));
         get("/events.json", json(pages::eventsJson));
-        get(ApiMethod.PREFIX + "openapi.json", (exchange, visitor) -> OpenApi.document(methods));
+        Supplier<Page> openApi = Suppliers.memoize(() -> OpenApi.document(methods));
+        get(ApiMethod.PREFIX + "openapi.json", (exchange, visitor) -> openApi.get());
         ApiCalls api = new ApiCalls(pages::agent, access);
         for (ApiMethod method : methods) {
             routes.put(
@@ -92,6 +95,9 @@ final class Routes {
             try {
                 exchange.getResponseHeaders()
                         .set(Router.POLICY, Router.policy(LiveStatus.others(live.status(), scheme)));
+            } catch (RuntimeException agentIsStarting) {
+                // The page keeps asking for the status by itself. An error page would stay until somebody reloads it.
+                exchange.getResponseHeaders().set(Router.POLICY, Router.policy(List.of()));
             } finally {
                 slowPages.release();
             }

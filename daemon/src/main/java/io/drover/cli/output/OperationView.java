@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Operations and their steps as tables and sentences. */
 public final class OperationView {
@@ -76,6 +79,7 @@ public final class OperationView {
         if (isOfReplicas(operation)) {
             return replicaSteps(operation, colours);
         }
+        List<String> shared = sharedRemedies(operation);
         Table table = new Table()
                 .column("VM")
                 .column("STATE")
@@ -98,9 +102,20 @@ public final class OperationView {
                     step.hasDuration() ? Quantities.duration(step.getDuration()) : "",
                     step.getBytes() > 0 ? Quantities.bytes(step.getBytes()) : "",
                     step.getAttempts(),
-                    withRemedy(step.getMessage(), step.getRemedy()));
+                    withRemedy(step.getMessage(), shared.contains(step.getRemedy()) ? "" : step.getRemedy()));
         }
-        return table.lines(colours);
+        return Stream.concat(table.lines(colours).stream(), shared.stream().map(remedy -> "to do: " + remedy))
+                .toList();
+    }
+
+    /** Returns the remedies that several steps have. Each is told once, below them. */
+    private static List<String> sharedRemedies(OperationRecord operation) {
+        Set<String> seen = new HashSet<>();
+        return operation.getStepsList().stream()
+                .map(OperationStep::getRemedy)
+                .filter(remedy -> !remedy.isEmpty() && !seen.add(remedy))
+                .distinct()
+                .toList();
     }
 
     private static List<String> replicaSteps(OperationRecord operation, boolean colours) {

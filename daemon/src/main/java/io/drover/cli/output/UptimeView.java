@@ -15,6 +15,9 @@ import java.util.List;
 
 /** Shows the VMs' months and outages, as tables or as CSV. */
 public record UptimeView(GetAvailabilityResponse answer, ZoneId zone) {
+    /** Unknown time up to this part of the uptime, 26 s of a month, makes no range. */
+    private static final int NEGLIGIBLE_PART = 100_000;
+
     public List<String> lines(boolean colours) {
         if (answer.getVmsCount() == 0) {
             return List.of("there is no uptime data for that period");
@@ -75,9 +78,14 @@ public record UptimeView(GetAvailabilityResponse answer, ZoneId zone) {
         Duration up = Times.fromProto(month.getUp());
         Duration all = up.plus(Times.fromProto(month.getUnplanned())).plus(Times.fromProto(month.getUnknown()));
         String most = percent(month.getShare());
-        String least =
-                Times.fromProto(month.getUnknown()).isZero() ? most : percent((double) up.toMillis() / all.toMillis());
+        String least = isNegligible(month) ? most : percent((double) up.toMillis() / all.toMillis());
         return least.equals(most) ? most : least + " to " + most;
+    }
+
+    /** The seconds around an election say nothing about a month, and would make every figure a range. */
+    private static boolean isNegligible(Uptime month) {
+        Duration unknown = Times.fromProto(month.getUnknown());
+        return unknown.multipliedBy(NEGLIGIBLE_PART).compareTo(Times.fromProto(month.getUp())) <= 0;
     }
 
     /** Rounds down, so that only a month without an outage has 100. */

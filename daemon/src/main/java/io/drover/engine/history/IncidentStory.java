@@ -52,7 +52,8 @@ public final class IncidentStory {
         Map<String, List<Outage>> known = incident.outages().stream()
                 .collect(
                         Collectors.groupingBy(Outage::vm, LinkedHashMap::new, Collectors.toCollection(ArrayList::new)));
-        for (Event stop : incident.events().stream().filter(Failures::isStop).toList()) {
+        for (Event stop :
+                incident.events().stream().filter(IncidentSigns::isStop).toList()) {
             List<Outage> ofVm = known.computeIfAbsent(stop.reason().subject(), _ -> new ArrayList<>());
             if (ofVm.stream().noneMatch(outage -> Incidents.isDuring(outage, stop))) {
                 Outage open = new Outage(
@@ -71,7 +72,7 @@ public final class IncidentStory {
 
     /** A lost host's guests went down with its last report. */
     private Instant beginningOf(Event stop) {
-        if (!Failures.is(EventKind.VM_LOST_ITS_HOST, stop)) {
+        if (!IncidentSigns.is(EventKind.VM_LOST_ITS_HOST, stop)) {
             return stop.at();
         }
         List<Event> ofHost = incident.events().stream()
@@ -79,7 +80,7 @@ public final class IncidentStory {
                         && !event.at().isAfter(stop.at()))
                 .toList();
         return ofHost.stream()
-                .filter(event -> Failures.is(EventKind.NODE_ISOLATED, event)
+                .filter(event -> IncidentSigns.is(EventKind.NODE_ISOLATED, event)
                         && event.reason().silence().isPresent())
                 .reduce((_, later) -> later)
                 // A new coordinator has had no report at all, but the voters know of the last renewal.
@@ -98,7 +99,7 @@ public final class IncidentStory {
             return outage;
         }
         return eventsOf(outage)
-                .filter(event -> Failures.isReturn(event) && !event.at().isBefore(from))
+                .filter(event -> IncidentSigns.isReturn(event) && !event.at().isBefore(from))
                 .findFirst()
                 .map(back -> new Outage(
                         outage.vm(),
@@ -121,7 +122,7 @@ public final class IncidentStory {
         return new Told(
                 outage,
                 eventsOf(outage)
-                        .filter(event -> Failures.is(EventKind.VM_FAILS_OVER_TO_REPLICA, event))
+                        .filter(event -> IncidentSigns.is(EventKind.VM_FAILS_OVER_TO_REPLICA, event))
                         .findFirst(),
                 eventsOf(outage)
                         .filter(_ -> isByPerson)
@@ -150,7 +151,7 @@ public final class IncidentStory {
             return what + "; " + Summaries.count(vms, "VM") + " stopped";
         }
         boolean isUnseen =
-                !lost.isEmpty() || failures.stream().anyMatch(event -> Failures.is(EventKind.QUORUM_LOST, event));
+                !lost.isEmpty() || failures.stream().anyMatch(event -> IncidentSigns.is(EventKind.QUORUM_LOST, event));
         return what + (isUnseen ? "; no VM is known to have stopped" : "; no VM stopped");
     }
 
@@ -167,7 +168,7 @@ public final class IncidentStory {
     }
 
     private Stream<Event> failures() {
-        return incident.events().stream().filter(Failures::isFailure);
+        return incident.events().stream().filter(IncidentSigns::isFailure);
     }
 
     /** Returns the hosts that were fenced, or that VMs went down with. */
@@ -187,8 +188,8 @@ public final class IncidentStory {
     /** Returns the VMs that went down with a host, or with the Windows cluster on it. */
     public Set<String> lostVms() {
         return failures()
-                .filter(event -> Failures.is(EventKind.VM_LOST_ITS_HOST, event)
-                        || Failures.is(EventKind.VM_DOWN_WITH_HOST, event))
+                .filter(event -> IncidentSigns.is(EventKind.VM_LOST_ITS_HOST, event)
+                        || IncidentSigns.is(EventKind.VM_DOWN_WITH_HOST, event))
                 .map(event -> event.reason().subject())
                 .collect(Collectors.toSet());
     }
@@ -207,26 +208,26 @@ public final class IncidentStory {
     }
 
     private Stream<Event> ofKind(EventKind kind) {
-        return incident.events().stream().filter(event -> Failures.is(kind, event));
+        return incident.events().stream().filter(event -> IncidentSigns.is(kind, event));
     }
 
     /** Returns the first warning that still stood when a host was lost or a VM stopped, or else the first failure. */
     public Optional<Event> firstSign() {
         Instant lostAt = failures()
-                .filter(event -> Failures.isStop(event) || event.reason().topic() == Topic.FENCING)
+                .filter(event -> IncidentSigns.isStop(event) || event.reason().topic() == Topic.FENCING)
                 .map(Event::at)
                 .findFirst()
                 .orElse(Instant.MIN);
         return incident.events().stream()
-                .filter(event -> Failures.isSymptom(event) && !hasCleared(event, lostAt))
-                .min(Comparator.comparing(event -> Failures.is(EventKind.VM_DOWN_WITH_HOST, event)));
+                .filter(event -> IncidentSigns.isSymptom(event) && !hasCleared(event, lostAt))
+                .min(Comparator.comparing(event -> IncidentSigns.is(EventKind.VM_DOWN_WITH_HOST, event)));
     }
 
     private boolean hasCleared(Event warning, Instant until) {
         return others.stream()
                 .takeWhile(later -> later.at().isBefore(until))
                 .anyMatch(later -> later.at().isAfter(warning.at())
-                        && !Failures.isBad(later)
+                        && !IncidentSigns.isBad(later)
                         && later.reason().subject().equals(warning.reason().subject())
                         && later.reason().topic() == warning.reason().topic());
     }

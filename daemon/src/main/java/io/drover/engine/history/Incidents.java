@@ -44,12 +44,12 @@ public final class Incidents {
 
     private Incidents(List<Event> warnings) {
         events = StoredIncidents.identified(warnings).stream()
-                .filter(event -> event.incident().isPresent() && Failures.isBad(event))
+                .filter(event -> event.incident().isPresent() && IncidentSigns.isBad(event))
                 .collect(Collectors.toCollection(ArrayList::new));
-        stopsByVm = bySubject(Failures::isStop);
-        failuresByHost = bySubject(Failures::isOfHost);
+        stopsByVm = bySubject(IncidentSigns::isStop);
+        failuresByHost = bySubject(IncidentSigns::isOfHost);
         lostQuorums = events.stream()
-                .filter(event -> Failures.is(EventKind.QUORUM_LOST, event))
+                .filter(event -> IncidentSigns.is(EventKind.QUORUM_LOST, event))
                 .toList();
     }
 
@@ -74,14 +74,16 @@ public final class Incidents {
     public static Instant began(Incident incident) {
         return Stream.concat(
                         incident.outages().stream().map(Outage::since),
-                        incident.events().stream().filter(Failures::isFailure).map(Event::at))
+                        incident.events().stream()
+                                .filter(IncidentSigns::isFailure)
+                                .map(Event::at))
                 .reduce(Instant.MAX, TimeOrder::earlier);
     }
 
     /** Returns when an incident's last failure was noticed. A host may be given up hours after it has died. */
     public static Instant lastFailure(Incident incident) {
         return incident.events().stream()
-                .filter(Failures::isFailure)
+                .filter(IncidentSigns::isFailure)
                 .map(Event::at)
                 .reduce(Instant.MIN, TimeOrder::later);
     }
@@ -120,7 +122,7 @@ public final class Incidents {
                 String id = ids.getFirst();
                 ids.forEach(other -> join(id, other));
                 outages.put(outage, id);
-                loss.filter(_ -> stops.stream().noneMatch(stop -> Failures.is(EventKind.VM_LOST_ITS_HOST, stop)))
+                loss.filter(_ -> stops.stream().noneMatch(stop -> IncidentSigns.is(EventKind.VM_LOST_ITS_HOST, stop)))
                         .flatMap(Incidents::stopOf)
                         .ifPresent(stop -> events.add(stop.in(id)));
             }
@@ -155,7 +157,7 @@ public final class Incidents {
         return Stream.concat(
                 during.stream().limit(1),
                 during.stream()
-                        .filter(failure -> Failures.is(EventKind.NODE_FENCED, failure))
+                        .filter(failure -> IncidentSigns.is(EventKind.NODE_FENCED, failure))
                         .limit(1));
     }
 
@@ -200,7 +202,7 @@ public final class Incidents {
                         event -> root(event.incident().orElseThrow()), LinkedHashMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
-                .filter(each -> each.getValue().stream().anyMatch(Failures::isFailure))
+                .filter(each -> each.getValue().stream().anyMatch(IncidentSigns::isFailure))
                 .map(each -> new Incident(
                         idsOf(each.getValue()), each.getValue(), byRoot.getOrDefault(each.getKey(), List.of())))
                 .sorted(Comparator.comparing(Incidents::began).reversed())
@@ -210,7 +212,7 @@ public final class Incidents {
     /** Puts the identity first that was given first. An event that was added from an outage only borrows one. */
     private static List<String> idsOf(List<Event> events) {
         return events.stream()
-                .sorted(Comparator.comparing(event -> Failures.is(EventKind.VM_DOWN_WITH_HOST, event)))
+                .sorted(Comparator.comparing(event -> IncidentSigns.is(EventKind.VM_DOWN_WITH_HOST, event)))
                 .flatMap(event -> event.incident().stream())
                 .distinct()
                 .toList();

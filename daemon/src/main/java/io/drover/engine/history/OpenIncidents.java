@@ -43,8 +43,8 @@ public final class OpenIncidents {
 
     private Optional<String> incidentOf(Event event) {
         String subject = event.reason().subject();
-        boolean isBad = Failures.isBad(event);
-        if (Failures.isReturn(event) || event.reason().topic() == Topic.MIGRATION) {
+        boolean isBad = IncidentSigns.isBad(event);
+        if (IncidentSigns.isReturn(event) || event.reason().topic() == Topic.MIGRATION) {
             lostLease = Optional.empty();
         }
         return switch (event.reason().kind()) {
@@ -73,7 +73,7 @@ public final class OpenIncidents {
     }
 
     private static Optional<String> alone(Event event) {
-        return Optional.of(event).filter(Failures::isFailure).map(Event::id);
+        return Optional.of(event).filter(IncidentSigns::isFailure).map(Event::id);
     }
 
     private Optional<String> idOf(String host) {

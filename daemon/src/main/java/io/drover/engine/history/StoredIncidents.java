@@ -31,8 +31,8 @@ final class StoredIncidents {
             if (event.incident().isPresent()) {
                 continue;
             }
-            boolean isFencing = event.reason().topic() == Topic.FENCING && Failures.isBad(event);
-            if (Failures.isFailure(event) || isFencing) {
+            boolean isFencing = event.reason().topic() == Topic.FENCING && IncidentSigns.isBad(event);
+            if (IncidentSigns.isFailure(event) || isFencing) {
                 String id = last.filter(earlier -> isClose(earlier, event))
                         .flatMap(Event::incident)
                         .orElse(event.id());
@@ -41,7 +41,7 @@ final class StoredIncidents {
                 Optional.ofNullable(symptoms.remove(event.reason().subject())).orElse(List.of()).stream()
                         .filter(symptom -> !all.get(symptom).at().plus(FORERUN).isBefore(event.at()))
                         .forEach(symptom -> all.set(symptom, all.get(symptom).in(id)));
-            } else if (Failures.isSymptom(event)) {
+            } else if (IncidentSigns.isSymptom(event)) {
                 symptoms.computeIfAbsent(event.reason().subject(), _ -> new ArrayList<>())
                         .add(i);
             }

@@ -42,8 +42,8 @@ final class UnseenTime {
     private final PeriodMap<Boolean> doubtful = new PeriodMap<>();
     private final NavigableMap<Instant, GuestRun> byEnd = new TreeMap<>();
 
-    /** The hosts that have seen a guest arrive between two of their polls, by that time. */
-    private final Map<Instant, String> arrivals = new HashMap<>();
+    /** The host of each run, by its start. */
+    private final Map<Instant, String> starts = new HashMap<>();
 
     /** How early each run that was found after a time without polls may have begun, by its first poll. */
     private final Map<Instant, Instant> earliestStarts = new HashMap<>();
@@ -71,12 +71,21 @@ final class UnseenTime {
             Instant end = run.until();
             (run.mayBeOfCopy() ? doubtful : running).put(run.since(), end, true);
             run.earliestStart().ifPresent(start -> earliestStarts.put(run.since(), start));
-            arrivals.put(run.since(), run.host());
-            if (run.end().isPresent() && !run.mayBeOfCopy()) {
+            starts.put(run.since(), run.host());
+            if (run.end().isPresent() && !run.mayBeOfCopy() && !isOfLeftover(run, runs)) {
                 byEnd.put(end, run);
             }
         }
-        arrivals.keySet().removeAll(earliestStarts.keySet());
+    }
+
+    /** Returns whether a host has only found a guest down after a gap in its polls, while the VM ran on another. */
+    private static boolean isOfLeftover(GuestRun run, List<GuestRun> all) {
+        return run.since().plus(MOMENT).isAfter(run.until())
+                && all.stream()
+                        .anyMatch(other -> !other.host().equals(run.host())
+                                && other.end().isEmpty()
+                                && other.since().plus(MOMENT).isBefore(other.until())
+                                && other.since().isBefore(run.since()));
     }
 
     void resolve() {
@@ -188,7 +197,17 @@ final class UnseenTime {
     private boolean mayHaveMigrated(PeriodMap.Part<DownReason> gap, DownReason reported) {
         return LIKE_A_MIGRATION.contains(reported.cause())
                 && !downUntilStart.containsKey(gap.to())
-                && !arrivals.getOrDefault(gap.to(), reported.host()).equals(reported.host());
+                && !earliestStarts.containsKey(gap.to())
+                && !starts.getOrDefault(gap.to(), reported.host()).equals(reported.host())
+                && !(isHostLost(reported) && hadFallenSilent(gap));
+    }
+
+    /** Returns whether the host's signs of life ended too long before the end of a gap for it to have sent the guest. */
+    private boolean hadFallenSilent(PeriodMap.Part<DownReason> gap) {
+        return Optional.ofNullable(signsOfLife.floor(gap.to()))
+                .filter(last -> last.isAfter(gap.from().minus(TOLERANCE)))
+                .filter(last -> last.plus(RoleWork.HEARTBEATS).plus(TOLERANCE).isBefore(gap.to()))
+                .isPresent();
     }
 
     private Optional<DownReason> afterDowntime(PeriodMap.Part<DownReason> gap, DownReason before) {
@@ -220,6 +239,7 @@ final class UnseenTime {
                 .filter(loss -> loss.at().isAfter(gap.from())
                         && loss.at().isBefore(gap.to().plus(SHORT)))
                 .filter(loss -> lastHost.isEmpty() || lastHost.equals(loss.host()))
+                .filter(loss -> !loss.at().isAfter(gap.to()) || !loss.host().equals(starts.get(gap.to())))
                 .filter(loss -> down.parts(gap.to(), loss.at()).stream()
                         .noneMatch(later ->
                                 isHostLost(later.value()) || later.value().isUnknown()))

@@ -28,6 +28,7 @@ public final class HostInspection {
     private static final Logger LOG = LoggerFactory.getLogger(HostInspection.class);
     private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(30);
 
+    private final Corrections corrections = new Corrections();
     private final HostCalls calls;
     private final Inventory inventory;
     private final Endings endings;
@@ -60,9 +61,9 @@ public final class HostInspection {
         List<SystemFacts> settled = inventory.systems().stream()
                 .filter(each -> clustered.test(each) && !each.isMigrating() && !each.isPassing())
                 .toList();
-        findings.addAll(putRight(AutomaticAction.START, settled));
+        findings.addAll(putRight(AutomaticAction.START, settled, clustered));
         findings.addAll(PartialChecks.orWarning(() -> recoveryActions(
-                settled.stream().filter(HostInspection::mayBeRecovered).toList())));
+                settled.stream().filter(HostInspection::mayBeRecovered).toList(), clustered)));
         calls.certificateEnd()
                 .flatMap(end -> ofCertificate(end, clock.instant()))
                 .ifPresent(findings::add);
@@ -109,21 +110,29 @@ public final class HostInspection {
      * A VM that starts automatically could run twice, since its registration may be left over from a VM now running
      * elsewhere. So each is either fixed immediately or reported.
      */
-    private List<HostFinding> putRight(AutomaticAction action, List<SystemFacts> vms) {
+    private List<HostFinding> putRight(
+            AutomaticAction action, List<SystemFacts> vms, Predicate<SystemFacts> clustered) {
         Map<String, Integer> values = action.ofAll(calls);
-        return vms.stream()
+        List<SystemFacts> wrong = vms.stream()
                 .filter(each -> values.getOrDefault(each.guid(), 0) != AutomaticAction.NOTHING)
                 // A configuration that Hyper-V cannot open may have no values. The check of the guests reports that.
                 .filter(each -> values.getOrDefault(each.guid(), 0) != 0 || !UnreadableRegistrations.isUnreadable(each))
-                .map(each -> putRight(action, each, values.getOrDefault(each.guid(), 0)))
                 .toList();
+        // A VM may leave the cluster while others are put right.
+        return corrections.of(
+                action,
+                wrong.size(),
+                () -> wrong.stream()
+                        .filter(clustered)
+                        .map(each -> putRight(action, each, values.getOrDefault(each.guid(), 0)))
+                        .toList());
     }
 
-    private List<HostFinding> recoveryActions(List<SystemFacts> vms) {
+    private List<HostFinding> recoveryActions(List<SystemFacts> vms, Predicate<SystemFacts> clustered) {
         if (vms.isEmpty()) {
             return List.of();
         } else if (endings.seesCrashes()) {
-            return putRight(AutomaticAction.RECOVERY, vms);
+            return putRight(AutomaticAction.RECOVERY, vms, clustered);
         }
         Map<String, Integer> values = AutomaticAction.RECOVERY.ofAll(calls);
         return vms.stream()

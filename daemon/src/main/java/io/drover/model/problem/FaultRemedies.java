@@ -172,7 +172,9 @@ public final class FaultRemedies {
                                 .and(Remedy.of("then", ActionKind.START_UPDATE))
                                 .or(Remedy.of("accept it", ActionKind.DISMISS_UPDATE, subject));
             case CHOOSE_COPY -> chooseCopy(subject, fault.nodes());
-            case MEND_RULE -> Remedy.of("free some capacity, or change the rule", ActionKind.LIST_RULES);
+            case MEND_RULE ->
+                Remedy.of("see why it is not corrected", ActionKind.LIST_RULES)
+                        .or(Remedy.of("balance the cluster, free some capacity, or change the rule"));
             case EXPLAIN_VM -> Remedy.of("see what it waits for", ActionKind.EXPLAIN_VM, subject);
             case CHECK_DISKS ->
                 Remedy.of(

@@ -138,7 +138,7 @@ public enum FaultRemedy implements Labelled {
     /** Repair a notification target's server, or correct its settings. */
     CHECK_TARGET,
 
-    /** Free some capacity, or change the rule. */
+    /** Balance the cluster, free some capacity, or change the rule. */
     MEND_RULE,
 
     /** Accept the protection level that the VM can have. */

@@ -146,7 +146,12 @@ public final class FaultTitles {
 
     private static String ofUpdate(FaultGroup group) {
         Fault lead = group.lead();
-        List<String> hosts = group.all().map(Fault::subject).toList();
+        // The problem of a run that has stopped is about a time, not a host.
+        List<String> hosts = group.all()
+                .filter(fault -> fault.kind() == lead.kind()
+                        && (fault.cause() == lead.cause() || lead.cause() != Cause.REBOOT_PENDING))
+                .map(Fault::subject)
+                .toList();
         if (lead.cause() == Cause.REBOOT_PENDING) {
             return Summaries.names(hosts) + " must reboot to complete an update";
         } else if (lead.cause() == Cause.TURN_UNFINISHED) {

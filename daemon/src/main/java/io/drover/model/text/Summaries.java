@@ -38,6 +38,11 @@ public final class Summaries {
 
     /** Cuts a text that has more characters than the limit, and marks the cut. */
     public static String cut(String text, int limit) {
-        return text.length() <= limit ? text : text.substring(0, limit) + " ...";
+        if (text.length() <= limit) {
+            return text;
+        }
+        // Half of a remedy is worse than none.
+        int clause = text.lastIndexOf("; ", limit);
+        return text.substring(0, clause > limit / 2 ? clause : limit) + " ...";
     }
 }

@@ -204,6 +204,9 @@ public record TurnReport(
         if (isUpToDate()) {
             return node + " had no pending updates, and was not drained";
         }
+        if (!isTouched && !isDone && !isApplied && stops.isEmpty()) {
+            return node + " was not touched" + checkText();
+        }
         return node + " took " + DurationText.format(took().orElse(Duration.ZERO)) + ", installed: " + installedText()
                 + (isApplied && rebootPendingIn.isPresent() && !isDone ? ", reboot pending" : "") + checkText()
                 + (isTouched ? ", test VM: " + testText() : "")

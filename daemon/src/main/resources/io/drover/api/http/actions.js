@@ -135,7 +135,7 @@ export const clearFaults = (node) =>
   });
 
 /** @type {(id: string, title: string) => unknown} */
-export const cancel = (id, title) => operate("Cancel", title.toLowerCase(), "CancelOperation", () => ({ id }));
+export const cancel = (id, title) => operate("Cancel", title[0].toLowerCase() + title.slice(1), "CancelOperation", () => ({ id }));
 
 /** @param {string} vm */
 export const cancelMove = (vm) => operate("Cancel", "the move of " + vm, "CancelVm", () => ({ vm }));
@@ -233,7 +233,8 @@ export const dismissUpdate = (node) =>
     },
   );
 
-export const resumeMaintenance = () => operate("Resume", "the rolling update", "ResumeMaintenance", () => ({}));
+export const resumeMaintenance = () =>
+  operate("Resume", "the rolling update", "ResumeMaintenance", () => ({}), [], { text: "Resume update" });
 
 export const pauseMaintenance = () => operate("Pause", "the rolling update", "PauseMaintenance", () => ({}));
 

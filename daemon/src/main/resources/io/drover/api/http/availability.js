@@ -15,6 +15,9 @@ const RELOAD_MILLIS = 10_000;
 const MONTH = new Intl.DateTimeFormat(undefined, { month: "long", year: "numeric" });
 const { timeZone } = MONTH.resolvedOptions();
 
+// Unknown time up to this part of the uptime, 26 s of a month, makes no range.
+const NEGLIGIBLE_PART = 100_000;
+
 /** @type {unknown} */
 let exportNews = nothing;
 
@@ -30,7 +33,7 @@ const percent = (share) => (share === undefined ? "" : String(Math.floor(share *
  */
 function up({ share, up: seconds, unplanned, unknown }) {
   if (share === undefined) return "";
-  const least = unknown ? seconds / (seconds + unplanned + unknown) : share;
+  const least = unknown * NEGLIGIBLE_PART > seconds ? seconds / (seconds + unplanned + unknown) : share;
   return `${[...new Set([least, share].map(percent))].join(" to ")} %`;
 }
 

@@ -23,6 +23,7 @@ import { carryOut, wishOf } from "./wish.js";
  * @property {string} [text] of the button that opens the dialog, in place of the verb
  * @property {string} [name] of that button, for screen readers
  * @property {(request: any) => Promise<{request?: object, problem?: Problem}>} [prepare] completes a request before its dry run
+ * @property {string} [done] stays on show after a success that has no other sign
  * @property {boolean} [isManual] the dry run waits for a button
  * @property {(answer: any) => Proposal | "" | undefined} [proposal]
  * @property {boolean} [isPreviewFirst] the fields are only options, and follow the preview
@@ -75,7 +76,7 @@ function foreseen({ plan, report, notes = [], effects = [] }, own) {
           moves.map((move) => [move.vm, words(move.kind), move.target || "chosen by Windows", size(move.memory), move.reason]),
         )
       : nothing,
-    [...effects, ...notes].map((note) => html`<p>${plain(note)}</p>`),
+    [...(plan ? effects : notes), ...(plan ? notes : effects)].map((note) => html`<p>${plain(note)}</p>`),
     moves.length + obstacles.length + (plan ? 0 : effects.length)
       ? nothing
       : html`<p>${plan ? "No VM would be migrated." : "No problems found."}</p>`,
@@ -218,7 +219,13 @@ export function ask(action) {
     }, afterMillis);
   }
 
-  const wish = () => (prepare ? undefined : wishOf(method, changes.map(({ request }) => request)));
+  const wish = () =>
+    prepare
+      ? undefined
+      : wishOf(
+          method,
+          changes.map(({ request }) => request),
+        );
 
   /**
    * Makes one request for all changes, and draws their outcomes as they come.
@@ -262,7 +269,7 @@ export function ask(action) {
     }
     wasOutdated = submitted.some((change) => change.problem?.code === OUTDATED);
     if (wasOutdated) return check(0);
-    if (holder.isConnected && submitted.every((change) => change.isDone)) dialog.close();
+    if (holder.isConnected && submitted.every((change) => change.isDone) && !action.done) dialog.close();
   }
 
   /**
@@ -285,7 +292,7 @@ export function ask(action) {
         <section class="preview" aria-live="polite" aria-labelledby="preview" tabindex="0">
           <h3 id="preview">Preview</h3>
           ${wasOutdated ? html`<p class="refusal" role="alert">Nothing was changed, because the cluster has changed since the preview. This is the new one.</p>` : nothing}
-          ${changes.length ? preview(changes, present, asFields) : html`<p class="muted">${hint}</p>`}
+          ${action.done && changes[0]?.isDone ? html`<p role="status">${action.done}</p>` : changes.length ? preview(changes, present, asFields) : html`<p class="muted">${hint}</p>`}
         </section>`,
     ];
     render(

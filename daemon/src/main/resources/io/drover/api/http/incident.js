@@ -26,7 +26,13 @@ const outageTable = (outages) =>
     [...outages]
       .sort((one, other) => byName(one.vm, other.vm))
       .slice(0, OUTAGES_MAX)
-      .map((outage) => [vmLink(outage.vm), time(outage.since), outage.source, outage.length ? duration(outage.length) : "still down", ending(outage)]),
+      .map((outage) => [
+        vmLink(outage.vm),
+        time(outage.since),
+        outage.source,
+        outage.length ? duration(outage.length) : "still down",
+        ending(outage),
+      ]),
   );
 
 /** @type {(incident: api.Incident, silentNodes: string[], others: unknown) => unknown} */

@@ -153,7 +153,7 @@ function row(integration, isSecured) {
   /** @param {Values} form */
   const request = (form) => ({ type, name, ...changesIn(filled, form) });
   const buttons = [
-    administer("Test", title, "SetIntegration", () => ({ type, name })),
+    administer("Test", title, "SetIntegration", () => ({ type, name }), [], { done: "The test has passed." }),
     administer("Change", title, "SetIntegration", request, filled, checkedOnRequest("Change", `Change ${title}`)),
     administer("Remove", title, "RemoveIntegration", () => ({ type, name })),
   ];

@@ -21,7 +21,8 @@
  * @property {number} outside
  * @property {number} roles
  * @property {number} guardedRoles
- * @property {{name: string, vms: number, isDraining: boolean}} [occupied] a paused host that still runs VMs
+ * @property {{name: string, vms: number, isDraining: boolean}} [occupied] a host that looks ready for a reboot, and is not
+ * @property {"good" | "busy" | "warn" | "bad"} mood
  * @property {number} openNodes
  * @property {Counts} nodes by state
  * @property {Counts} vms by state

@@ -43,7 +43,9 @@ export function progress({ at, settings: { maintenance: run, maintenanceLead: le
     );
   }
   if (!runner) return `${paused ? "is paused" : "has stopped"}. The next host is ${pending[0]}.`;
-  if (lead?.order?.at && Date.parse(lead.order.at) > Date.parse(at)) return html`starts on ${time(lead.order.at)}.`;
+  if (lead?.order?.at && Date.parse(lead.order.at) > Date.parse(at)) {
+    return paused ? html`is paused, and does not start on ${time(lead.order.at)}.` : html`starts on ${time(lead.order.at)}.`;
+  }
   const counts = `${done.length} of ${done.length + failed.length + pending.length} done`;
   // The other notes tell steps, which the stage tells too.
   const note = noteOn(pending[0], lead);

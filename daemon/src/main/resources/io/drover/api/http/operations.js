@@ -39,7 +39,7 @@ function summary(snapshot, operation) {
       <div class="title"><h3>${title(operation)}</h3> ${state(operation.state)}</div>
       ${operation.state === "Running" ? html`<progress max=${total(counts)} value=${done} aria-label=${title(operation)}></progress>` : nothing}
       <p class="muted">${total(counts) ? `${done} of ${total(counts)} done · ` : nothing}${time(operation.createdAt)} · ${operation.actor}${operation.reason && ": " + operation.reason}</p>
-      ${operation.state === "Running" ? html`<div class="buttons">${actions.cancel(operation.id, title(operation))}</div>` : nothing}
+      ${operation.state === "Running" && !(operation.vm && /^(Start|Stop)$/.test(operation.kind)) ? html`<div class="buttons">${actions.cancel(operation.id, title(operation))}</div>` : nothing}
     </div>`;
 }
 

@@ -103,36 +103,47 @@ function protection({ guarded, recoverable, unguarded, off, roles, guardedRoles 
   return `${guardedRoles === roles ? "" : guardedRoles.toLocaleString("en") + " of "}${counted(roles, "role")} protected by Windows. ${others}`.trim();
 }
 
+/** @param {Cause[]} causes */
+function plannedWork(causes) {
+  if (causes.length && causes.every(({ cause }) => cause === "planned_failover")) return "A planned failover is in progress";
+  return causes.length && causes.every(({ kind, cause }) => kind === "vm_down" && cause === "dependency")
+    ? "VMs are starting in their order"
+    : "A host is being updated";
+}
+
 /**
- * Returns the mood and a sentence, and the cause that is the headline in place of that sentence, if there is one.
- * @type {(snapshot: Snapshot) => [mood: string, text: string, headline?: Cause]}
+ * Words the agent's verdict. Returns a sentence, and the cause that is the headline in its place, if there is one.
+ * @type {(snapshot: Snapshot) => [text: string, headline?: Cause]}
  */
 function verdict(snapshot) {
-  const { status, problems, guarded, recoverable, unguarded, roles, causes, occupied } = snapshot;
+  const { status, mood, problems, guarded, recoverable, unguarded, roles, causes, occupied } = snapshot;
   const unplanned = causes.filter(({ isPlanned }) => !isPlanned);
   const count = problems - causes.length + unplanned.length;
   const [worst] = unplanned;
-  const work = causes.every(({ cause }) => cause === "planned_failover") ? "A planned failover is in progress" : "A host is being updated";
-  if (problems && !count) return ["busy", `${work}. ${protection(snapshot)}`];
-  if (worst?.remedy === "force_quorum_for_replicas") return ["bad", "", worst];
+  // While a host is away on purpose, fewer roles can fail over, and that is no news.
+  if (problems && !count) return [`${plannedWork(causes)}. ${roles ? "" : protection(snapshot)}`.trim()];
+  if (worst?.remedy === "force_quorum_for_replicas") return ["", worst];
   if (status.health === "NoCoordinator") {
+    if (worst?.kind.startsWith("windows_cluster") && worst.isCritical) return ["", worst];
     return [
-      "bad",
       status.windowsClusters.length
         ? `Drover has no coordinator${status.vms.every((vm) => vm.windowsRole) ? "" : ", so it cannot fail over its own VMs"}. Windows still fails over its roles.`
         : "The cluster has no coordinator, so it cannot fail over or migrate VMs.",
     ];
   }
-  if (count) return [worst?.isCritical ? "bad" : "warn", `${counted(count, "problem")}. ${protection(snapshot)}`, worst];
-  if (occupied && !progress(status)) {
+  if (count) return [`${counted(count, "problem")}. ${protection(snapshot)}`, worst];
+  if (mood === "busy" && (progress(status) || !occupied)) return [`${plannedWork(causes)}. ${roles ? "" : protection(snapshot)}`.trim()];
+  if (occupied) {
     const runs = `still runs ${counted(occupied.vms, "VM")}`;
-    return occupied.isDraining
-      ? ["busy", `${occupied.name} is being drained, and ${runs}. Do not reboot it yet.`]
-      : ["warn", `${occupied.name} is paused, but ${runs}. Drain it before you reboot it.`];
+    return [
+      occupied.isDraining
+        ? `${occupied.name} is being drained${occupied.vms ? ", and " + runs : ""}. Do not reboot it yet.`
+        : `${occupied.name} is paused, but ${runs}. Drain it before you reboot it.`,
+    ];
   }
   if (unguarded && !guarded && !recoverable && !roles)
-    return ["warn", `No problems, but ${counted(unguarded, "VM")} ${unguarded === 1 ? "is" : "are"} not highly available.`];
-  return ["good", `No problems. ${protection(snapshot)}`];
+    return [`No problems, but ${counted(unguarded, "VM")} ${unguarded === 1 ? "is" : "are"} not highly available.`];
+  return [`No problems. ${protection(snapshot)}`];
 }
 
 /** @param {Snapshot} snapshot */
@@ -187,7 +198,8 @@ function lastKnown({ knownAt, answeredBy }) {
 /** @param {Snapshot} snapshot */
 export function overview(snapshot) {
   const { status, problems, causes } = snapshot;
-  const [mood, text, headline] = verdict(snapshot);
+  const { mood } = snapshot;
+  const [text, headline] = verdict(snapshot);
   const update = causes.some(({ kind }) => kind.startsWith("maintenance")) ? "" : progress(status);
   const others = isBrief() && problems > 1 ? html`<p><a href="#hosts">${counted(problems - 1, "more problem")}</a></p>` : nothing;
   return html`

@@ -46,6 +46,12 @@ function place() {
   return { view: Object.hasOwn(VIEWS, name) ? name : "hosts", ...Object.fromEntries(new URLSearchParams(query)) };
 }
 
+// A view keeps its search field when a link or a tab changes the filter, and the field would go on showing the typed text.
+addEventListener("hashchange", () => {
+  const field = /** @type {HTMLInputElement | null} */ (document.querySelector("main input[type=search]"));
+  if (field && field !== document.activeElement) field.value = place().filter ?? "";
+});
+
 /** @param {Snapshot} snapshot */
 const visitor = ({ name, role, hasLogin }) => html`
   <p class="visitor"><span><b>${name}</b> <small>${role}</small></span> ${hasLogin ? html`<button @click=${logOut}>Log out</button>` : nothing}</p>`;

@@ -13,13 +13,15 @@ import * as actions from "./actions.js";
 const list = (label, heads, rows, whenEmpty) => (rows.length ? table(label, heads, rows) : html`<p class="muted">${whenEmpty}</p>`);
 
 /** @param {api.RuleStatus} status */
-const ruleRow = ({ rule, holds, where, why }) => [
+const ruleRow = ({ rule, holds, where, why, unknownVms }) => [
   rule.name,
   [words(rule.kind), ["Rack", "Site"].includes(rule.scope) && "by " + words(rule.scope), rule.enforced && "enforced"]
     .filter(Boolean)
     .join(", "),
   listed(rule.vms),
-  html`<span>${badge(holds ? "satisfied" : "violated", holds ? "good" : "bad")} ${[where, why].filter(Boolean).join("; ")}</span>`,
+  unknownVms.length
+    ? html`<span>${badge("not checked", "warn")} not in the cluster: ${unknownVms.join(", ")}</span>`
+    : html`<span>${badge(holds ? "satisfied" : "violated", holds ? "good" : "bad")} ${[where, why].filter(Boolean).join("; ")}</span>`,
   actions.removeRule(rule.name),
 ];
 

@@ -16,7 +16,11 @@ const verdict = (recovery) => (isPossible(recovery) ? badge("yes", "good") : bad
 const age = ({ target, copyAge }) => target && (duration(copyAge) || "unknown");
 
 /** @param {Recovery} recovery */
-const loss = ({ target, safeUntil }) => target && (safeUntil ? html`<span>writes after ${time(safeUntil)}</span>` : "unknown");
+const loss = ({ target, safeUntil, copyAge }) =>
+  target &&
+  (safeUntil
+    ? html`<span>writes after ${time(safeUntil)}</span>`
+    : html`<span>${badge("unknown", "bad")} ${copyAge === undefined ? "" : `last copy ${duration(copyAge)} ago`}</span>`);
 
 /** @param {Recovery} recovery */
 const tested = ({ lastTest }) =>
@@ -85,7 +89,13 @@ export const readiness = (all) => [
   table(
     "Replicas",
     ["VM", "Recoverable", "Replica on", "Age of copy", "Last test"],
-    all.map((each) => [vmLink(each.vm), verdict(each), each.target, age(each), tested(each)]),
+    all.map((each) => [
+      vmLink(each.vm),
+      isPossible(each) && each.lastTest?.passed === false ? badge("no", "warn") : verdict(each),
+      each.target,
+      age(each),
+      tested(each),
+    ]),
   ),
   findings(all),
 ];

@@ -50,7 +50,7 @@ function settingRow(setting) {
   /** @param {string} value */
   const shown = (value) => (setting.choices.length ? choiceText(value) : value || "none");
   return [
-    html`${setting.label || setting.name}<small class="lines">${setting.name}</small>`,
+    html`${setting.label || setting.name}<small class="lines">${setting.term || setting.name}</small>`,
     setting.value === setting.defaultValue
       ? shown(setting.value)
       : html`<span><b>${shown(setting.value)}</b> <span class="muted">(default ${shown(setting.defaultValue)})</span></span>`,

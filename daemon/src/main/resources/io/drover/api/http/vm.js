@@ -50,6 +50,7 @@ function about(vm, { failover, protection } = {}) {
   const move = vm.lastMigration;
   return facts({
     Host: (vm.node || vm.registeredNode) && hostLink(vm.node || vm.registeredNode),
+    "Name on the host": vm.nameOnHost,
     Since: vm.since && time(vm.since),
     Detail: vm.detail && plain(vm.detail),
     "Protection level": [PROTECTION_LEVELS[vm.care ?? "Protected"], plain(vm.obstacle)].filter(Boolean).join(": "),
@@ -151,9 +152,11 @@ function vmConsole({ name, spec: { hypervisorId } }, host) {
  */
 export function vm(snapshot, { name = "" }) {
   const { health, vms } = snapshot.status;
-  return health === "NoCoordinator" && vms.length
-    ? page(snapshot, vms[0])
-    : whenLoaded(load("ExplainVm", { vm: name }), (explained) => page(snapshot, explained.vm, explained));
+  if (health === "NoCoordinator" && vms.length) return page(snapshot, vms[0]);
+  const loaded = load("ExplainVm", { vm: name });
+  return loaded.problem?.code === "no_such_vm"
+    ? html`<p class="card">${name} is not in the cluster. See <a href="#vms">the clustered VMs</a>, or <a href="#discover">all VMs on the hosts</a>.</p>`
+    : whenLoaded(loaded, (explained) => page(snapshot, explained.vm, explained));
 }
 
 /** @type {(snapshot: Snapshot, vm: api.VmStatus, explained?: api.ExplainVmResponse) => unknown} */
@@ -171,7 +174,7 @@ function page(snapshot, vm, explained) {
             "history",
             "Events",
             nothing,
-            whenLoaded(events, ({ events }) => eventTable(events.slice(-EVENTS_LISTED))),
+            whenLoaded(events, ({ events }) => eventTable(events.filter(({ subject }) => subject === vm.name).slice(-EVENTS_LISTED))),
           )}
         </div>
         <div class="side">

@@ -35,6 +35,9 @@ function head(column, place) {
 /** @param {api.VmStatus} vm */
 function note(vm) {
   if (vm.move) return `to ${vm.move.target}, ${vm.move.percent} %`;
+  if (!vm.message && vm.replicaRecovery && vm.protection === "none") {
+    return plain(vm.replicaRecovery.obstacles[0]?.why ?? "the last test of its replica has failed");
+  }
   return plain(vm.message || (vm.protection === "replica" ? "" : vm.failover?.why));
 }
 

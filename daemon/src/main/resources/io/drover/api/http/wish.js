@@ -41,7 +41,7 @@ const answerOf = ({ added, changed, removed, started, stopped, restarted, migrat
  *   goesOn: () => boolean) => Promise<{preview?: string, problem?: Problem}>}
  */
 export async function carryOut({ method, request }, context, key, each, goesOn) {
-  for (let skip = 0; ; ) {
+  for (let skip = 0; ;) {
     const { answer, problem } = await call(method, { ...request, context, skip }, key);
     if (!answer) return { problem };
     for (const result of answer.results) each(skip++, { answer: answerOf(result), problem: result.refusal });

@@ -176,7 +176,7 @@ class AuthorizationTest {
         operator.addAll(
                 words(
                         "DrainNode ResumeNode EvacuateNode Balance SetMaintenance StopCluster ClearQuarantine ClearFaults StartVm StopVm RestartVm MigrateVm CancelVm CancelOperation"
-                                + " StartMaintenance ResumeMaintenance PauseMaintenance CancelMaintenance DismissMissedUpdates"));
+                                + " StartVms StopVms RestartVms MigrateVms StartMaintenance ResumeMaintenance PauseMaintenance CancelMaintenance DismissMissedUpdates"));
         List<String> administrator = new ArrayList<>(all);
         administrator.removeAll(
                 words("Report Renew Revoke Announce Migrate CheckMigration CheckReception CheckGuest ExchangeLedger"

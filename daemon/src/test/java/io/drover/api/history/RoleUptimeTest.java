@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.WindowsModel;
 import io.drover.engine.history.GuestLog;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.history.LostGuest;
 import io.drover.model.report.GuestPoll;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
@@ -117,8 +118,11 @@ class RoleUptimeTest {
                         new GuestPoll(cluster.now(), Map.of(namesake.vm(), role), Set.of(namesake.vm()), Set.of()),
                         Optional.empty());
             }
-            Map<VmId, GuestStatus> guests = second < 6 ? Map.of(namesake.vm(), namesake) : Map.of(role.vm(), role);
+            Map<VmId, GuestStatus> guests = second < 16 ? Map.of(namesake.vm(), namesake) : Map.of(role.vm(), role);
             survivor.add(new GuestPoll(cluster.now(), guests, Set.of(), Set.of()), Optional.empty());
+            if (second == 14) {
+                survivor.add(new LostGuest("r2", "hv2", cluster.now(), Optional.empty()));
+            }
             cluster.skip(Duration.ofSeconds(1));
         }
         windows.role("r2", "HV3", RoleState.ONLINE);
@@ -133,7 +137,7 @@ class RoleUptimeTest {
         watched.fetch("hv3", survivor);
         watched.pass(1);
 
-        assertOneOutage("host_lost", 5, 7);
+        assertOneOutage("host_lost", 15, 17);
     }
 
     @Test

@@ -4,14 +4,19 @@ import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.automatic.RuleRepair;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Losses;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.operation.Operation;
+import io.drover.model.text.Summaries;
 import io.drover.model.update.DrainPolicy;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,10 +48,37 @@ final class Previews {
             plan = update.plan();
             effects.addAll(update.effects());
         }
+        if (request instanceof Request.Resume resume) {
+            plan = plan.withFurtherNotes(startedBy(resume.node(), before, after));
+        } else if (request instanceof Request.Evacuate && !plan.roles().isEmpty()) {
+            plan = plan.withFurtherNotes(
+                    List.of(
+                            "a healthy node is resumed in its Windows cluster once it is empty, so roles may return at once; to keep it empty, drain it"));
+        }
         if (!before.settings().rules().containsAll(after.settings().rules())) {
             effects.addAll(Verdict.sentences(repairs(after).toList()));
         }
         return new Verdict.Planned(plan, effects);
+    }
+
+    /** Names the VMs that are down, and start because a host returns to service. */
+    private static List<String> startedBy(NodeId host, ClusterView before, ClusterView after) {
+        Round without = new Round(before);
+        Round with = new Round(after);
+        Starts.whatShouldRun(without);
+        Starts.whatShouldRun(with);
+        List<VmId> started = before.vms().values().stream()
+                .filter(vm -> (vm.isParked() && vm.phase().node().equals(Optional.of(host)))
+                        || (isStopped(without, vm) && !isStopped(with, vm)))
+                .map(VmRecord::id)
+                .toList();
+        return started.isEmpty() ? List.of() : List.of("the resume starts " + Summaries.names(started));
+    }
+
+    private static boolean isStopped(Round round, VmRecord vm) {
+        return round.vm(vm.id())
+                .filter(now -> now.phase() instanceof Phase.Stopped)
+                .isPresent();
     }
 
     /** Attaches the plan whose obstacle a refusal names. */

@@ -129,18 +129,17 @@ final class SettingRequests {
         return next.withPlacement(next.placement().withRacks(Racks.of(racks)));
     }
 
-    /** A rule may name a VM that is added later. One that resembles a clustered VM is more likely a mistake. */
+    /** A rule may name a VM that is added later, so that is only a warning. */
     private static Stream<Reason> misspelled(ClusterView view, List<VmId> named) {
         return named.stream()
                 .filter(vm -> !view.vms().containsKey(vm))
                 .limit(SUGGESTIONS_MAX)
-                .flatMap(vm -> Stream.of(NearMiss.hint(vm.value(), References.vmNames(view)))
-                        .filter(hint -> !hint.isEmpty())
-                        .map(hint -> Reason.of(
-                                Severity.WARNING,
-                                EventKind.VM,
-                                vm,
-                                "is named by a rule, and is not in the cluster" + hint)));
+                .map(vm -> Reason.of(
+                        Severity.WARNING,
+                        EventKind.VM,
+                        vm,
+                        "is named by a rule, and is not in the cluster"
+                                + NearMiss.hint(vm.value(), References.vmNames(view))));
     }
 
     /** Only growth is refused: settings that an earlier version stored may exceed a limit already. */

@@ -96,8 +96,11 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
                         .filter(step -> !step.state().isFinal())
                         .isPresent())
                 .findFirst()
-                .ifPresent(operation -> sentences.add("operation " + operation.id() + " is working on it: "
-                        + operation.step(vm.id()).orElseThrow().message()));
+                .ifPresent(operation -> sentences.add("operation " + operation.id() + " is working on it"
+                        + Optional.of(operation.step(vm.id()).orElseThrow().message())
+                                .filter(text -> !text.isEmpty())
+                                .map(text -> ": " + text)
+                                .orElse("")));
         return new Explanation(sentences, candidates(vm, view));
     }
 

@@ -40,7 +40,9 @@ public final class PausedHosts {
 
     private static Optional<Remedy> advice(NodeRecord host, List<VmId> guests) {
         if (guests.isEmpty()) {
-            return Optional.empty();
+            // A planned failover still sends its last changes when the guest is off.
+            return Optional.of(Remedy.of(host.id() + " is being drained; do not reboot it yet"))
+                    .filter(_ -> host.drainStatus() == DrainStatus.IN_PROGRESS);
         }
         String runs = " still runs " + Summaries.names(guests);
         return Optional.of(

@@ -10,6 +10,8 @@ import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.Purpose;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
@@ -50,7 +52,20 @@ final class PlannedFaults {
 
     /** Returns the problems in the same order. */
     static List<Fault> marked(List<Fault> problems, ClusterView view) {
-        return withCatchingUp(ofCurrentHost(problems, view), view);
+        return withCatchingUp(ofCurrentHost(problems, view), view).stream()
+                .map(fault -> waitsForItsTurn(fault, view) ? fault.planned(true) : fault)
+                .toList();
+    }
+
+    /** Returns whether somebody has started a VM, which only waits for those before it. Their own troubles are problems. */
+    private static boolean waitsForItsTurn(Fault fault, ClusterView view) {
+        return fault.kind() == FaultKind.VM_DOWN
+                && fault.cause() == Cause.DEPENDENCY
+                && view.operations().values().stream()
+                        .anyMatch(operation -> operation.kind() == OperationKind.START
+                                && operation.purpose() == Purpose.REQUEST
+                                && !operation.state().isFinal()
+                                && operation.vm().map(VmId::value).equals(Optional.of(fault.subject())));
     }
 
     /** A host's turn does not wait for the replication of other hosts' VMs to it. */

@@ -27,12 +27,12 @@ public final class Protections {
         return new Protections(new Replications(view).recoveries());
     }
 
-    /** A VM is recoverable only if its replica fits together with those of its host's other VMs, and has not failed its test. */
+    /** A VM with one possible owner has nowhere to go. A VM is recoverable only if its replica fits together with those of its host's other VMs, and has not failed its test. */
     public Protection of(VmRecord vm) {
         if (vm.spec().isRole()) {
             return Protection.WINDOWS;
         } else if (vm.spec().isProtected()) {
-            return Protection.HIGHLY_AVAILABLE;
+            return vm.spec().possibleOwners().size() == 1 ? Protection.NONE : Protection.HIGHLY_AVAILABLE;
         }
         ReplicaRecovery recovery = recoveries.get(vm.id());
         return recovery != null && recovery.isPossible() && !recovery.hasFailedTest()

@@ -7,6 +7,7 @@ import io.drover.model.settings.Rack;
 import io.drover.model.settings.Racks;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
 import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
@@ -75,6 +76,22 @@ public final class Losses {
         }
     }
 
+    private void ofOwners(VmRecord vm, VmRecord next) {
+        if (vm.spec().possibleOwners().equals(next.spec().possibleOwners())
+                || next.spec().isWatched()) {
+            return;
+        }
+        next.phase()
+                .node()
+                .filter(host ->
+                        next.phase() instanceof Phase.Placed && !next.spec().mayRunOn(host))
+                .ifPresent(host ->
+                        found.add(vm.id() + " has to leave " + host + ", and is migrated as soon as it can be"));
+        if (next.spec().isProtected() && next.spec().possibleOwners().size() == 1) {
+            found.add(vm.id() + " can no longer fail over, because it has only one possible owner");
+        }
+    }
+
     private void ofChanged(VmRecord vm, VmRecord next) {
         if (vm.spec().isProtected() && !next.spec().isProtected()) {
             found.add(vm.id() + " is no longer highly available"
@@ -86,6 +103,7 @@ public final class Losses {
         } else if (vm.spec().failsOver() && !next.spec().failsOver()) {
             found.add(vm.id() + " is no longer restarted after its host fails");
         }
+        ofOwners(vm, next);
         if (isTurnedOff(next) && !isTurnedOff(vm)) {
             next.phase()
                     .node()

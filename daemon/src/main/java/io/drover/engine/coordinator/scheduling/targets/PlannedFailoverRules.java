@@ -61,7 +61,10 @@ public final class PlannedFailoverRules {
                     NodeId target = Replicas.of(view, vm).get(0).host().id();
                     String warning = isRated(view, vm, ReplicationHealth.WARNING)
                             ? "; Hyper-V rates the health of its replication as Warning"
-                            : "";
+                            : findings(view, vm).stream()
+                                    .findFirst()
+                                    .map(finding -> "; the VM first waits for its replication: " + finding.text())
+                                    .orElse("");
                     return new MovePlanner.Target(
                             target, "restarts on " + target + " from its replica; no data is lost" + warning);
                 });

@@ -7,7 +7,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /** Says what an event means for an incident. Pure. */
-final class Failures {
+final class IncidentSigns {
     private static final Set<EventKind> STOPS = EnumSet.of(
             EventKind.VM_LOST_ITS_HOST,
             EventKind.VM_DOWN_WITH_HOST,
@@ -22,7 +22,7 @@ final class Failures {
     private static final Set<EventKind> SYMPTOMS =
             EnumSet.of(EventKind.HEALTH, EventKind.NODE_ISOLATED, EventKind.NODE_STATE_CHANGED);
 
-    private Failures() {}
+    private IncidentSigns() {}
 
     /** Returns whether an event makes an incident worth telling. A warning alone does not. */
     static boolean isFailure(Event event) {
