@@ -150,4 +150,20 @@ test("the survivor tells the incident", async () => {
   await shows("[aria-labelledby=summary]", "ERP");
   await shows("[aria-labelledby=summary] dl", /Windows\s*\d roles went down with node2/);
   await inspect("windows-incident");
+  await open("Uptime");
+  await shows("main", /ERP.*its host failed/s);
+  await inspect("windows-uptime");
+});
+
+test("without its witness too, the survivor says that all roles are off", async () => {
+  await open("Hosts");
+  await emulate("cluster/witness", { state: "failed" });
+  await shows(".verdict.bad #verdict", /roles are off/);
+  await inspect("windows-stopped");
+  await open("Incidents");
+  await shows("[aria-labelledby=summary]", /Windows cluster stopped.*DC01.*still down/s);
+  await inspect("windows-stopped-incident");
+  await open("Uptime");
+  await shows("main", "its Windows cluster had stopped");
+  await inspect("windows-stopped-uptime");
 });

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Timestamp;
 import io.drover.cli.output.Quantities;
+import io.drover.model.problem.ObstacleKind;
 import io.drover.proto.v1.ClusterHealth;
+import io.drover.proto.v1.ConfirmNodeDeadRequest;
 import io.drover.proto.v1.FailOverReplicasRequest;
 import io.drover.proto.v1.GetQuorumRequest;
 import io.drover.proto.v1.GetStatusResponse;
@@ -203,6 +205,39 @@ class ReplicaCommandTest {
             assertThat(request.getNode()).isEmpty();
             assertThat(request.getContext().getReason()).isEqualTo("fire");
         });
+    }
+
+    private void hostIsNotConfirmedOff() {
+        cluster.replicas(DC.toBuilder()
+                .addObstacles(Obstacle.newBuilder()
+                        .setKind(ObstacleKind.NOT_CONFIRMED_OFF.label())
+                        .setWhy("it may run"))
+                .build());
+    }
+
+    @Test
+    void yesAloneConfirmsNoHostDead() {
+        hostIsNotConfirmedOff();
+
+        drover(3, "replica failover --node hv1 --yes --reason unplugged");
+
+        assertThat(cluster.requests(ConfirmNodeDeadRequest.class)).isEmpty();
+        assertThat(failovers()).isEmpty();
+    }
+
+    @Test
+    void oneCommandConfirmsTheHostDeadAndFailsOver() {
+        hostIsNotConfirmedOff();
+        cluster.replicas(DC);
+
+        assertThat(drover(0, "replica failover --node hv1 --yes --confirm-dead --reason unplugged")
+                        .err())
+                .contains("confirm that this node is powered off");
+
+        assertThat(cluster.requests(ConfirmNodeDeadRequest.class))
+                .filteredOn(request -> !request.getContext().getDryRun())
+                .hasSize(1);
+        assertThat(failovers()).hasSize(1);
     }
 
     @Test

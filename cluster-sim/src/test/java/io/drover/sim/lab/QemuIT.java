@@ -1,6 +1,7 @@
 package io.drover.sim.lab;
 
 import java.io.IOException;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -28,6 +29,11 @@ class QemuIT
     @BeforeEach
     void restore() {
         cluster.restore();
+    }
+
+    @AfterAll
+    void uptimeAndIncidentsAreTrue() throws IOException {
+        TruePast.holdsOn(lab());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.drover.sim.lab;
 
+import java.io.IOException;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -31,6 +33,11 @@ class ReplicaPairIT
             loss.end();
             pair.mend();
         }
+    }
+
+    @AfterAll
+    void uptimeAndIncidentsAreTrue() throws IOException {
+        TruePast.holdsOn(cluster());
     }
 
     @Override

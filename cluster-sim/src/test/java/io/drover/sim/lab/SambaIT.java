@@ -1,5 +1,7 @@
 package io.drover.sim.lab;
 
+import java.io.IOException;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -25,6 +27,11 @@ class SambaIT implements SituationSteps, HypervMoveSteps, HypervChangeSteps, Sil
             site.removeVms();
         }
         site.awaitHealthy();
+    }
+
+    @AfterAll
+    void uptimeAndIncidentsAreTrue() throws IOException {
+        TruePast.holdsOn(cluster());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.drover.sim.lab;
 
 import java.io.IOException;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -37,6 +38,11 @@ class SecuredClusterIT
             secured.restore();
         }
         isBeyondRestoring |= step.getTestMethod().orElseThrow().isAnnotationPresent(Order.class);
+    }
+
+    @AfterAll
+    void uptimeAndIncidentsAreTrue() throws IOException {
+        TruePast.holdsOn(cluster());
     }
 
     @Override

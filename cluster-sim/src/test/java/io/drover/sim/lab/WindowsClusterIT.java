@@ -2,6 +2,8 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,6 +30,11 @@ class WindowsClusterIT implements WindowsRoleSteps, WindowsPatchSteps, WindowsFa
     void droverHasTouchedNoRoleAndNothingIsLost() throws Exception {
         assertThat(cluster().report("touches")).noneMatch(line -> line.contains("CALLER_OF_ROLE"));
         assertThat(cluster().report("truth")).noneMatch(line -> line.startsWith("LOST"));
+    }
+
+    @AfterAll
+    void uptimeAndIncidentsAreTrue() throws IOException {
+        TruePast.holdsOn(cluster());
     }
 
     @Override

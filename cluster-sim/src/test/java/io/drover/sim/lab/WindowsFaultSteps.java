@@ -2,6 +2,10 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.sim.hyperv.EmulatedHosts;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
@@ -72,11 +76,40 @@ interface WindowsFaultSteps {
         assertThat(nodes().restarts())
                 .containsEntry("ERP", before.get("ERP") + 1)
                 .containsEntry("DC01", before.get("DC01"));
+        cluster().until(this::bothReportsHaveTheOutageOfTheLostRoleAlone);
         nodes().inbox().awaitMessageWith("CRITICAL", "2 is down");
         // The end of an earlier step's problem may have been sent meanwhile.
         List<String> alerts = nodes().inbox().messages().stream()
                 .filter(message -> message.contains("2 is down"))
                 .toList();
         assertThat(alerts).hasSize(1);
+
+        Instant witnessLost = Instant.now();
+        nodes().browser().passes("without its witness too, the survivor says that all roles are off");
+        cluster()
+                .until(() -> assertThat(TruePast.of(cluster()).outages())
+                        .filteredOn(outage -> outage.since().isAfter(witnessLost))
+                        .hasSameSizeAs(before.keySet())
+                        .allMatch(outage -> outage.cause().equals("windows_stopped")));
+    }
+
+    private void bothReportsHaveTheOutageOfTheLostRoleAlone() throws IOException {
+        TruePast past = TruePast.of(cluster());
+        List<TruePast.Told> told = past.outagesOf("");
+        assertThat(told).map(TruePast.Told::vm).contains("ERP").doesNotContain("DC01");
+        TruePast.Told erp = told.stream()
+                .filter(outage -> outage.vm().equals("ERP"))
+                .findFirst()
+                .orElseThrow();
+        Duration truth = TruePast.longestPause(
+                cluster().truth().ticks(EmulatedHosts.spec("ERP").id()),
+                erp.since().minusSeconds(30),
+                Instant.now());
+
+        assertThat(erp.length()).isCloseTo(truth, Duration.ofSeconds(8));
+        assertThat(past.outages())
+                .anyMatch(outage -> outage.vm().equals("ERP")
+                        && outage.cause().equals("host_lost")
+                        && outage.length().minus(erp.length()).abs().toSeconds() < 2);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -25,6 +26,11 @@ class ZooKeeperIT
                 DepartureSteps,
                 ExternalEnsembleSteps {
     private JoinedHosts hosts;
+
+    @AfterAll
+    void uptimeAndIncidentsAreTrue() throws IOException {
+        TruePast.holdsOn(cluster());
+    }
 
     @Override
     public JoinedHosts hosts() {

@@ -48,7 +48,14 @@ public final class OpenIncidents {
             lostLease = Optional.empty();
         }
         return switch (event.reason().kind()) {
-            case NODE_ISOLATED, QUORUM_LOST, FENCING -> Optional.of(begin(subject, Trouble.CONTACT, event));
+            // A survivor may have seen roles go down before it is sure that the quorum is lost.
+            case QUORUM_LOST ->
+                hosts.values().stream()
+                        .filter(open -> open.troubles.contains(Trouble.LOSS))
+                        .map(Open::id)
+                        .findFirst()
+                        .or(() -> Optional.of(begin(subject, Trouble.CONTACT, event)));
+            case NODE_ISOLATED, FENCING -> Optional.of(begin(subject, Trouble.CONTACT, event));
             case NODE_FENCED -> Optional.of(begin(subject, Trouble.LOSS, event));
             case VM_LOST_ITS_HOST -> Optional.of(begin(event.host().value(), Trouble.LOSS, event));
             case VM_STOPPED_FOR_FAILING_HOST ->

@@ -126,6 +126,9 @@ public enum Cause implements Labelled {
     /** Windows keeps a node out of its cluster, because it has left too often. */
     WINDOWS_QUARANTINE,
 
+    /** The Windows cluster does not answer, and has stopped its roles, as it does without quorum. */
+    WINDOWS_STOPPED,
+
     /** A node of a Windows cluster has no agent, so Drover neither watches nor updates it. */
     NO_AGENT,
 

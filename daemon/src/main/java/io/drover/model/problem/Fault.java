@@ -95,8 +95,12 @@ public record Fault(
     /** Returns the severity that the status, the web UI, events and notifications all show. */
     public Severity severity() {
         return switch (cause) {
-            case HARDWARE_FAULT, ROLE_FAILED, VOLUME_WITHOUT_ACCESS, STORAGE_INACCESSIBLE, NEEDED_WITNESS_FAILED ->
-                Severity.ERROR;
+            case HARDWARE_FAULT,
+                    ROLE_FAILED,
+                    VOLUME_WITHOUT_ACCESS,
+                    STORAGE_INACCESSIBLE,
+                    NEEDED_WITNESS_FAILED,
+                    WINDOWS_STOPPED -> Severity.ERROR;
             case UPDATE_FAILED, HANDOVER -> Severity.WARNING;
             default -> kind.usualSeverity();
         };

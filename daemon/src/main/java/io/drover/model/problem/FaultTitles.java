@@ -73,7 +73,10 @@ public final class FaultTitles {
             case ALERTS_UNDELIVERED -> "Alerts do not reach " + subject;
             case MAINTENANCE_FAILED, UPDATE_MISSED -> ofUpdate(group);
             case CREDENTIALS_EXPIRING -> "The credentials of " + subject + " must be renewed";
-            case WINDOWS_CLUSTER -> "The Windows cluster of " + subject + " needs attention";
+            case WINDOWS_CLUSTER ->
+                lead.cause() == Cause.WINDOWS_STOPPED
+                        ? "The Windows cluster has stopped, and all roles are off"
+                        : "The Windows cluster of " + subject + " needs attention";
             case WINDOWS_CLUSTER_DEGRADED -> WindowsFaults.title(lead, count);
             case UNREADABLE_RECORD -> "A record in the cluster database cannot be read";
             case OLD_COPY_SAVED -> "The old copy of " + vms + " has run, and is now saved";

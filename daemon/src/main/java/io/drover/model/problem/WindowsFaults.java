@@ -2,6 +2,7 @@ package io.drover.model.problem;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.remedy.Remedy;
 import io.drover.model.text.Printable;
 import io.drover.model.text.Summaries;
 import io.drover.model.windows.PartLabels;
@@ -123,5 +124,19 @@ public final class WindowsFaults {
             case VOLUME_WITHOUT_ACCESS -> "The " + lead.subject() + " is inaccessible";
             default -> SignalFaults.title(lead).orElse("The Windows " + lead.subject() + " is out of its cluster");
         };
+    }
+
+    /** Returns the fault of a host on which the Windows cluster has stopped, while no role runs anywhere. */
+    public static Fault stopped(NodeId host, String trouble, List<VmId> roles) {
+        return Fault.of(
+                        FaultKind.WINDOWS_CLUSTER,
+                        host.value(),
+                        "the Windows cluster has stopped on " + host
+                                + ", and all roles are off; it may have lost its quorum: " + trouble)
+                .because(Cause.WINDOWS_STOPPED)
+                .affecting(List.of(), roles)
+                .withToDo(Remedy.of(
+                        "start the nodes that are down, or repair the witness; if neither is possible, run on " + host
+                                + ": Start-ClusterNode -ForceQuorum"));
     }
 }

@@ -124,7 +124,8 @@ function verdict(snapshot) {
   if (problems && !count) return [`${plannedWork(causes)}. ${roles ? "" : protection(snapshot)}`.trim()];
   if (worst?.remedy === "force_quorum_for_replicas") return ["", worst];
   if (status.health === "NoCoordinator") {
-    if (worst?.kind.startsWith("windows_cluster") && worst.isCritical) return ["", worst];
+    const stopped = unplanned.find(({ cause }) => cause === "windows_stopped");
+    if (stopped) return ["", stopped];
     return [
       status.windowsClusters.length
         ? `Drover has no coordinator${status.vms.every((vm) => vm.windowsRole) ? "" : ", so it cannot fail over its own VMs"}. Windows still fails over its roles.`

@@ -127,6 +127,19 @@ class IncidentsTest {
     }
 
     @Test
+    void aSurvivorsLostQuorumBelongsToTheLossOfTheRolesThatItHasSeen() {
+        log(
+                21,
+                "hv3",
+                Reason.of(Severity.WARNING, EventKind.VM_LOST_ITS_HOST, "db", "went down")
+                        .on(new NodeId("hv1")));
+        log(30, Severity.ERROR, EventKind.QUORUM_LOST, "hv3");
+        down("db", "hv1", 0, 21, OutageCause.HOST_LOST, Outage.Ending.RECOVERED);
+
+        assertThat(stories()).map(IncidentStory::line).containsExactly("the cluster lost hv1; 1 VM stopped");
+    }
+
+    @Test
     void theRebootOfADrainedHostIsNoIncident() {
         log(2, Severity.WARNING, EventKind.NODE_ISOLATED, "hv1");
         log(5, Severity.INFO, EventKind.FENCING, "hv1");

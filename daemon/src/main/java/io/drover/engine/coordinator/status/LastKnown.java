@@ -18,6 +18,7 @@ import io.drover.model.report.NodeReportBuilder;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.update.HostTurn;
 import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,7 +111,17 @@ public record LastKnown(ClusterView records, Optional<Instant> at) {
     private static ClusterView withRolesOn(NodeView self, ClusterView view) {
         VmIndex vms = view.vms();
         for (VmRecord vm : view.vms().values()) {
-            if (vm.spec().isRole() && !Replicas.isOn(vm, self.id()) && Reports.isRunningOn(view, vm.id(), self.id())) {
+            if (!vm.spec().isRole()) {
+                continue;
+            }
+            boolean hasStoppedHere = self.guest(vm.id())
+                            .filter(guest -> guest.state() == GuestState.OFF)
+                            .isPresent()
+                    && self.record().windows().roles().stream()
+                            .anyMatch(role -> role.vm().equals(vm.id()));
+            if (hasStoppedHere) {
+                vms = vms.with(vm.stopped(self.id()));
+            } else if (!Replicas.isOn(vm, self.id()) && Reports.isRunningOn(view, vm.id(), self.id())) {
                 vms = vms.with(vm.withDesired(DesiredState.RUNNING)
                         .foundOn(self.id(), self.record().incarnation()));
             }

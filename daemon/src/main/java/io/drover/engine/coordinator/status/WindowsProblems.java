@@ -30,6 +30,7 @@ import io.drover.model.windows.WindowsNodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the problems of the Windows failover clusters that hosts belong to. A host has one at most. Pure. */
 public final class WindowsProblems {
@@ -135,9 +136,35 @@ public final class WindowsProblems {
                 .toList();
     }
 
+    /**
+     * Returns whether a host reports the guests of the roles that it last ran as stopped, and nothing shows that a role
+     * runs. A cluster that merely does not answer proves nothing.
+     */
+    private static boolean hasStoppedItsRoles(NodeRecord node, ClusterView view) {
+        return !node.windows().roles().isEmpty()
+                && node.windows().roles().stream()
+                        .allMatch(role -> Reports.guest(view, role.vm(), node.id())
+                                .filter(guest -> !guest.isInMemory())
+                                .isPresent())
+                && view.nodes().values().stream()
+                        .allMatch(other -> WindowsClusters.answerOf(other, view).isEmpty()
+                                && (NodeStates.isHeard(other, view.now())
+                                        || other.record().windows().roles().isEmpty()))
+                && roles(view)
+                        .allMatch(role ->
+                                Reports.runsOn(view, role, Optional.empty()).isEmpty());
+    }
+
+    private static Stream<VmId> roles(ClusterView view) {
+        return view.vms().values().stream().filter(vm -> vm.spec().isRole()).map(VmRecord::id);
+    }
+
     private static Optional<Fault> ofMembership(NodeRecord node, WindowsMembership windows, ClusterView view) {
         WindowsCluster cluster = windows.cluster();
-        if (!cluster.trouble().isEmpty()) {
+        if (!cluster.trouble().isEmpty() && hasStoppedItsRoles(node, view)) {
+            return Optional.of(WindowsFaults.stopped(
+                    node.id(), cluster.trouble(), roles(view).toList()));
+        } else if (!cluster.trouble().isEmpty()) {
             return Optional.of(FaultCatalog.windowsClusterSilent(node.id(), cluster.trouble())
                     .affecting(List.of(), idleRoles(node.id(), view)));
         }
