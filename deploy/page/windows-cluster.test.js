@@ -131,8 +131,8 @@ test("the survivor of two hosts has no coordinator, and still shows the dead nod
   const roles = [...(await vmsOnCard("node1")), ...(await vmsOnCard("node2"))];
   await journey("crash", "node2");
   await shows("[data-node=node2] .role.warn", "awaiting failover");
-  // Windows would wait for four minutes.
-  await emulate("cluster", { resiliency: 1 });
+  // Windows would wait for four minutes. No real node is given up within ten seconds.
+  await emulate("cluster", { resiliency: 15 });
   await shows("#verdict", "Drover has no coordinator. Windows still fails over its roles.");
   await shows("[aria-label=Failover]", /Windows restarted \d roles.*Now running on node1: .*ERP/s);
   await eventually(async () => assert.deepEqual((await vmsOnCard("node1")).toSorted(), roles.toSorted()));

@@ -69,6 +69,9 @@ $null = Restart-DroverVM files -WhatIf
 Assert-Like 'dry run of a restart' (Get-DroverVM files).State 'Running'
 Assert-Like 'stop' (Get-DroverVM files | Stop-DroverVM -TurnOff).State 'Completed'
 Assert-Like 'start' (Get-DroverVM | Where-Object Desired -eq Off | Start-DroverVM).Vm 'files'
+Assert-Like 'stop of several' (Get-DroverVM | Stop-DroverVM -TurnOff).State 'Completed Completed'
+Assert-Like 'start of several' (Get-DroverVM | Start-DroverVM).Vm 'dc01 files'
+Assert-Like 'setting of several' (Get-DroverVM | Set-DroverVM -Setting @{ maxRestarts = 2 }).Spec.maxRestarts '2 2'
 
 # Adding, changing and removing VMs. The object has the properties of Get-VM's.
 $hyperV = [pscustomobject] @{ Name = 'files'; VMName = 'files'; ComputerName = 'NODE1'; Id = [guid]::NewGuid() }

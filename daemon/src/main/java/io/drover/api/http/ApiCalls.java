@@ -7,7 +7,6 @@ import com.google.protobuf.Message;
 import com.sun.net.httpserver.HttpExchange;
 import io.drover.api.ProblemTrailer;
 import io.drover.model.problem.RefusalCode;
-import io.drover.platform.json.JsonMessages;
 import io.drover.platform.json.ProtoJson;
 import io.drover.proto.v1.CreateJoinTokenResponse;
 import io.drover.proto.v1.Problem;
@@ -55,9 +54,9 @@ final class ApiCalls {
         if (body.length > REQUEST_BYTES_MAX) {
             return refusal(413, ProblemKind.PROBLEM_KIND_USAGE, "it has more than 1 MiB");
         }
-        Message.Builder request = method.requestWithDefaults();
+        Message.Builder request;
         try {
-            JsonMessages.merge(body, request);
+            request = method.request(body);
         } catch (IllegalArgumentException e) {
             return refusal(400, ProblemKind.PROBLEM_KIND_USAGE, String.valueOf(e.getMessage()));
         }

@@ -2,9 +2,9 @@ package io.drover.api.http;
 
 import com.google.protobuf.Message;
 import io.drover.api.access.MethodRoles;
+import io.drover.platform.json.JsonMessages;
 import io.drover.platform.messages.SettingFields;
 import io.drover.proto.v1.AccessServiceGrpc;
-import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.VmSpec;
 import io.drover.tls.AccessRole;
@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  */
 record ApiMethod(String name, MethodDescriptor<Message, Message> grpc, AccessRole role) {
     static final String PREFIX = "/api/v1/";
+
+    private static final VmSpec USUAL_VM = usualVm();
 
     /** Returns the methods of {@code ClusterService}, and those of {@code AccessService} that replace a host. */
     static List<ApiMethod> all() {
@@ -59,14 +61,22 @@ record ApiMethod(String name, MethodDescriptor<Message, Message> grpc, AccessRol
         return empty(grpc.getRequestMarshaller());
     }
 
-    /** Returns a request with the defaults of the command. Unlike gRPC, JSON shows that a 0 or a false was left out. */
-    Message.Builder requestWithDefaults() {
+    /**
+     * Reads a request with the defaults of the command. Unlike gRPC, JSON shows that a 0 or a false was left out.
+     *
+     * @throws IllegalArgumentException if the text does not fit the request
+     */
+    Message.Builder request(byte[] json) {
         Message.Builder request = emptyRequest().toBuilder();
-        if (request instanceof AddVmRequest.Builder add) {
-            SettingFields fields = new SettingFields(io.drover.model.vm.VmSpec.SETTINGS, VmSpec.getDescriptor());
-            fields.write(fields.defaults(), add.getSpecBuilder());
-        }
+        JsonMessages.merge(json, request, USUAL_VM);
         return request;
+    }
+
+    private static VmSpec usualVm() {
+        SettingFields fields = new SettingFields(io.drover.model.vm.VmSpec.SETTINGS, VmSpec.getDescriptor());
+        VmSpec.Builder spec = VmSpec.newBuilder();
+        fields.write(fields.defaults(), spec);
+        return spec.build();
     }
 
     Message emptyAnswer() {

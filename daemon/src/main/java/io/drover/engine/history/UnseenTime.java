@@ -14,6 +14,8 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Resolves the time in which no coordinator saw a VM. It becomes uptime only where a host saw the guest running. The
@@ -37,7 +39,7 @@ final class UnseenTime {
 
     private final PeriodMap<DownReason> down;
     private final List<LostGuest> losses;
-    private final NavigableSet<Instant> signsOfLife;
+    private final NavigableMap<Instant, String> signsOfLife;
     private final PeriodMap<Boolean> running = new PeriodMap<>();
     private final PeriodMap<Boolean> doubtful = new PeriodMap<>();
     private final NavigableMap<Instant, GuestRun> byEnd = new TreeMap<>();
@@ -56,13 +58,13 @@ final class UnseenTime {
      *
      * @param down has no value where the VM was up; {@link #resolve} changes it
      * @param losses when Windows or the cluster gave the VM's host up
-     * @param signsOfLife until when its host was known to run, in each time without reports
+     * @param signsOfLife until when each of its hosts was known to run, in each time without reports
      * @param runs the VM's runs on all hosts; they may overlap
      */
     UnseenTime(
             PeriodMap<DownReason> down,
             List<LostGuest> losses,
-            NavigableSet<Instant> signsOfLife,
+            NavigableMap<Instant, String> signsOfLife,
             List<GuestRun> runs) {
         this.signsOfLife = signsOfLife;
         this.down = down;
@@ -137,10 +139,9 @@ final class UnseenTime {
         Instant end = run.flatMap(GuestRun::bootedAt)
                 .map(boot -> TimeOrder.earlier(gap.to(), boot))
                 .orElse(gap.to());
-        Instant start =
-                before.isEmpty() && outage.filter(UnseenTime::isHostLost).isPresent()
-                        ? lastSignOfLife(gap)
-                        : gap.from();
+        Instant start = outage.filter(found -> before.isEmpty() && isHostLost(found))
+                .map(found -> lastSignOfLife(found.host(), gap))
+                .orElse(gap.from());
         if (!start.isAfter(gap.from().plus(Watcher.GAP_MAX))) {
             // As between two polls, so short a time is uptime. The outage then begins alike with and without the host's
             // log.
@@ -151,11 +152,18 @@ final class UnseenTime {
     }
 
     /** Returns how long a host is known to have outlived its last report in a gap. */
-    private Instant lastSignOfLife(PeriodMap.Part<DownReason> gap) {
-        NavigableSet<Instant> signs = signsOfLife.subSet(gap.from(), false, gap.to(), true);
+    private Instant lastSignOfLife(String host, PeriodMap.Part<DownReason> gap) {
+        NavigableSet<Instant> signs = signsOf(host).subSet(gap.from(), false, gap.to(), true);
         return Optional.ofNullable(signs.higher(gap.from().plus(Watcher.GAP_MAX)))
                 .or(() -> signs.stream().findFirst())
                 .orElse(gap.from());
+    }
+
+    private NavigableSet<Instant> signsOf(String host) {
+        return signsOfLife.entrySet().stream()
+                .filter(sign -> sign.getValue().equals(host))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private List<PeriodMap.Part<DownReason>> unknown() {
@@ -184,8 +192,9 @@ final class UnseenTime {
                 .filter(_ -> gap.length().compareTo(TOLERANCE) < 0)
                 .or(() -> evidence.filter(UnseenTime::isHostLost))
                 .or(() -> lostOwner)
-                // Only the coordinator knows whether a stop was requested.
-                .or(() -> next.filter(found -> isShort(gap) && found.cause().isPlanned()))
+                // Only the coordinator knows whether a stop was requested. A guest that is found working has had none.
+                .or(() -> next.filter(found -> isShort(gap) && found.cause().isPlanned())
+                        .filter(_ -> !earliestStarts.containsKey(gap.to())))
                 // Without evidence, the guest may have run until just before it was found down.
                 .or(() -> evidence);
     }
@@ -199,12 +208,12 @@ final class UnseenTime {
                 && !downUntilStart.containsKey(gap.to())
                 && !earliestStarts.containsKey(gap.to())
                 && !starts.getOrDefault(gap.to(), reported.host()).equals(reported.host())
-                && !(isHostLost(reported) && hadFallenSilent(gap));
+                && !(isHostLost(reported) && hadFallenSilent(reported.host(), gap));
     }
 
     /** Returns whether the host's signs of life ended too long before the end of a gap for it to have sent the guest. */
-    private boolean hadFallenSilent(PeriodMap.Part<DownReason> gap) {
-        return Optional.ofNullable(signsOfLife.floor(gap.to()))
+    private boolean hadFallenSilent(String host, PeriodMap.Part<DownReason> gap) {
+        return Optional.ofNullable(signsOf(host).floor(gap.to()))
                 .filter(last -> last.isAfter(gap.from().minus(TOLERANCE)))
                 .filter(last -> last.plus(RoleWork.HEARTBEATS).plus(TOLERANCE).isBefore(gap.to()))
                 .isPresent();

@@ -35,8 +35,8 @@ public final class VmTimeline {
 
     private final List<LostGuest> losses = new ArrayList<>();
 
-    /** Until when its host was known to run, in each time without reports. */
-    private final NavigableSet<Instant> signsOfLife = new TreeSet<>();
+    /** Until when each of its hosts was known to run, in each time without reports. */
+    private final NavigableMap<Instant, String> signsOfLife = new TreeMap<>();
 
     /** Takes the VM's entries in order, and the times without a watch. */
     VmTimeline(List<VmHistory.Entry> entries, List<PeriodMap.Part<DownReason>> gaps) {
@@ -53,7 +53,7 @@ public final class VmTimeline {
                 }
                 case LostGuest loss -> {
                     losses.add(loss.withAt(entry.since()));
-                    loss.hostAliveUntil().ifPresent(signsOfLife::add);
+                    loss.hostAliveUntil().ifPresent(at -> signsOfLife.put(at, loss.host()));
                 }
                 case Lapse lapse when !isContinued -> add(lapse, entry.since(), entry.until());
                 case Lapse _, VmFact.Membership _ -> {}
@@ -64,7 +64,7 @@ public final class VmTimeline {
 
     private void add(Lapse lapse, Instant since, Instant until) {
         down.put(since, until, DownReason.of(lapse.cause(), lapse.host()));
-        lapse.hostAliveUntil().ifPresent(signsOfLife::add);
+        lapse.hostAliveUntil().ifPresent(at -> signsOfLife.put(at, lapse.host()));
         if (!lapse.backOn().isEmpty()) {
             returns.put(until, lapse.backOn());
         }
@@ -92,8 +92,37 @@ public final class VmTimeline {
         aligned.stream().filter(run -> !run.mayBeOfCopy()).forEach(run -> returns.putIfAbsent(run.since(), run.host()));
         runs.addAll(aligned);
         new UnseenTime(down, losses, signsOfLife, runs).resolve();
+        logged.stream().filter(run -> hasOutlastedSilence(run, logged)).forEach(this::doubtFence);
         bridgeMoments(realReturns);
         separateFlickers(logged);
+    }
+
+    /** Returns whether a host found a guest working at both ends of a gap in its polls, and no other had it between. */
+    private boolean hasOutlastedSilence(GuestRun run, List<GuestRun> logged) {
+        return run.earliestStart()
+                .filter(lastPoll -> !run.mayBeOfCopy() && lastPoll.isBefore(run.since()))
+                .filter(lastPoll ->
+                        returns.subMap(lastPoll, run.since()).values().stream().allMatch(run.host()::equals))
+                .filter(lastPoll -> logged.stream()
+                        .anyMatch(earlier -> earlier.host().equals(run.host())
+                                && earlier.end().equals(Optional.of(OutageCause.UNSEEN))
+                                && Duration.between(earlier.until(), lastPoll)
+                                                .abs()
+                                                .compareTo(UNREPORTED)
+                                        < 0))
+                .isPresent();
+    }
+
+    /** A fence counts as evidence of a stop only until its host finds that the guest has escaped it. */
+    private void doubtFence(GuestRun escaped) {
+        if (failovers.stream().anyMatch(failover -> failover.host().equals(escaped.host()))) {
+            DownReason fenced = new DownReason(OutageCause.HOST_LOST, escaped.host());
+            Instant lastPoll = escaped.earliestStart().orElseThrow();
+            down.parts().stream()
+                    .filter(part -> part.value().equals(fenced))
+                    .filter(part -> part.to().isAfter(lastPoll) && part.from().isBefore(escaped.since()))
+                    .forEach(part -> down.put(part.from(), part.to(), DownReason.UNKNOWN));
+        }
     }
 
     /** A guest that is paused again and again works in many moments, which count once they add up. */

@@ -32,20 +32,23 @@ public final class JsonMessages {
     private static final int DIGITS_MAX = 30;
 
     private final JsonParser parser;
+    private final List<Message> defaults;
 
-    private JsonMessages(JsonParser parser) {
+    private JsonMessages(JsonParser parser, List<Message> defaults) {
         this.parser = parser;
+        this.defaults = defaults;
     }
 
     /**
      * Fills a builder. What the text leaves out stays as the builder has it.
      *
+     * @param defaults each has the values that messages of its type begin with, wherever they occur
      * @throws IllegalArgumentException if the text does not fit the message; it names the field and what is expected
      */
-    public static void merge(byte[] json, Message.Builder message) {
+    public static void merge(byte[] json, Message.Builder message, Message... defaults) {
         try (JsonParser parser = JSON.createParser(json)) {
             if (parser.nextToken() != null) {
-                new JsonMessages(parser).fields(message, "");
+                new JsonMessages(parser, List.of(defaults)).fields(message, "");
             }
             if (parser.nextToken() != null) {
                 throw new IllegalArgumentException("there is more text after the object");
@@ -59,6 +62,9 @@ public final class JsonMessages {
 
     private void fields(Message.Builder message, String path) throws IOException {
         require(parser.hasToken(JsonToken.START_OBJECT), path, "an object");
+        defaults.stream()
+                .filter(usual -> usual.getDescriptorForType().equals(message.getDescriptorForType()))
+                .forEach(message::mergeFrom);
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String name = parser.currentName();
             String inner = path.isEmpty() ? name : path + "." + name;

@@ -6,8 +6,8 @@ import com.google.protobuf.Message;
 import io.drover.codec.VmCodec;
 import io.drover.model.VmId;
 import io.drover.model.vm.VmSpec;
-import io.drover.platform.json.JsonMessages;
 import io.drover.proto.v1.AddVmRequest;
+import io.drover.proto.v1.AddVmsRequest;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -17,13 +17,16 @@ class ApiMethodTest {
     }
 
     private static AddVmRequest request(String spec) {
-        ApiMethod add = ApiMethod.all().stream()
-                .filter(method -> method.name().equals("AddVm"))
+        return (AddVmRequest) request("AddVm", "{\"spec\": " + spec + "}");
+    }
+
+    private static Message request(String name, String json) {
+        return ApiMethod.all().stream()
+                .filter(method -> method.name().equals(name))
                 .findFirst()
-                .orElseThrow();
-        Message.Builder request = add.requestWithDefaults();
-        JsonMessages.merge(("{\"spec\": " + spec + "}").getBytes(StandardCharsets.UTF_8), request);
-        return (AddVmRequest) request.build();
+                .orElseThrow()
+                .request(json.getBytes(StandardCharsets.UTF_8))
+                .build();
     }
 
     @Test
@@ -39,5 +42,14 @@ class ApiMethodTest {
 
         assertThat(spec.maxRestarts()).isZero();
         assertThat(spec.liveMigratable()).isFalse();
+    }
+
+    @Test
+    void eachOfSeveralVmsHasTheDefaultsOfOne() {
+        String spec = "{\"name\": \"web\", \"memory\": 1073741824}";
+
+        var several = (AddVmsRequest) request("AddVms", "{\"vms\": [{\"spec\": " + spec + "}]}");
+
+        assertThat(several.getVmsList()).containsExactly(request(spec));
     }
 }
