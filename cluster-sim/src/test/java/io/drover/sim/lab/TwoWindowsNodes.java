@@ -109,6 +109,8 @@ final class TwoWindowsNodes {
             ROLES.forEach((role, node) ->
                     assertThat(status.out()).containsPattern(role.replace('/', '_') + "\\S* +Running +" + node));
             assertThat(rolesOn("node1")).contains("DC01", "SQL01");
+            // A role that has just arrived is not checked until its new host has read it.
+            assertThat(cluster.tryRun("validate").out()).doesNotContain("not been read");
         });
         inbox.clear();
     }

@@ -6,12 +6,14 @@ import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.RecoveryView;
 import io.drover.client.ClusterClient;
+import io.drover.model.text.Summaries;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.GetQuorumRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ReplicaRecovery;
 import io.drover.proto.v1.RequestContext;
+import io.drover.proto.v1.VmStatus;
 import io.drover.shell.CommandException;
 import io.drover.shell.ExitCode;
 import java.util.List;
@@ -122,6 +124,16 @@ abstract class ReplicaAction<T extends Message> extends WriteCommand {
                 .toList();
         if (!replicas.isEmpty()) {
             lines(view(status), replicas).forEach(program()::note);
+            List<String> withoutReplica = status.getVmsList().stream()
+                    .filter(vm -> host.isEmpty()
+                            ? names.contains(vm.getName())
+                            : vm.getNode().equals(node))
+                    .filter(vm -> !vm.hasReplicaRecovery())
+                    .map(VmStatus::getName)
+                    .toList();
+            if (!withoutReplica.isEmpty()) {
+                program().note("no replica is known here for " + Summaries.names(withoutReplica));
+            }
             throw withoutQuorum(status.getProblems(0));
         }
     }

@@ -7,7 +7,9 @@ import io.drover.engine.coordinator.ReplicaPairModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.WindowsModel;
 import io.drover.model.windows.RoleState;
+import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeStatus;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,20 @@ class HeadlineTest {
         ObjectNode page = new Selection("hosts", "", "name", 0).of(statusAfterAWhile(pair));
         assertThat(page.at("/causes/0/title").asText()).isEqualTo("hv1 is down: a decision is needed for 2 VMs");
         assertThat(page.at("/hosted/hv1").asInt()).isEqualTo(2);
+    }
+
+    @Test
+    void isGreenOnlyForAHealthyStatusWithoutAHostThatOnlySeemsEmpty() {
+        GetStatusResponse healthy = GetStatusResponse.newBuilder()
+                .setHealth(ClusterHealth.CLUSTER_HEALTH_HEALTHY)
+                .build();
+        GetStatusResponse occupied = healthy.toBuilder()
+                .addNodes(NodeStatus.newBuilder().setName("hv1").addStillRunning("web"))
+                .build();
+
+        assertThat(Stream.of(healthy, occupied, GetStatusResponse.getDefaultInstance())
+                        .map(status -> Headline.of(status).get("mood").asText()))
+                .containsExactly("good", "warn", "bad");
     }
 
     private static GetStatusResponse statusAfterAWhile(ReplicaPairModel pair) {

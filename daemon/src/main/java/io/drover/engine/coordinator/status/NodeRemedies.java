@@ -27,7 +27,11 @@ final class NodeRemedies {
     static Remedy of(NodeView node, ClusterView view) {
         boolean isAiling = !node.record().openFaults().isEmpty()
                 || view.findings().health().beyondBudget().contains(node.id());
-        Remedy drain = isAiling && !view.vms().on(node.id()).isEmpty()
+        boolean isBeingEmptied = view.operations().values().stream()
+                .anyMatch(operation -> operation.emptiesNode()
+                        && operation.node().equals(Optional.of(node.id()))
+                        && operation.finishedAt().isEmpty());
+        Remedy drain = isAiling && !isBeingEmptied && !view.vms().on(node.id()).isEmpty()
                 ? Remedy.of("drain the host and repair it", ActionKind.DRAIN_NODE, node.id())
                 : Remedy.NONE;
         Remedy clear = node.record().openFaults().isEmpty()
