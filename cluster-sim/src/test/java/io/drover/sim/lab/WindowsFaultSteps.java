@@ -63,6 +63,7 @@ interface WindowsFaultSteps {
     @Order(Journey.LAST + 2)
     default void whenANodeDiesTheOtherShowsItAndSendsOneAlert() throws Exception {
         Map<String, Long> before = nodes().restarts();
+        int roles = cluster().vms().size();
 
         nodes().browser()
                 .passes(
@@ -89,7 +90,7 @@ interface WindowsFaultSteps {
         cluster()
                 .until(() -> assertThat(TruePast.of(cluster()).outages())
                         .filteredOn(outage -> outage.since().isAfter(witnessLost))
-                        .hasSameSizeAs(before.keySet())
+                        .hasSize(roles)
                         .allMatch(outage -> outage.cause().equals("windows_stopped")));
     }
 
