@@ -46,6 +46,10 @@ final class LapseTracker {
 
     private Instant confirmedAt;
     private Instant hostAliveAt = Instant.MIN;
+
+    /** Whether the guest has shown a sign of life on its fenced host, in the open lapse. */
+    private boolean hasOutlivedFence;
+
     private String host = "";
 
     /** The hosts of the last two confirmations. */
@@ -118,8 +122,14 @@ final class LapseTracker {
             migrationHosts = List.copyOf(view.nodes().keySet());
         }
         missedAt = confirmation.isPresent() ? Optional.empty() : missedAt.or(() -> Optional.of(now));
+        Optional<VmFailure> failure = newFailure(vm, view, lack);
+        Optional<NodeId> outlived = lack.flatMap(_ -> VmWork.outlivedFence(vm));
+        if (outlived.isPresent()) {
+            outlivesFence(outlived.get(), now);
+            return;
+        }
         // A crash and its restart may both fall between two polls.
-        newFailure(vm, view, lack).ifPresent(failure -> failed(failure, now));
+        failure.ifPresent(found -> failed(found, now));
         confirmation.ifPresent(found -> confirmed(found.host(), now.minus(found.age())));
         lack.ifPresent(cause -> lacks(vm, view, cause, now));
     }
@@ -146,6 +156,16 @@ final class LapseTracker {
                     .map(now::minus)
                     .filter(unbrokenUntil::isAfter)
                     .forEach(at -> hostAliveAt = TimeOrder.later(hostAliveAt, at));
+        }
+    }
+
+    /** A fence that the guest has outlived proves no stop, so the whole lapse is unknown time. */
+    private void outlivesFence(NodeId fenced, Instant now) {
+        if (!hasOutlivedFence) {
+            lapse = Optional.of(
+                    new Open(lapse.map(Open::since).orElse(confirmedAt), OutageCause.UNSEEN, fenced.value()));
+            hostAliveAt = now;
+            hasOutlivedFence = true;
         }
     }
 
@@ -298,6 +318,7 @@ final class LapseTracker {
                 .ifPresent(open -> ended.accept(new Lapse(
                         id.value(), open.since, Optional.of(at), open.cause, open.host, backOn, signOfLife(open))));
         lapse = Optional.empty();
+        hasOutlivedFence = false;
     }
 
     /** Returns where the VM worked before the lapse that has just ended, which may blame a host that could not start it. */
@@ -314,8 +335,8 @@ final class LapseTracker {
     Optional<Lapse> current(Instant now) {
         boolean isUnconfirmed = lapse.isEmpty() && now.isAfter(confirmedAt.plus(CONFIRMATION_AGE_MAX));
         // While the signs go on, each poll would change the lapse.
-        boolean haveSignsEnded =
-                now.isAfter(hostAliveAt.plus(RoleWork.HEARTBEATS).plus(Watcher.GAP_MAX));
+        boolean haveSignsEnded = hasOutlivedFence
+                || now.isAfter(hostAliveAt.plus(RoleWork.HEARTBEATS).plus(Watcher.GAP_MAX));
         return (isUnconfirmed ? Optional.of(unconfirmed()) : lapse)
                 .map(open -> new Lapse(
                         id.value(),
@@ -329,7 +350,8 @@ final class LapseTracker {
 
     /** Returns until when the host outlived its agent, if that is longer than the lapse itself shows. */
     private Optional<Instant> signOfLife(Open open) {
-        boolean tellsMore = hostAliveAt.isAfter(open.since.plus(Watcher.GAP_MAX))
+        boolean tellsMore = hasOutlivedFence
+                || hostAliveAt.isAfter(open.since.plus(Watcher.GAP_MAX))
                 || (acquaintance != Acquaintance.CONFIRMED && hostAliveAt.isAfter(Instant.MIN));
         return Optional.of(hostAliveAt).filter(_ -> open.cause == OutageCause.UNSEEN && tellsMore);
     }

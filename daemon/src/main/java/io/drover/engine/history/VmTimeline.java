@@ -47,10 +47,7 @@ public final class VmTimeline {
             boolean isContinued = i + 1 < entries.size() && entries.get(i + 1).continues(entry);
             switch (entry.fact()) {
                 case GuestRun run -> runs.add(run, entry.since(), entry.until());
-                case DecidedFailover failover -> {
-                    failovers.add(failover.withAt(entry.since()));
-                    losses.add(new LostGuest("", failover.host(), entry.since(), Optional.empty()));
-                }
+                case DecidedFailover failover -> failovers.add(failover.withAt(entry.since()));
                 case LostGuest loss -> {
                     losses.add(loss.withAt(entry.since()));
                     loss.hostAliveUntil().ifPresent(at -> signsOfLife.put(at, loss.host()));
@@ -59,7 +56,17 @@ public final class VmTimeline {
                 case Lapse _, VmFact.Membership _ -> {}
             }
         }
+        failovers.stream()
+                .filter(failover -> !isOutlived(failover))
+                .forEach(failover -> losses.add(new LostGuest("", failover.host(), failover.at(), Optional.empty())));
         resolve(runs);
+    }
+
+    /** Returns whether the guest showed a sign of life on the fenced host, before it worked anywhere else. */
+    private boolean isOutlived(DecidedFailover failover) {
+        return signsOfLife.tailMap(failover.at().minus(UNREPORTED)).entrySet().stream()
+                .anyMatch(sign -> sign.getValue().equals(failover.host())
+                        && down.gaps(failover.at(), sign.getKey()).isEmpty());
     }
 
     private void add(Lapse lapse, Instant since, Instant until) {

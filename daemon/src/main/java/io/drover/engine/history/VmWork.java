@@ -30,6 +30,7 @@ import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.Collection;
@@ -224,5 +225,13 @@ final class VmWork {
         }
         boolean isForced = operation.purpose() == Purpose.FAILING_HOST || operation.purpose() == Purpose.PREEMPTION;
         return isForced ? OutageCause.DISPLACED : OutageCause.HOST_WORK;
+    }
+
+    /** Returns the fenced host on which the guest may still run, because it has opened its files again. */
+    static Optional<NodeId> outlivedFence(VmRecord vm) {
+        return vm.failures().reversed().stream()
+                .filter(failure -> failure.isFailover() && !vm.reopenedBy().isEmpty())
+                .map(VmFailure::node)
+                .findFirst();
     }
 }
