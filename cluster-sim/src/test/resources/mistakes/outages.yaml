@@ -1,7 +1,7 @@
 - mistake: a host's log does not shorten an outage
   in: engine.history.VmTimeline
-  replace: runs.add(run, entry.since(), entry.until());
-  with: ''
+  replace: reported.all()
+  with: List.<GuestRun>of()
   history: scenarios/partition-two-against-three-1.yaml
   breaks: outages are true and final
   profile: partitions
@@ -10,7 +10,7 @@
   in: engine.history.VmTimeline
   replace: .withUntil(until)
   with: ''
-  history: scenarios/two-hosts-die-in-turn.yaml
+  history: mistakes/histories/returning-host-tells-its-last-poll.yaml
   breaks: outages are true and final
   profile: crashes
 
@@ -31,9 +31,9 @@
   profile: windows
 
 - mistake: a role that stops with its Windows cluster counts as stopped by a person
-  in: engine.history.GuestLog
-  replace: 'return hasStoppedWithWindows ? run.withEnd(Optional.of(OutageCause.WINDOWS_STOPPED)) : run;'
-  with: return run;
-  history: scenarios/outages/windows-loses-its-quorum.yaml
+  in: engine.history.RoleWork
+  replace: return OutageCause.WINDOWS_STOPPED;
+  with: return OutageCause.STOPPED;
+  history: scenarios/outages/windows-loses-its-quorum-under-a-coordinator.yaml
   breaks: outages are true and final
   profile: windows
