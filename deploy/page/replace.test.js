@@ -54,7 +54,7 @@ test("a running host is not evicted, and the VMs that are off there are listed",
   await button("Close").click();
 });
 
-test("a dead host keeps its events, and the VM that stays down loses uptime", async () => {
+test("a dead host keeps its events, and only the VM that was fenced has an outage", async () => {
   await open("Hosts");
   await open(dead);
   await page.getByRole("region", { name: "List of VMs" }).getByRole("link", { name: "web" }).waitFor();
@@ -64,8 +64,10 @@ test("a dead host keeps its events, and the VM that stays down loses uptime", as
   await shows("[aria-labelledby=history] tbody", "cad");
   await inspect("dead-host");
   await open("Uptime");
-  await shows("[aria-labelledby=outages] tr", /cad.*so far.*unplanned/s);
-  await shows("[aria-label='Uptime of each VM'] tr:has(.strip .bad)", "cad");
+  await shows("[aria-labelledby=outages] tr", /web.*unplanned/s);
+  await shows("[aria-label='Uptime of each VM'] tr:has(.strip .bad)", "web");
+  // No lease stops cad, so it may still be running.
+  assert.equal(await page.locator("[aria-labelledby=outages] tr", { hasText: "cad" }).count(), 0);
   await inspect("downtime");
   await screenshot("uptime");
   await open("Hosts");

@@ -41,7 +41,7 @@ interface HostReplacementSteps extends SecuredSteps {
         browser(doomed)
                 .on("join", this::joinAsNode4)
                 .passes(
-                        "a dead host keeps its events, and the VM that stays down loses uptime",
+                        "a dead host keeps its events, and only the VM that was fenced has an outage",
                         "the dead host is replaced once its power-off is confirmed",
                         "the new host joins with the token, and the advice for the lost VM works");
 

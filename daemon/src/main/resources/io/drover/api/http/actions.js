@@ -234,7 +234,7 @@ export const dismissUpdate = (node) =>
   );
 
 export const resumeMaintenance = () =>
-  operate("Resume", "the rolling update", "ResumeMaintenance", () => ({}), [], { text: "Resume update" });
+  operate("Resume", "the rolling update", "ResumeMaintenance", () => ({}), [], { text: "Resume the rolling update" });
 
 export const pauseMaintenance = () => operate("Pause", "the rolling update", "PauseMaintenance", () => ({}));
 
