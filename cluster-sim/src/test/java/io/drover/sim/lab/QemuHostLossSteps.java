@@ -121,7 +121,7 @@ interface QemuHostLossSteps extends QemuSteps {
         cluster().assertUnharmedBut(loss.vm());
     }
 
-    /** An incident takes in the losses of the minutes before it, such as those of earlier steps. */
+    /** An incident may have lost other hosts too. */
     private static String lost(LabNode host) {
         return "the cluster lost [^;]*" + host;
     }
