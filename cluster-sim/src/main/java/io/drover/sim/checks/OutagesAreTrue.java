@@ -235,7 +235,11 @@ final class OutagesAreTrue extends Invariant {
                 || !stops.getOrDefault(outage.vm(), new TreeSet<>())
                         .subSet(from, to)
                         .isEmpty();
-        if (!hasStopped) {
+        // Nothing tells such a host from a dead one, for as long as it stays hidden.
+        boolean isHidden = outage.cause().equals("host_lost")
+                && cluster.world().machines().stream()
+                        .anyMatch(host -> host.id().value().equals(outage.host()) && host.isUnguarded());
+        if (!hasStopped && !excuses(Excuse.UNGUARDED, isHidden)) {
             broken(outage + " is reported, but the guest did not stop");
         }
         return hasStopped;

@@ -120,14 +120,14 @@ public final class VmTimeline {
                 .isPresent();
     }
 
-    /** A fence counts as evidence of a stop only until its host finds that the guest has escaped it. */
+    /** A fence is no evidence for an outage that ends because its host finds that the guest has escaped it. */
     private void doubtFence(GuestRun escaped) {
         if (failovers.stream().anyMatch(failover -> failover.host().equals(escaped.host()))) {
             DownReason fenced = new DownReason(OutageCause.HOST_LOST, escaped.host());
-            Instant lastPoll = escaped.earliestStart().orElseThrow();
             down.parts().stream()
                     .filter(part -> part.value().equals(fenced))
-                    .filter(part -> part.to().isAfter(lastPoll) && part.from().isBefore(escaped.since()))
+                    .filter(part ->
+                            Duration.between(part.to(), escaped.since()).abs().compareTo(UNREPORTED) < 0)
                     .forEach(part -> down.put(part.from(), part.to(), DownReason.UNKNOWN));
         }
     }
