@@ -34,7 +34,7 @@ public record RecordedFailover(
 
     /** Returns whether a later failover is of the same kind, and after the same loss of a host. */
     public boolean isJoinedBy(RecordedFailover later) {
-        boolean isSameLoss = hostLostAt.isPresent() && later.hostLostAt.isPresent()
+        boolean isSameLoss = (hostLostAt.isPresent() && later.hostLostAt.isPresent())
                 ? hostLostAt.equals(later.hostLostAt)
                 : later.since.isBefore(since.plus(TOGETHER));
         return host.equals(later.host) && isToReplica() == later.isToReplica() && isSameLoss;
