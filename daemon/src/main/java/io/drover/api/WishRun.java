@@ -17,7 +17,6 @@ import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +34,7 @@ final class WishRun {
     private final MethodDescriptor<?, ?> single;
     private final RequestContext context;
     private final WishProgress progress;
-    private final Map<Request, Part> parts = new IdentityHashMap<>();
+    private final IdentityHashMap<Request, Part> parts = new IdentityHashMap<>();
     private final List<Request> inOrder = new ArrayList<>();
     private final boolean mayHaveBeenTried;
 

@@ -120,9 +120,11 @@ public final class OpenIncidents {
     /** A lost host begins anew. Warnings that outlast a short silence may still announce a failure. */
     private Optional<String> comeBack(String host) {
         Open open = hosts.get(host);
-        return open != null && open.troubles.contains(Trouble.LOSS)
-                ? Optional.of(hosts.remove(host).id)
-                : end(host, Trouble.CONTACT);
+        if (open == null || !open.troubles.contains(Trouble.LOSS)) {
+            return end(host, Trouble.CONTACT);
+        }
+        hosts.remove(host);
+        return Optional.of(open.id);
     }
 
     /** Another node takes over, so this one would never learn of these incidents' ends. */
