@@ -2,6 +2,7 @@ package io.drover.api;
 
 import com.google.protobuf.Message;
 import io.drover.api.history.HistoryQueries;
+import io.drover.engine.coordinator.requests.Intake;
 import io.drover.model.VmId;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RefusalCode;
@@ -211,7 +212,9 @@ public final class ClusterServiceServer implements BindableService {
 
     /** Serves a call that changes something. Its message has a {@link RequestContext}. */
     private <Q, R extends Message> void change(MethodDescriptor<Q, R> method, Function<Q, CompletionStage<R>> here) {
-        coordinate(method, request -> answers.of(method, request, () -> ConfirmedPreviews.check(request, here)));
+        Function<String, CompletionStage<Boolean>> hasBegun = id -> cluster.withView(view -> Intake.hasBegun(view, id));
+        coordinate(
+                method, request -> answers.of(method, request, () -> ConfirmedPreviews.check(request, hasBegun, here)));
     }
 
     private <Q, R extends Message> void decide(MethodDescriptor<Q, R> method) {

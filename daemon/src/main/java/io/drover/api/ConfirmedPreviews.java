@@ -26,9 +26,14 @@ final class ConfirmedPreviews {
 
     private ConfirmedPreviews() {}
 
-    /** Answers a request with {@code decide}, which must also take it as a dry run. */
+    /**
+     * Answers a request with {@code decide}, which must also take it as a dry run.
+     *
+     * @param hasBegun whether an earlier try with this request ID has begun the change, and so outdated its own preview
+     */
     @SuppressWarnings("unchecked") // a message's builder builds its own type
-    static <Q, R extends Message> CompletionStage<R> check(Q request, Function<Q, CompletionStage<R>> decide) {
+    static <Q, R extends Message> CompletionStage<R> check(
+            Q request, Function<String, CompletionStage<Boolean>> hasBegun, Function<Q, CompletionStage<R>> decide) {
         RequestContext context = RequestContexts.of(request);
         if (context.getDryRun()) {
             return decide.apply(request).thenApply(answer -> {
@@ -39,10 +44,16 @@ final class ConfirmedPreviews {
                                 .setField(field, digest(List.of(answer)))
                                 .build();
             });
-        } else if (context.getConfirmedPreview().isEmpty() || context.hasRetryAfter()) {
-            // The first try may have begun the change, and so outdated its own preview.
+        } else if (context.getConfirmedPreview().isEmpty()) {
             return decide.apply(request);
         }
+        return hasBegun.apply(context.getRequestId())
+                .thenCompose(isRetry -> isRetry ? decide.apply(request) : ifUnchanged(request, decide));
+    }
+
+    private static <Q, R extends Message> CompletionStage<R> ifUnchanged(
+            Q request, Function<Q, CompletionStage<R>> decide) {
+        RequestContext context = RequestContexts.of(request);
         return decide.apply(RequestContexts.with(request, asPreview(context))).thenCompose(now -> {
             require(context, digest(List.of(now)));
             return decide.apply(request);

@@ -9,6 +9,7 @@ import io.drover.api.ClusterAccess.Submitted;
 import io.drover.engine.coordinator.requests.Adoption;
 import io.drover.engine.coordinator.requests.AskedVm;
 import io.drover.engine.coordinator.requests.Discovery;
+import io.drover.engine.coordinator.requests.Intake;
 import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.SeveralVms;
@@ -273,9 +274,9 @@ final class VmWishes {
         boolean hasBroken = broken.getIfPresent(identity) != null;
         Thread.ofVirtual().name("drover-wish").start(() -> {
             try {
-                if (!context.getDryRun() && !context.getConfirmedPreview().isEmpty() && !context.hasRetryAfter()) {
+                if (!context.getDryRun() && !context.getConfirmedPreview().isEmpty() && !hasBegun(context, skip)) {
                     WishProgress now = new WishProgress(vms, 0);
-                    work.accept(new WishRun(cluster, single, ConfirmedPreviews.asPreview(context), now, false));
+                    work.accept(new WishRun(cluster, single, ConfirmedPreviews.asPreview(context), now, hasBroken));
                     ConfirmedPreviews.require(context, now.digest());
                 }
                 work.accept(new WishRun(cluster, single, context, fresh, hasBroken));
@@ -289,6 +290,11 @@ final class VmWishes {
             }
         });
         return fresh.from(skip);
+    }
+
+    /** Returns whether an earlier try has passed the check of the preview, and so may have outdated that preview. */
+    private boolean hasBegun(RequestContext context, int skip) {
+        return skip > 0 || WishRun.await(cluster.withView(view -> Intake.hasBegun(view, context.getRequestId())));
     }
 
     private static void requireValid(RequestContext context, List<String> vms, int skip) {

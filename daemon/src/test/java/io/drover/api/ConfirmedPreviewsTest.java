@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestException;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.Plan;
 import io.drover.proto.v1.PlannedMove;
 import io.drover.proto.v1.RequestContext;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 class ConfirmedPreviewsTest {
     private List<PlannedMove> moves = List.of(move("web", "hv2"), move("sql", "hv3"));
     private int drains;
+    private boolean hasBegun;
 
     private static PlannedMove move(String vm, String target) {
         return PlannedMove.newBuilder()
@@ -29,12 +32,13 @@ class ConfirmedPreviewsTest {
     private DrainNodeResponse drain(RequestContext.Builder context) {
         DrainNodeRequest request =
                 DrainNodeRequest.newBuilder().setNode("hv1").setContext(context).build();
-        return ConfirmedPreviews.<DrainNodeRequest, DrainNodeResponse>check(request, asked -> {
-                    drains += asked.getContext().getDryRun() ? 0 : 1;
-                    return CompletableFuture.completedStage(DrainNodeResponse.newBuilder()
-                            .setPlan(Plan.newBuilder().addAllMoves(moves))
-                            .build());
-                })
+        return ConfirmedPreviews.<DrainNodeRequest, DrainNodeResponse>check(
+                        request, _ -> CompletableFuture.completedStage(hasBegun), asked -> {
+                            drains += asked.getContext().getDryRun() ? 0 : 1;
+                            return CompletableFuture.completedStage(DrainNodeResponse.newBuilder()
+                                    .setPlan(Plan.newBuilder().addAllMoves(moves))
+                                    .build());
+                        })
                 .toCompletableFuture()
                 .join();
     }
@@ -66,5 +70,18 @@ class ConfirmedPreviewsTest {
                         RequestException.class,
                         refusal -> assertThat(refusal.problem().code()).isEqualTo(RefusalCode.PREVIEW_OUTDATED));
         assertThat(drains).isZero();
+    }
+
+    @Test
+    void aRetryIsCheckedUnlessItsFirstTryHasBegunTheChange() {
+        RequestContext.Builder retry = confirmation().setRetryAfter(Times.toProto(Duration.ofSeconds(5)));
+        moves = List.of(move("sql", "hv3"));
+
+        assertThatThrownBy(() -> drain(retry)).hasCauseInstanceOf(RequestException.class);
+        assertThat(drains).isZero();
+
+        hasBegun = true;
+        drain(retry);
+        assertThat(drains).isOne();
     }
 }

@@ -3,9 +3,12 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.RollingUpdateState;
 import io.drover.model.operation.Operation;
+import io.drover.model.update.RollingUpdateOrder;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks an operator's request against the cluster view, and returns its effect or why it is refused. */
 public final class Intake {
@@ -67,6 +70,14 @@ public final class Intake {
             case Request.ForceQuorum force -> QuorumForcing.force(view, force);
             case Request.CommitUpgrade _ -> Upgrades.commit(view);
         };
+    }
+
+    /** Returns whether the request with this ID, or one VM's part of it, has begun an operation or a rolling update. */
+    public static boolean hasBegun(ClusterView view, String requestId) {
+        Stream<String> begun = Stream.concat(
+                view.operations().values().stream().map(Operation::requestId),
+                new RollingUpdateState(view).lead().order().map(RollingUpdateOrder::requestId).stream());
+        return !requestId.isEmpty() && begun.anyMatch(id -> id.equals(requestId) || id.startsWith(requestId + "/"));
     }
 
     /** Returns the operation created by an earlier copy of this request, whose response may have been lost. */

@@ -30,7 +30,7 @@ final class NodeRemedies {
         boolean isBeingEmptied = view.operations().values().stream()
                 .anyMatch(operation -> operation.emptiesNode()
                         && operation.node().equals(Optional.of(node.id()))
-                        && operation.finishedAt().isEmpty());
+                        && !operation.state().isFinal());
         Remedy drain = isAiling && !isBeingEmptied && !view.vms().on(node.id()).isEmpty()
                 ? Remedy.of("drain the host and repair it", ActionKind.DRAIN_NODE, node.id())
                 : Remedy.NONE;
