@@ -137,7 +137,8 @@ public final class HistoryCodec {
                 .setEnd(run.end().map(OutageCause::label).orElse(""))
                 .setHost(run.host())
                 .setGuestId(run.guestId())
-                .setDefinition(run.definition());
+                .setDefinition(run.definition())
+                .setWasOff(run.wasOff());
         run.bootedAt().map(Times::toProto).ifPresent(message::setBootedAt);
         run.earliestStart().map(Times::toProto).ifPresent(message::setEarliestStart);
         return message.build();
@@ -153,7 +154,8 @@ public final class HistoryCodec {
                 message.getGuestId(),
                 message.getDefinition(),
                 time(message.hasBootedAt(), message.getBootedAt()),
-                time(message.hasEarliestStart(), message.getEarliestStart()));
+                time(message.hasEarliestStart(), message.getEarliestStart()),
+                message.getWasOff());
     }
 
     private static io.drover.proto.v1.LostGuest toProto(LostGuest loss) {

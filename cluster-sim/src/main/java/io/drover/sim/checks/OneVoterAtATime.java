@@ -25,6 +25,9 @@ final class OneVoterAtATime extends Invariant {
     private long lengthBefore;
     private long changedAt = Long.MIN_VALUE;
 
+    /** The newest set that was ever stored. A forced quorum may go on with a database that lacks it. */
+    private Optional<VoterSet> newest = Optional.empty();
+
     OneVoterAtATime(SimCluster cluster, Judgements judgements) {
         super("one voter at a time", cluster, judgements);
         this.length = cluster.terms().duration().toNanos();
@@ -37,7 +40,10 @@ final class OneVoterAtATime extends Invariant {
             if (change.before() instanceof VoterSet before
                     && change.after() instanceof VoterSet after
                     && after.version() != before.version()) {
-                check(before, after);
+                if (!isStoredAgain(after)) {
+                    check(before, after);
+                }
+                newest = Optional.of(after);
             } else if (change.after() instanceof VoterSet first
                     && first.known()
                     && first.previous().isEmpty()) {
@@ -51,6 +57,14 @@ final class OneVoterAtATime extends Invariant {
                 changedAt = cluster.world().kernel().now();
             }
         }
+    }
+
+    /** Returns whether the database only catches up with a change that was checked when it was first stored. */
+    private boolean isStoredAgain(VoterSet after) {
+        return newest.filter(set -> set.era() == after.era()
+                        && set.version() == after.version()
+                        && set.members().equals(after.members()))
+                .isPresent();
     }
 
     /** Returns the longest duration that a live promise may have been granted for. */

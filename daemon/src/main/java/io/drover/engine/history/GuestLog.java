@@ -6,6 +6,7 @@ import io.drover.model.history.GuestRun;
 import io.drover.model.history.HostLog;
 import io.drover.model.history.LostGuest;
 import io.drover.model.report.GuestPoll;
+import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.windows.WindowsCluster;
 import java.time.Duration;
@@ -160,6 +161,7 @@ public final class GuestLog {
         boolean isFoundDown = cause != OutageCause.UNSEEN && cause != OutageCause.HOST_LOST;
         GuestRun lastMoment = Objects.requireNonNull(running.get(vm))
                 .withEarliestStart(Optional.empty())
+                .withWasOff(false)
                 .withSince(foundAt.minusMillis(1))
                 .withUntil(foundAt)
                 .withEnd(Optional.of(cause));
@@ -181,7 +183,10 @@ public final class GuestLog {
                             ? run.withGuestId("").withDefinition("")
                             : run);
         } else if (isIdentified || (!guest.hypervisorId().isEmpty() && !guest.isReplica())) {
-            GuestRun run = GuestRun.of(vm.value(), "", poll.at(), poll.at()).withEarliestStart(earliestStart);
+            GuestStatus before = polledGuests.get(vm);
+            GuestRun run = GuestRun.of(vm.value(), "", poll.at(), poll.at())
+                    .withEarliestStart(earliestStart)
+                    .withWasOff(earliestStart.isEmpty() && before != null && before.state() == GuestState.OFF);
             running.put(
                     vm,
                     isIdentified ? run : run.withGuestId(guest.hypervisorId()).withDefinition(guest.definition()));

@@ -7,6 +7,7 @@ import io.drover.model.history.LostGuest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -50,6 +51,9 @@ final class UnseenTime {
     /** How early each run that was found after a time without polls may have begun, by its first poll. */
     private final Map<Instant, Instant> earliestStarts = new HashMap<>();
 
+    /** The starts of the runs whose hosts had seen the guest off just before. */
+    private final Set<Instant> coldStarts = new HashSet<>();
+
     /** Why a VM was down until a start that a coordinator heard of late, by the time of that start. */
     private final Map<Instant, DownReason> downUntilStart = new HashMap<>();
 
@@ -74,6 +78,9 @@ final class UnseenTime {
             (run.mayBeOfCopy() ? doubtful : running).put(run.since(), end, true);
             run.earliestStart().ifPresent(start -> earliestStarts.put(run.since(), start));
             starts.put(run.since(), run.host());
+            if (run.wasOff()) {
+                coldStarts.add(run.since());
+            }
             if (run.end().isPresent() && !run.mayBeOfCopy() && !isOfLeftover(run, runs)) {
                 byEnd.put(end, run);
             }
@@ -205,6 +212,7 @@ final class UnseenTime {
      */
     private boolean mayHaveMigrated(PeriodMap.Part<DownReason> gap, DownReason reported) {
         return LIKE_A_MIGRATION.contains(reported.cause())
+                && !coldStarts.contains(gap.to())
                 && !downUntilStart.containsKey(gap.to())
                 && !earliestStarts.containsKey(gap.to())
                 && !starts.getOrDefault(gap.to(), reported.host()).equals(reported.host())

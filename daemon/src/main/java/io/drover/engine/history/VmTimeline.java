@@ -47,7 +47,7 @@ public final class VmTimeline {
             boolean isContinued = i + 1 < entries.size() && entries.get(i + 1).continues(entry);
             switch (entry.fact()) {
                 case GuestRun run -> runs.add(run, entry.since(), entry.until());
-                case DecidedFailover failover -> failovers.add(failover.withAt(entry.since()));
+                case DecidedFailover failover -> add(failover.withAt(entry.since()));
                 case LostGuest loss -> {
                     losses.add(loss.withAt(entry.since()));
                     loss.hostAliveUntil().ifPresent(at -> signsOfLife.put(at, loss.host()));
@@ -67,6 +67,16 @@ public final class VmTimeline {
         return signsOfLife.tailMap(failover.at().minus(UNREPORTED)).entrySet().stream()
                 .anyMatch(sign -> sign.getValue().equals(failover.host())
                         && down.gaps(failover.at(), sign.getKey()).isEmpty());
+    }
+
+    /** Keeps the first copy of a failover. Each new coordinator copies it again, with another offset of the clocks. */
+    private void add(DecidedFailover failover) {
+        boolean isCopy = failover.hostLostAt().isPresent()
+                && failovers.stream()
+                        .anyMatch(known -> known.withAt(failover.at()).equals(failover));
+        if (!isCopy) {
+            failovers.add(failover);
+        }
     }
 
     private void add(Lapse lapse, Instant since, Instant until) {
@@ -132,16 +142,25 @@ public final class VmTimeline {
         }
     }
 
-    /** A guest that is paused again and again works in many moments, which count once they add up. */
+    /**
+     * Splits the outages of a guest that was paused again and again. A run counts as uptime if it is longer than a report
+     * takes, and shorter runs count once they add up to that within one of the outages that remain.
+     */
     private void separateFlickers(List<GuestRun> logged) {
         PeriodMap<String> ran = new PeriodMap<>();
         // An unfinished run may be the one that ends the outage.
         logged.stream()
                 .filter(run -> !run.mayBeOfCopy() && run.end().isPresent())
                 .forEach(run -> ran.put(run.since(), run.until(), run.host()));
+        separateRuns(ran, UNREPORTED);
+        separateRuns(ran, Duration.ZERO);
+    }
+
+    private void separateRuns(PeriodMap<String> ran, Duration longerThan) {
         for (PeriodMap.Part<DownReason> outage : Outages.joined(down.parts())) {
             List<PeriodMap.Part<String>> inside = ran.parts(outage.from(), outage.to()).stream()
                     .filter(run -> run.from().isAfter(outage.from()) && run.to().isBefore(outage.to()))
+                    .filter(run -> run.length().compareTo(longerThan) > 0)
                     .toList();
             Duration worked = inside.stream().map(PeriodMap.Part::length).reduce(Duration.ZERO, Duration::plus);
             if (outage.value().cause().isUnplanned() && worked.compareTo(UNREPORTED) > 0) {

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param definition with that identifier, and only in the host's own log: the path of the guest's configuration
  * @param bootedAt the host's boot, if the guest was found running after it
  * @param earliestStart how early the guest may have started, if it was found running after a time without polls
+ * @param wasOff whether the poll before this run found the guest off here, so that the guest has not arrived live
  */
 @RecordBuilder
 public record GuestRun(
@@ -26,11 +27,13 @@ public record GuestRun(
         String guestId,
         String definition,
         Optional<Instant> bootedAt,
-        Optional<Instant> earliestStart)
+        Optional<Instant> earliestStart,
+        boolean wasOff)
         implements VmFact, GuestRunBuilder.With {
     /** Creates a run of the VM itself that has not ended. */
     public static GuestRun of(String vm, String host, Instant since, Instant until) {
-        return new GuestRun(vm, since, until, Optional.empty(), host, "", "", Optional.empty(), Optional.empty());
+        return new GuestRun(
+                vm, since, until, Optional.empty(), host, "", "", Optional.empty(), Optional.empty(), false);
     }
 
     public boolean mayBeOfCopy() {
@@ -48,6 +51,7 @@ public record GuestRun(
                 guestId,
                 definition,
                 bootedAt.map(at -> at.plus(by)),
-                earliestStart.map(at -> at.plus(by)));
+                earliestStart.map(at -> at.plus(by)),
+                wasOff);
     }
 }

@@ -1,0 +1,79 @@
+package io.drover.engine.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.event.OutageCause;
+import io.drover.model.history.DecidedFailover;
+import io.drover.model.history.GuestRun;
+import io.drover.model.history.Lapse;
+import io.drover.model.history.VmFact;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class VmTimelineTest {
+    private final List<VmHistory.Entry> entries = new ArrayList<>();
+
+    private static Instant at(double seconds) {
+        return Instant.ofEpochMilli(Math.round(1000 * seconds));
+    }
+
+    private void add(VmFact fact, double since, double until) {
+        entries.add(new VmHistory.Entry(null, fact, at(since), at(until)));
+    }
+
+    private static GuestRun run(String host) {
+        return GuestRun.of("", host, Instant.EPOCH, Instant.EPOCH);
+    }
+
+    private static GuestRun run(String host, OutageCause end) {
+        return run(host).withEnd(Optional.of(end));
+    }
+
+    private static Lapse lapse(OutageCause cause, String host, String backOn) {
+        return new Lapse("", Instant.EPOCH, Optional.empty(), cause, host, backOn, Optional.empty());
+    }
+
+    private VmTimeline withoutCoordinator(double from, double to) {
+        return new VmTimeline(entries, List.of(new PeriodMap.Part<>(at(from), at(to), DownReason.UNKNOWN)));
+    }
+
+    @Test
+    void aGuestThatItsNewHostSawOffHasNotArrivedLive() {
+        add(run("hv1", OutageCause.HOST_LOST), 0, 100);
+        add(run("hv2"), 160, 200);
+        assertThat(withoutCoordinator(90, 170).down().at(at(130))).contains(DownReason.UNKNOWN);
+
+        entries.removeLast();
+        add(run("hv2").withWasOff(true), 160, 200);
+        assertThat(withoutCoordinator(90, 170).down().at(at(130)))
+                .contains(new DownReason(OutageCause.HOST_LOST, "hv1"));
+    }
+
+    @Test
+    void aFailoverCountsOnceHoweverManyCoordinatorsCopyIt() {
+        DecidedFailover failover = new DecidedFailover(
+                "", Instant.EPOCH, "hv1", Optional.of(at(118)), true, false, Optional.empty(), List.of());
+        add(failover, 119, 119);
+        add(failover, 121, 121);
+
+        assertThat(withoutCoordinator(120, 130).failovers()).containsExactly(failover.withAt(at(119)));
+    }
+
+    @Test
+    void aMomentThatIsHeardOfLateDoesNotSplitAnOutageAfterALongerRun() {
+        add(run("hv1", OutageCause.PAUSED), 30, 39.4);
+        add(run("hv1", OutageCause.PAUSED), 40.9, 43.4);
+        add(lapse(OutageCause.PAUSED, "hv1", "hv2"), 42, 73);
+        List<PeriodMap.Part<DownReason>> told =
+                withoutCoordinator(35, 42).down().parts(at(44), at(72));
+
+        add(run("hv1", OutageCause.PAUSED), 45.3, 46.9);
+
+        assertThat(withoutCoordinator(35, 42).down().parts(at(44), at(72)))
+                .hasSize(1)
+                .isEqualTo(told);
+    }
+}
