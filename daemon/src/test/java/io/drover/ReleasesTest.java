@@ -9,7 +9,7 @@ import com.google.protobuf.TextFormat;
 import io.drover.api.events.EventJournal;
 import io.drover.api.history.LoadFolder;
 import io.drover.api.history.StoredEvents;
-import io.drover.api.history.StoredWatches;
+import io.drover.api.history.StoredShifts;
 import io.drover.codec.RecordCodec;
 import io.drover.config.ConfigFile;
 import io.drover.coordination.RecordKey;
@@ -282,7 +282,7 @@ class ReleasesTest {
             long stored = filesIn(uptime).stream()
                     .filter(file -> file.toString().endsWith(".watch"))
                     .count();
-            List<Watch> watches = StoredWatches.in(uptime, Instant.parse("2027-02-01T00:00:00Z"));
+            List<Watch> watches = StoredShifts.in(uptime, Instant.parse("2027-02-01T00:00:00Z"));
             assertThat(watches)
                     .hasSize((int) stored)
                     .allMatch(watch -> watch.getUnknownFields().asMap().isEmpty());

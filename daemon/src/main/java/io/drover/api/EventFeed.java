@@ -140,7 +140,7 @@ public final class EventFeed {
             WatchEventsRequest request,
             Supplier<Map<NodeId, Channel>> peers,
             ServerCallStreamObserver<WatchEventsResponse> out) {
-        EventWatch watch = new EventWatch(new PacedStream<>(out, timeout), this::missing);
+        EventSubscription watch = new EventSubscription(new PacedStream<>(out, timeout), this::missing);
         int backlog = Math.min(LIMIT_MOST, Math.max(0, request.getBacklog()));
         if (!request.getLocalOnly() && !Forwarding.isForwarded()) {
             peers.get().values().forEach(peer -> watch.add(peer, backlog));

@@ -5,7 +5,7 @@
  *
  * <ul>
  *   <li>How much memory can queries take? {@link Turns} limits the answers being built,
- *       {@link io.drover.api.access.UnreadAnswers UnreadAnswers} those being sent, and {@code engine.history.WatchIndex}
+ *       {@link io.drover.api.access.UnreadAnswers UnreadAnswers} those being sent, and {@code engine.history.ShiftIndex}
  *       the uptime history.
  *   <li>What is known without a coordinator? {@link SurvivorStatus} tells it, and {@code SurvivorEvents} logs it.
  * </ul>

@@ -2,7 +2,7 @@ package io.drover.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.api.history.WatchedCluster;
+import io.drover.api.history.RecordedCluster;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.ReplicaPairModel;
 import io.drover.engine.coordinator.Requests;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class FailoverHistoryTest {
     private final ClusterModel cluster =
             ClusterModel.of(3).running("web", "hv2", 1).running("db", "hv2", 1).running("mail", "hv2", 1);
-    private final WatchedCluster watched = new WatchedCluster(cluster);
+    private final RecordedCluster watched = new RecordedCluster(cluster);
 
     @BeforeEach
     void watch() {
@@ -92,7 +92,7 @@ class FailoverHistoryTest {
     @Test
     void replicasThatFailOverOneByOneAreOneFailoverWithTheLargestLoss() {
         ReplicaPairModel pair = new ReplicaPairModel(3);
-        WatchedCluster history = new WatchedCluster(pair.cluster);
+        RecordedCluster history = new RecordedCluster(pair.cluster);
         pair.primaryIs("app", copy -> copy.withExcludedDisks(List.of("logs.vhdx")));
         history.pass(10);
         pair.cluster.host("hv1").powerOff();

@@ -8,8 +8,8 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.history.GuestLog;
 import io.drover.engine.history.NamedLogs;
+import io.drover.engine.history.ShiftIndex;
 import io.drover.engine.history.SurvivorEvents;
-import io.drover.engine.history.WatchIndex;
 import io.drover.engine.history.Watcher;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
@@ -110,7 +110,7 @@ final class SimUptime implements Checks.UptimeFigures {
                 .map(vm -> vm.id().value())
                 .collect(Collectors.toSet());
         Instant seen = watches.values().stream().map(Watch::until).reduce(Instant.EPOCH, TimeOrder::later);
-        WatchIndex index = WatchIndex.of(watches.values());
+        ShiftIndex index = ShiftIndex.of(watches.values());
         // What only the logs of the survivors show is final once a coordinator has stored it.
         boolean isStored = cluster.coordinator().isPresent();
         if (!isStored) {

@@ -65,7 +65,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     private final ClusterAccess cluster;
     private final InstantSource clock;
     private final InstantSource wall;
-    private final WatchFolder watches;
+    private final ShiftFolder watches;
     private final LoadFolder load;
     private final GuestLogFile guests;
     private final EventArchive events;
@@ -103,7 +103,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         this.events = events;
         this.cluster = cluster;
         this.clock = clock;
-        this.watches = new WatchFolder(dataDirectory.resolve("availability"), clock);
+        this.watches = new ShiftFolder(dataDirectory.resolve("availability"), clock);
         this.guests = new GuestLogFile(dataDirectory.resolve("availability"), bootId);
         this.load = new LoadFolder(dataDirectory.resolve("load"));
         this.queries = new HistoryQueries(cluster, copiedPeers::contains, clock);

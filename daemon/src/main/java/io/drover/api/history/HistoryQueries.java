@@ -7,8 +7,8 @@ import io.drover.api.Observers;
 import io.drover.codec.HistoryCodec;
 import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.history.ShiftIndex;
 import io.drover.engine.history.Timelines;
-import io.drover.engine.history.WatchIndex;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
@@ -64,10 +64,10 @@ public final class HistoryQueries {
 
     private final ClusterAccess cluster;
 
-    private final GatheredWatches watches;
+    private final GatheredShifts watches;
 
     HistoryQueries(ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock) {
-        this.watches = new GatheredWatches(cluster, isCopied, clock, Optional.empty());
+        this.watches = new GatheredShifts(cluster, isCopied, clock, Optional.empty());
         this.cluster = cluster;
     }
 
@@ -137,7 +137,7 @@ public final class HistoryQueries {
     }
 
     private static Optional<Uptimes> sumUp(
-            WatchIndex watches, Set<String> current, Instant since, Instant until, ZoneId zone) {
+            ShiftIndex watches, Set<String> current, Instant since, Instant until, ZoneId zone) {
         return watches.end()
                 .map(seen -> seen.isBefore(until) && seen.plus(BEHIND).isAfter(until) ? seen : until)
                 .map(end -> new Uptimes(watches, current, since, end, zone))

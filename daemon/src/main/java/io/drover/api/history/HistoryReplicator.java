@@ -51,7 +51,7 @@ public final class HistoryReplicator {
 
     private final EventJournal journal;
     private final EventArchive archive;
-    private final WatchFolder watches;
+    private final ShiftFolder watches;
     private final Set<NodeId> copiedPeers;
     private final Executor executor;
     private final Map<NodeId, Source> sources = new HashMap<>();
@@ -63,7 +63,7 @@ public final class HistoryReplicator {
     HistoryReplicator(
             EventJournal journal,
             EventArchive archive,
-            WatchFolder watches,
+            ShiftFolder watches,
             Set<NodeId> copiedPeers,
             Executor executor) {
         this.watches = watches;

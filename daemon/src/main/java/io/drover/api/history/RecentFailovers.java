@@ -26,13 +26,13 @@ final class RecentFailovers {
     /** Time alone ends the wait for a host's log, and a voter may return with a watch. */
     private static final Duration READ_EVERY = Duration.ofSeconds(30);
 
-    private final GatheredWatches watches;
+    private final GatheredShifts watches;
     private volatile List<RecordedFailover> failovers = List.of();
     private Watch lastRead = Watch.getDefaultInstance();
     private boolean isReading;
 
     RecentFailovers(ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock) {
-        this.watches = new GatheredWatches(cluster, isCopied, clock, Optional.of(HORIZON));
+        this.watches = new GatheredShifts(cluster, isCopied, clock, Optional.of(HORIZON));
     }
 
     /** Takes the coordinator's current watch, once it is stored, and reads the history anew if that is due. */

@@ -6,7 +6,7 @@ import io.drover.api.Observers;
 import io.drover.codec.HistoryCodec;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.history.NamedLogs;
-import io.drover.engine.history.WatchIndex;
+import io.drover.engine.history.ShiftIndex;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.history.HostLog;
@@ -71,7 +71,7 @@ final class UnstoredLogs {
     }
 
     /** Answers a question about an index as if it had these logs. */
-    <T> T in(WatchIndex index, Supplier<T> question) {
+    <T> T in(ShiftIndex index, Supplier<T> question) {
         return index.with(logs, polledAt, question);
     }
 }

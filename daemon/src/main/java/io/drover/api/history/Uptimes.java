@@ -3,8 +3,8 @@ package io.drover.api.history;
 import io.drover.engine.history.DownReason;
 import io.drover.engine.history.Outages;
 import io.drover.engine.history.PeriodMap;
+import io.drover.engine.history.ShiftIndex;
 import io.drover.engine.history.Timelines;
-import io.drover.engine.history.WatchIndex;
 import io.drover.model.TimeOrder;
 import io.drover.model.event.OutageCause;
 import io.drover.platform.messages.Times;
@@ -33,7 +33,7 @@ public final class Uptimes {
      * @param since the period begins then, or with the first watch if that is later
      * @param zone where months begin
      */
-    public Uptimes(WatchIndex index, Set<String> current, Instant since, Instant until, ZoneId zone) {
+    public Uptimes(ShiftIndex index, Set<String> current, Instant since, Instant until, ZoneId zone) {
         this.timelines = new Timelines(index, until);
         this.current = current;
         this.since = TimeOrder.later(since, timelines.firstSeen());

@@ -1,7 +1,7 @@
 package io.drover.cli.cluster;
 
 import io.drover.cli.command.BaseCommand;
-import io.drover.cli.command.OperationWatch;
+import io.drover.cli.command.OperationProgress;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.OperationView;
@@ -87,10 +87,10 @@ public final class OpCommand {
 
         @Override
         protected ExitCode run(ClusterClient client) {
-            OperationRecord ended = new OperationWatch(program(), client).untilEnd(id);
+            OperationRecord ended = new OperationProgress(program(), client).untilEnd(id);
             Printer printer = program().printer();
             printer.print(() -> ProtoJson.tree(ended), () -> OperationView.steps(ended, printer.colours()));
-            return OperationWatch.verdict(program(), ended);
+            return OperationProgress.verdict(program(), ended);
         }
     }
 

@@ -244,7 +244,7 @@ public abstract class WriteCommand extends BaseCommand.Client {
             }
             return ExitCode.DONE;
         }
-        return printEnd(answer, new OperationWatch(program(), client).untilEnd(started.getId()));
+        return printEnd(answer, new OperationProgress(program(), client).untilEnd(started.getId()));
     }
 
     /** Prints a response with its operation as that has ended, and returns the exit code for that end. */
@@ -254,7 +254,7 @@ public abstract class WriteCommand extends BaseCommand.Client {
                 .setField(answer.getDescriptorForType().findFieldByName("operation"), ended)
                 .build();
         printer.print(() -> ProtoJson.tree(last), () -> OperationView.steps(ended, printer.colours()));
-        return OperationWatch.verdict(program(), ended);
+        return OperationProgress.verdict(program(), ended);
     }
 
     /** Prints the response for programs, or the lines for people. */

@@ -3,7 +3,7 @@ package io.drover.cli.node;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.cli.command.BaseCommand;
 import io.drover.cli.command.CommandSteps;
-import io.drover.cli.command.OperationWatch;
+import io.drover.cli.command.OperationProgress;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.output.Quantities;
 import io.drover.client.ClusterClient;
@@ -140,7 +140,8 @@ final class NodeRemoval {
             String operation = hasBegun && !resumes
                     ? node.getDrainOperation()
                     : drain(false).getOperation().getId();
-            ExitCode code = OperationWatch.verdict(program, new OperationWatch(program, client).untilEnd(operation));
+            ExitCode code =
+                    OperationProgress.verdict(program, new OperationProgress(program, client).untilEnd(operation));
             if (code != ExitCode.DONE) {
                 throw CommandException.of(
                         code,
@@ -159,7 +160,7 @@ final class NodeRemoval {
                 .build();
         String operation =
                 client.write(stub -> stub.resumeNode(request)).getOperation().getId();
-        ExitCode code = OperationWatch.verdict(program, new OperationWatch(program, client).untilEnd(operation));
+        ExitCode code = OperationProgress.verdict(program, new OperationProgress(program, client).untilEnd(operation));
         if (code != ExitCode.DONE) {
             throw CommandException.of(
                     code,

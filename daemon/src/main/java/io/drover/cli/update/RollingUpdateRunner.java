@@ -1,6 +1,6 @@
 package io.drover.cli.update;
 
-import io.drover.cli.command.OperationWatch;
+import io.drover.cli.command.OperationProgress;
 import io.drover.cli.command.RootCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.client.ClusterClient;
@@ -97,7 +97,7 @@ final class RollingUpdateRunner {
         } finally {
             shell.awaitEnd();
             release();
-            OperationWatch.removeHook(farewell);
+            OperationProgress.removeHook(farewell);
         }
         RollingUpdate run = RollingUpdateCodec.fromProto(last.getMaintenance());
         RollingUpdateLead lead = RollingUpdateCodec.fromProto(last.getMaintenanceLead());
@@ -163,8 +163,8 @@ final class RollingUpdateRunner {
                         .map(shown -> run.stage() == RollingUpdate.Stage.DRAINING
                                 ? shown
                                 : Map.<OperationId, Runnable>entry(drain, () -> {}))
-                        .orElseGet(
-                                () -> Map.entry(drain, new OperationWatch(program, client).snapshots(drain.value()))));
+                        .orElseGet(() ->
+                                Map.entry(drain, new OperationProgress(program, client).snapshots(drain.value()))));
         run.failed().forEach((node, setback) -> {
             if (toldFailures.add(node)) {
                 program.note(node + " failed: " + setback.why());

@@ -2,7 +2,7 @@ package io.drover.cli.vm;
 
 import io.drover.cli.command.CommandSteps;
 import io.drover.cli.command.Lookup;
-import io.drover.cli.command.OperationWatch;
+import io.drover.cli.command.OperationProgress;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Quantities;
 import io.drover.client.ClusterClient;
@@ -243,7 +243,7 @@ final class VmRepairCommand extends WriteCommand {
             ClusterClient client, BiFunction<ClusterServiceBlockingStub, RequestContext, OperationRecord> call) {
         String id = write(client, call, false).getId();
         if (!id.isEmpty()
-                && OperationWatch.verdict(program(), new OperationWatch(program(), client).untilEnd(id))
+                && OperationProgress.verdict(program(), new OperationProgress(program(), client).untilEnd(id))
                         != ExitCode.DONE) {
             throw refused("operation " + id + " has failed", "fix the cause, then run this command again");
         }

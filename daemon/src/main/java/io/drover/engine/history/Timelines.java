@@ -8,21 +8,21 @@ import java.util.Set;
 
 /** Reads each VM's timeline from an index, up to a time. The index must not change meanwhile. Not thread-safe. */
 public final class Timelines {
-    private final WatchIndex index;
-    private final List<WatchIndex.Head> watches;
+    private final ShiftIndex index;
+    private final List<ShiftIndex.Head> watches;
     private final List<PeriodMap.Part<DownReason>> gaps;
     private final Instant until;
     private final Instant lastSeen;
 
     /** Takes an index that has at least one watch. */
-    public Timelines(WatchIndex index, Instant until) {
+    public Timelines(ShiftIndex index, Instant until) {
         this.index = index;
         this.watches = index.watches();
         this.until = until;
         PeriodMap<DownReason> unwatched = new PeriodMap<>();
         Instant seen = firstSeen();
         Instant confirmed = seen;
-        for (WatchIndex.Head watch : watches) {
+        for (ShiftIndex.Head watch : watches) {
             // Only a watch that continues the previous one knows what became of that one's last seconds.
             if (!watch.since().equals(seen)) {
                 unwatched.put(confirmed, watch.since(), DownReason.UNKNOWN);
@@ -36,7 +36,7 @@ public final class Timelines {
     }
 
     /** Returns the outages that began before a time; empty if the index has no watch. */
-    public static Optional<Outages> outagesOf(WatchIndex index, Instant until) {
+    public static Optional<Outages> outagesOf(ShiftIndex index, Instant until) {
         return index.end().map(end -> new Timelines(index, TimeOrder.earlier(end, until)).outages());
     }
 

@@ -14,10 +14,10 @@ import java.util.function.Predicate;
 /** What the watches say about one VM, in 24 bytes for each entry: a tenth of the parsed messages. Not thread-safe. */
 final class VmHistory {
 
-    /** Numbers the VM in {@link WatchIndex.Head#members}. */
+    /** Numbers the VM in {@link ShiftIndex.Head#members}. */
     private final int number;
 
-    private WatchIndex.Head[] watches = {};
+    private ShiftIndex.Head[] watches = {};
     private VmFact[] facts = {};
     private long[] sinceNanos = {};
     private long[] untilNanos = {};
@@ -29,7 +29,7 @@ final class VmHistory {
      *
      * @param fact without its VM and its period, so that entries can share it
      */
-    record Entry(WatchIndex.Head watch, VmFact fact, Instant since, Instant until) {
+    record Entry(ShiftIndex.Head watch, VmFact fact, Instant since, Instant until) {
 
         /** Whether this makes an earlier entry needless. Each watch repeats the lapses that still last. */
         boolean continues(Entry earlier) {
@@ -47,7 +47,7 @@ final class VmHistory {
         return number;
     }
 
-    void add(WatchIndex.Head watch, VmFact fact, Instant since, Instant until) {
+    void add(ShiftIndex.Head watch, VmFact fact, Instant since, Instant until) {
         if (size == facts.length) {
             resize();
         }
@@ -71,7 +71,7 @@ final class VmHistory {
         untilNanos = Arrays.copyOf(untilNanos, room);
     }
 
-    void removeIf(Predicate<WatchIndex.Head> isDropped) {
+    void removeIf(Predicate<ShiftIndex.Head> isDropped) {
         int kept = 0;
         for (int i = 0; i < size; i++) {
             if (!isDropped.test(watches[i])) {

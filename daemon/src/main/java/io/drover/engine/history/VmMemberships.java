@@ -25,17 +25,17 @@ final class VmMemberships {
      * @param watches oldest first
      * @param isCurrent whether the VM is in the cluster now
      */
-    static PeriodMap<Boolean> of(VmHistory vm, List<WatchIndex.Head> watches, boolean isCurrent) {
+    static PeriodMap<Boolean> of(VmHistory vm, List<ShiftIndex.Head> watches, boolean isCurrent) {
         VmMemberships found = new VmMemberships();
         found.read(vm, watches);
         found.listed(isCurrent, found.unlistedSince);
         return found.periods;
     }
 
-    private void read(VmHistory vm, List<WatchIndex.Head> watches) {
+    private void read(VmHistory vm, List<ShiftIndex.Head> watches) {
         List<VmHistory.Entry> entries = vm.entries();
         int next = 0;
-        for (WatchIndex.Head watch : watches) {
+        for (ShiftIndex.Head watch : watches) {
             // A deposed coordinator may watch on for a moment, and still lists the VMs that its successor removes.
             boolean isOutdated = watch.until().isBefore(unlistedSince);
             boolean hadList = !unlistedSince.equals(Instant.MIN);

@@ -38,7 +38,7 @@ public final class Watcher {
     private final List<Lapse> ended = new ArrayList<>();
     private final DecidedFailovers failovers = new DecidedFailovers();
     private final Set<LostGuest> inheritedLosses = new HashSet<>();
-    private GrowingWatch watch = new GrowingWatch(Instant.MIN, Optional.empty());
+    private GrowingShift watch = new GrowingShift(Instant.MIN, Optional.empty());
     private Instant firstPollAt = Instant.EPOCH;
     private Instant membersListedAt = Instant.MIN;
     private Instant last = Instant.MIN;
@@ -113,7 +113,7 @@ public final class Watcher {
 
     private void begin(Instant at, boolean listsMembers) {
         membersListedAt = listsMembers ? at : membersListedAt;
-        watch = new GrowingWatch(
+        watch = new GrowingShift(
                 at,
                 listsMembers
                         ? Optional.of(vms.keySet().stream().map(VmId::value).toList())

@@ -109,7 +109,7 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
 
     /** A watchdog process that misses its deadline turns the VM off as soon as it has paused, so seeing a pause is not enough. */
     private String watchdogPauses(TrialMoves vm) {
-        MemoryWatch memory = new MemoryWatch(bench.calls, vm.guid());
+        MemoryContinuity memory = new MemoryContinuity(bench.calls, vm.guid());
         String observed;
         try {
             given(() -> machine.setAgentFrozen(true));

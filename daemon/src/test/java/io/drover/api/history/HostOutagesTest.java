@@ -42,7 +42,7 @@ class HostOutagesTest {
                 .addLapses(lapse("host_lost", 200, 500))
                 .addLapses(lapse("not_started", 500, 520))
                 .build();
-        Uptimes uptimes = new Uptimes(StoredWatches.index(List.of(watch)), Set.of("db"), START, end, ZoneOffset.UTC);
+        Uptimes uptimes = new Uptimes(StoredShifts.index(List.of(watch)), Set.of("db"), START, end, ZoneOffset.UTC);
 
         assertThat(told(uptimes.outages().latest(10).ofLostHosts()))
                 .containsExactly(lapse("host_lost", 200, 520).build());
@@ -60,7 +60,7 @@ class HostOutagesTest {
     private static List<Lapse> outages(Watch.Builder watch) {
         Instant end = START.plusSeconds(900);
         watch.setSince(Times.toProto(START)).setUntil(Times.toProto(end));
-        return told(new Uptimes(StoredWatches.index(List.of(watch.build())), Set.of("db"), START, end, ZoneOffset.UTC)
+        return told(new Uptimes(StoredShifts.index(List.of(watch.build())), Set.of("db"), START, end, ZoneOffset.UTC)
                 .outages()
                 .latest(10)
                 .unplanned());
@@ -89,7 +89,7 @@ class HostOutagesTest {
                 .addLapses(lapse(next, 200, 900))
                 .build();
 
-        assertThat(Timelines.outagesOf(StoredWatches.index(List.of(watch)), Instant.MAX)
+        assertThat(Timelines.outagesOf(StoredShifts.index(List.of(watch)), Instant.MAX)
                         .orElseThrow()
                         .latest(1)
                         .unplanned())

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RoleUptimeTest {
     private final WindowsModel windows = new WindowsModel(3);
     private final ClusterModel cluster = windows.cluster;
-    private final WatchedCluster watched = new WatchedCluster(cluster);
+    private final RecordedCluster watched = new RecordedCluster(cluster);
 
     @BeforeEach
     void monitor() {

@@ -45,7 +45,7 @@ class UnidentifiedGuestsTest {
                                 .withProtectionLevel(ProtectionLevel.MOVED)
                                 .withUnleased(true),
                         "hv1");
-        WatchedCluster watched = new WatchedCluster(cluster);
+        RecordedCluster watched = new RecordedCluster(cluster);
         watched.pass(30);
         cluster.host("hv1").powerOff();
         watched.pass(50);

@@ -120,7 +120,7 @@ class UptimeTest {
                 .map(watch -> Times.fromProto(watch.getUntil()))
                 .reduce(Instant.MIN, TimeOrder::later);
         Set<String> current = cluster.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
-        return new Uptimes(StoredWatches.index(watches.values()), current, Instant.EPOCH, seen, ZoneOffset.UTC);
+        return new Uptimes(StoredShifts.index(watches.values()), current, Instant.EPOCH, seen, ZoneOffset.UTC);
     }
 
     private static void assertLasts(com.google.protobuf.Duration found, Duration expected) {
@@ -359,14 +359,14 @@ class UptimeTest {
         List<Watch> all = watches.values().stream()
                 .sorted(Comparator.comparingLong(watch -> watch.getSince().getSeconds()))
                 .toList();
-        try (WatchFolder first = new WatchFolder(folder, cluster::now)) {
+        try (ShiftFolder first = new ShiftFolder(folder, cluster::now)) {
             first.extend(all.get(0), true);
             first.extend(all.get(1).toBuilder().setUntil(all.get(1).getSince()).build(), true);
             first.extend(all.get(1), true);
         }
         Files.writeString(folder.resolve("5.watch"), "damaged");
 
-        WatchFolder next = new WatchFolder(folder, cluster::now);
+        ShiftFolder next = new ShiftFolder(folder, cluster::now);
 
         assertThat(next.after(Instant.EPOCH, List.of()).getWatchesList()).isEqualTo(all);
         assertThat(next.after(Times.fromProto(all.get(0).getUntil()), List.of()).getWatchesList())

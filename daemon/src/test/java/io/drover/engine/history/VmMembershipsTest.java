@@ -2,7 +2,7 @@ package io.drover.engine.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.api.history.StoredWatches;
+import io.drover.api.history.StoredShifts;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.VmNames;
@@ -33,7 +33,7 @@ class VmMembershipsTest {
         Watch deposed =
                 watch(11, 12, "old").addLapses(Lapse.newBuilder().setVm("old")).build();
 
-        WatchIndex index = StoredWatches.index(
+        ShiftIndex index = StoredShifts.index(
                 List.of(successor, deposed, watch(110, 120, "old", "new").build()));
 
         assertThat(VmMemberships.of(index.vm("old"), index.watches(), true).parts(at(20), at(110)))

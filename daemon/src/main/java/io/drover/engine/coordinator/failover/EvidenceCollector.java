@@ -1,6 +1,6 @@
 package io.drover.engine.coordinator.failover;
 
-import io.drover.engine.coordinator.health.HealthWatch;
+import io.drover.engine.coordinator.health.HealthTracker;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.Findings;
@@ -73,7 +73,7 @@ public final class EvidenceCollector {
     private final TreeMap<NodeId, Long> votersOnDisk = new TreeMap<>();
     private final TreeMap<NodeId, TreeMap<NodeId, Revocation>> revocations = new TreeMap<>();
 
-    private final HealthWatch health = new HealthWatch();
+    private final HealthTracker health = new HealthTracker();
 
     private VoterSet voters = VoterSet.NONE;
     private Optional<Instant> votersKnownSince = Optional.empty();

@@ -5,7 +5,7 @@
  * <h2>Where is it decided?</h2>
  *
  * <ul>
- *   <li>Which failing hosts take no VMs, and which are only avoided? {@link HealthWatch}.
+ *   <li>Which failing hosts take no VMs, and which are only avoided? {@link HealthTracker}.
  * </ul>
  */
 @NullMarked

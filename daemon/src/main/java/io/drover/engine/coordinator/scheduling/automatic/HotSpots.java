@@ -1,6 +1,6 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
-import io.drover.engine.coordinator.health.HealthWatch;
+import io.drover.engine.coordinator.health.HealthTracker;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.placement.Balancer;
@@ -37,7 +37,7 @@ final class HotSpots {
             NodeReport report = view.node(node).flatMap(NodeView::report).orElseThrow();
             ToDoubleFunction<VmSpec> share = vm ->
                     processors(view, node, vm) / Math.max(1, report.resources().cpus());
-            double surplus = report.resources().guestLoad() - HealthWatch.OVERLOADED;
+            double surplus = report.resources().guestLoad() - HealthTracker.OVERLOADED;
             List<VmSpec> helping = movable.apply(node).stream()
                     .filter(vm -> share.applyAsDouble(vm) >= LEAST_GAIN)
                     .sorted(Comparator.comparingDouble((VmSpec vm) -> Math.max(0, surplus - share.applyAsDouble(vm)))
@@ -52,7 +52,7 @@ final class HotSpots {
         }
     }
 
-    /** Returns whether the target of the last move stays below {@link HealthWatch#BUSY}, so that no VM has to leave it. */
+    /** Returns whether the target of the last move stays below {@link HealthTracker#BUSY}, so that no VM has to leave it. */
     static boolean allows(ClusterView view, List<PlanChecker.Move> moves) {
         NodeId target = moves.getLast().target();
         double added = moves.stream()
@@ -64,7 +64,7 @@ final class HotSpots {
                         .flatMap(NodeView::report)
                         .filter(report -> report.resources().guestLoad()
                                         + added / Math.max(1, report.resources().cpus())
-                                <= HealthWatch.BUSY)
+                                <= HealthTracker.BUSY)
                         .isPresent();
     }
 

@@ -12,14 +12,14 @@ import java.util.OptionalLong;
  * Tells whether a running scratch VM keeps its memory. It has no guest to ask, so this goes by its states and its worker
  * process. Blocks; not thread-safe.
  */
-final class MemoryWatch {
+final class MemoryContinuity {
     private final HostCalls calls;
     private final Inventory inventory;
     private final String guid;
     private final OptionalLong firstWorker;
     private boolean mayHaveBeenSaved;
 
-    MemoryWatch(HostCalls calls, String guid) {
+    MemoryContinuity(HostCalls calls, String guid) {
         this.calls = calls;
         this.inventory = new Inventory(calls);
         this.guid = guid;

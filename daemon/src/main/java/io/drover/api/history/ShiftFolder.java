@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * The watches that this agent has made or copied, a file for each. Of two copies, it keeps the longer. Thread-safe; only
  * the synchronized methods wait for the disk.
  */
-final class WatchFolder implements AutoCloseable {
+final class ShiftFolder implements AutoCloseable {
     private static final Duration KEPT = Duration.ofDays(400);
     private static final long BYTES_MAX = 256L << 20;
     private static final int ANSWER_BYTES = 1 << 20;
@@ -48,7 +48,7 @@ final class WatchFolder implements AutoCloseable {
     private static final Parser<WatchedPeriod> PERIOD = DiscardUnknownFieldsParser.wrap(WatchedPeriod.parser());
 
     private static final String SUFFIX = ".watch";
-    private static final Logger LOG = LoggerFactory.getLogger(WatchFolder.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ShiftFolder.class);
 
     private final Path folder;
     private final InstantSource clock;
@@ -78,7 +78,7 @@ final class WatchFolder implements AutoCloseable {
     /** The watch that a coordinator is recording. It may be longer than its file. */
     private record Growing(String name, Watch watch, boolean isOwn, Instant extendedAt) {}
 
-    WatchFolder(Path folder, InstantSource clock) {
+    ShiftFolder(Path folder, InstantSource clock) {
         this.folder = folder;
         this.clock = clock;
     }

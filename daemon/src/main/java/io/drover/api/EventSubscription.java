@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Feeds one event watcher from this node's journal and a stream from each other agent. Events are pulled only as the
  * watcher reads them, so a stalled watcher costs almost nothing on any node. Thread-safe.
  */
-final class EventWatch {
+final class EventSubscription {
     /** How many events each other agent may send ahead of the watcher. */
     private static final int AHEAD = 16;
 
@@ -40,7 +40,7 @@ final class EventWatch {
      *
      * @param missing builds the placeholder for a number of dropped events
      */
-    EventWatch(PacedStream<WatchEventsResponse> out, LongFunction<Event> missing) {
+    EventSubscription(PacedStream<WatchEventsResponse> out, LongFunction<Event> missing) {
         this.out = out;
         this.missing = missing;
         out.onReady(this::drain);
@@ -112,14 +112,14 @@ final class EventWatch {
         public void beforeStart(ClientCallStreamObserver<WatchEventsRequest> opened) {
             stream = opened;
             opened.disableAutoRequestWithInitial(AHEAD);
-            synchronized (EventWatch.this) {
+            synchronized (EventSubscription.this) {
                 streams.add(opened);
             }
         }
 
         @Override
         public void onNext(WatchEventsResponse value) {
-            synchronized (EventWatch.this) {
+            synchronized (EventSubscription.this) {
                 if (stream != null && !ended) {
                     theirs.add(new Theirs(EventCodec.typed(value.getEvent()), stream));
                 }

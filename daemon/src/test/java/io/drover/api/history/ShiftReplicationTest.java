@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Voters that record, copy and query the uptime history over gRPC. */
-class WatchReplicationTest {
+class ShiftReplicationTest {
     @TempDir
     Path folder;
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Collects the entries of the watch that a coordinator is recording. Not thread-safe. */
-final class GrowingWatch {
+final class GrowingShift {
     /** The voters copy the whole watch again and again, so it is kept small. */
     private static final int ENTRIES_MAX = 500;
 
@@ -30,7 +30,7 @@ final class GrowingWatch {
     private final List<LostGuest> losses = new ArrayList<>();
     private final List<DecidedFailover> failovers = new ArrayList<>();
 
-    GrowingWatch(Instant since, Optional<List<String>> members) {
+    GrowingShift(Instant since, Optional<List<String>> members) {
         this.since = since;
         this.members = members;
     }

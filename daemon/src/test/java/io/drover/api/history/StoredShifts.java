@@ -1,7 +1,7 @@
 package io.drover.api.history;
 
 import io.drover.codec.HistoryCodec;
-import io.drover.engine.history.WatchIndex;
+import io.drover.engine.history.ShiftIndex;
 import io.drover.proto.v1.Watch;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -10,11 +10,11 @@ import java.util.Collection;
 import java.util.List;
 
 /** Lets tests of other packages read stored watches. */
-public final class StoredWatches {
-    private StoredWatches() {}
+public final class StoredShifts {
+    private StoredShifts() {}
 
     public static List<Watch> in(Path folder, Instant now) {
-        try (WatchFolder watches = new WatchFolder(folder, InstantSource.fixed(now))) {
+        try (ShiftFolder watches = new ShiftFolder(folder, InstantSource.fixed(now))) {
             watches.refresh();
             return watches.offered().orElseThrow().segments().keySet().stream()
                     .map(name -> watches.read(name).orElseThrow())
@@ -22,7 +22,7 @@ public final class StoredWatches {
         }
     }
 
-    public static WatchIndex index(Collection<Watch> stored) {
-        return WatchIndex.of(stored.stream().map(HistoryCodec::fromProto).toList());
+    public static ShiftIndex index(Collection<Watch> stored) {
+        return ShiftIndex.of(stored.stream().map(HistoryCodec::fromProto).toList());
     }
 }

@@ -6,7 +6,7 @@ import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
 import io.drover.codec.HistoryCodec;
 import io.drover.engine.history.PeriodMap;
-import io.drover.engine.history.WatchIndex;
+import io.drover.engine.history.ShiftIndex;
 import io.drover.model.NodeId;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.HistoryServiceGrpc;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gathers the watches of three agents over gRPC. */
-class GatheredWatchesTest {
+class GatheredShiftsTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00.000000500Z");
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
@@ -51,7 +51,7 @@ class GatheredWatchesTest {
     private final Map<NodeId, ManagedChannel> channels = new HashMap<>();
     private final List<Server> servers = new ArrayList<>();
     private final AtomicInteger sent = new AtomicInteger();
-    private final GatheredWatches gathered = new GatheredWatches(
+    private final GatheredShifts gathered = new GatheredShifts(
             (ClusterAccess) Proxy.newProxyInstance(
                     ClusterAccess.class.getClassLoader(),
                     new Class<?>[] {ClusterAccess.class},
@@ -84,8 +84,8 @@ class GatheredWatchesTest {
                 .build();
     }
 
-    private WatchFolder agent(NodeId node, int from, int to, boolean isOldVersion) throws IOException {
-        WatchFolder watches = new WatchFolder(folder.resolve(node.value()), () -> START);
+    private ShiftFolder agent(NodeId node, int from, int to, boolean isOldVersion) throws IOException {
+        ShiftFolder watches = new ShiftFolder(folder.resolve(node.value()), () -> START);
         IntStream.range(from, to).forEach(hour -> watches.add(watch(hour, hour + 1)));
         String address = InProcessServerBuilder.generateName();
         servers.add(InProcessServerBuilder.forName(address)
@@ -104,7 +104,7 @@ class GatheredWatchesTest {
         return watches;
     }
 
-    private static List<Instant> outages(WatchIndex index, int limit) {
+    private static List<Instant> outages(ShiftIndex index, int limit) {
         return new Uptimes(index, Set.of(), START, index.end().orElseThrow(), ZoneOffset.UTC)
                 .outages().latest(limit).ofLostHosts().stream()
                         .map(outage -> outage.since())
@@ -126,7 +126,7 @@ class GatheredWatchesTest {
 
     @Test
     void copiesAreNotFetchedAndALaterQueryGetsOnlyWhatHasChanged() throws IOException {
-        WatchFolder own = agent(A, 0, 20, false);
+        ShiftFolder own = agent(A, 0, 20, false);
         agent(B, 0, 20, false);
         agent(C, 0, 20, false);
         assertThat(outages()).hasSize(20);
@@ -155,7 +155,7 @@ class GatheredWatchesTest {
 
     @Test
     void fullIndexKeepsTheNewestAndDoesNotAskForTheRestAgain() {
-        WatchIndex index = new WatchIndex(100);
+        ShiftIndex index = new ShiftIndex(100);
         IntStream.range(0, 50).forEach(hour -> index.put(HistoryCodec.fromProto(watch(hour, hour + 1))));
 
         assertThat(outages(index, 100)).hasSizeBetween(9, 11);

@@ -25,7 +25,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Holds watches by VM, in a limited amount of memory. They may arrive in any order, and repeatedly. Not thread-safe. */
-public final class WatchIndex {
+public final class ShiftIndex {
     /** About 80 MiB. An ordinary year of 8,000 VMs has a quarter of this. */
     private static final int ENTRIES_MAX = 3_000_000;
 
@@ -57,16 +57,16 @@ public final class WatchIndex {
             Optional<BitSet> members,
             int weight) {}
 
-    public WatchIndex() {
+    public ShiftIndex() {
         this(ENTRIES_MAX);
     }
 
-    public WatchIndex(int entriesMax) {
+    public ShiftIndex(int entriesMax) {
         this.entriesMax = entriesMax;
     }
 
-    public static WatchIndex of(Collection<Watch> watches) {
-        WatchIndex index = new WatchIndex();
+    public static ShiftIndex of(Collection<Watch> watches) {
+        ShiftIndex index = new ShiftIndex();
         watches.forEach(index::put);
         return index;
     }

@@ -6,7 +6,7 @@ import io.drover.api.FanOut;
 import io.drover.api.Observers;
 import io.drover.api.Turns;
 import io.drover.codec.HistoryCodec;
-import io.drover.engine.history.WatchIndex;
+import io.drover.engine.history.ShiftIndex;
 import io.drover.model.NodeId;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.HistoryServiceGrpc;
@@ -25,8 +25,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
-/** Keeps the watches of all agents in a {@link WatchIndex}, so that a query fetches only what is new. Thread-safe. */
-final class GatheredWatches {
+/** Keeps the watches of all agents in a {@link ShiftIndex}, so that a query fetches only what is new. Thread-safe. */
+final class GatheredShifts {
     private static final Duration CALL = Duration.ofSeconds(3);
 
     /** The index then begins anew, and so forgets the watches and VMs that the agents have deleted. */
@@ -40,7 +40,7 @@ final class GatheredWatches {
     /** Guards the fields below. Within one turn, the answers of several agents lock the index. */
     private final Turns turns = new Turns();
 
-    private SoftReference<WatchIndex> kept = new SoftReference<>(null);
+    private SoftReference<ShiftIndex> kept = new SoftReference<>(null);
     private Instant expiresAt = Instant.MIN;
     private List<String> lastSilent = List.of();
 
@@ -50,8 +50,7 @@ final class GatheredWatches {
      * @param isCopied whether this node has all watches of another, which is then not asked
      * @param horizon older watches are not fetched
      */
-    GatheredWatches(
-            ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock, Optional<Duration> horizon) {
+    GatheredShifts(ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock, Optional<Duration> horizon) {
         this.horizon = horizon;
         this.isCopied = isCopied;
         this.cluster = cluster;
@@ -66,14 +65,14 @@ final class GatheredWatches {
      * @param question also gets the keepers that have not answered
      */
     <T> CompletionStage<T> read(
-            Set<NodeId> keepers, Instant enoughUntil, BiFunction<WatchIndex, List<String>, T> question) {
+            Set<NodeId> keepers, Instant enoughUntil, BiFunction<ShiftIndex, List<String>, T> question) {
         return turns.next(() -> {
-            WatchIndex old = clock.instant().isBefore(expiresAt) ? kept.get() : null;
+            ShiftIndex old = clock.instant().isBefore(expiresAt) ? kept.get() : null;
             if (old != null
                     && old.end().filter(end -> !end.isBefore(enoughUntil)).isPresent()) {
                 return CompletableFuture.completedStage(question.apply(old, lastSilent));
             }
-            WatchIndex index = old != null ? old : new WatchIndex();
+            ShiftIndex index = old != null ? old : new ShiftIndex();
             Set<NodeId> asked = new TreeSet<>(keepers);
             asked.add(cluster.self());
             if (old == null) {
@@ -94,7 +93,7 @@ final class GatheredWatches {
     }
 
     /** The nodes have mostly the same watches, so those with more than one page send the rest one after the other. */
-    private CompletionStage<List<String>> fetch(Set<NodeId> nodes, WatchIndex index) {
+    private CompletionStage<List<String>> fetch(Set<NodeId> nodes, ShiftIndex index) {
         Turns longFetches = new Turns();
         Timestamp first = Times.toProto(horizon.map(clock.instant()::minus).orElse(Instant.EPOCH));
         return FanOut.ask(
@@ -105,14 +104,14 @@ final class GatheredWatches {
                                 : longFetches.next(() -> fetchRest(node, next, index))));
     }
 
-    private CompletionStage<Void> fetchRest(NodeId node, Optional<Timestamp> after, WatchIndex index) {
+    private CompletionStage<Void> fetchRest(NodeId node, Optional<Timestamp> after, ShiftIndex index) {
         return after.isEmpty()
                 ? CompletableFuture.completedStage(null)
                 : fetchPage(node, after.get(), index).thenCompose(next -> fetchRest(node, next, index));
     }
 
     /** Completes with the start of the next page, if there is one. */
-    private CompletionStage<Optional<Timestamp>> fetchPage(NodeId node, Timestamp after, WatchIndex index) {
+    private CompletionStage<Optional<Timestamp>> fetchPage(NodeId node, Timestamp after, ShiftIndex index) {
         ListWatchesRequest.Builder request = ListWatchesRequest.newBuilder().setAfter(after);
         synchronized (index) {
             index.known()

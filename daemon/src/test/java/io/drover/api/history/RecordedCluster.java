@@ -26,13 +26,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Keeps the history of a {@link ClusterModel}, as its coordinators would. */
-public final class WatchedCluster {
+public final class RecordedCluster {
     private final ClusterModel cluster;
     private final Map<Timestamp, Watch> watches = new HashMap<>();
     private final Map<NodeId, GuestLog> logs = new HashMap<>();
     private final Watcher watcher = new Watcher();
 
-    public WatchedCluster(ClusterModel cluster) {
+    public RecordedCluster(ClusterModel cluster) {
         this.cluster = cluster;
     }
 
@@ -68,8 +68,7 @@ public final class WatchedCluster {
 
     public Uptimes uptimes() {
         Set<String> current = cluster.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
-        return new Uptimes(
-                StoredWatches.index(watches.values()), current, Instant.EPOCH, cluster.now(), ZoneOffset.UTC);
+        return new Uptimes(StoredShifts.index(watches.values()), current, Instant.EPOCH, cluster.now(), ZoneOffset.UTC);
     }
 
     public GetStatusResponse status() {

@@ -33,7 +33,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Follows the views of one coordinator's term, and derives its {@link HealthFindings}. Not thread-safe. */
-public final class HealthWatch {
+public final class HealthTracker {
     /** The share of a host's processors above which it is overloaded. */
     public static final double OVERLOADED = 0.85;
 

@@ -21,12 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Watches an operation until it ends. If the user stops watching, prints that the operation continues. */
-public final class OperationWatch {
+public final class OperationProgress {
     private final RootCommand program;
     private final ClusterClient client;
     private volatile OperationRecord last = OperationRecord.getDefaultInstance();
 
-    public OperationWatch(RootCommand program, ClusterClient client) {
+    public OperationProgress(RootCommand program, ClusterClient client) {
         this.program = program;
         this.client = client;
     }
