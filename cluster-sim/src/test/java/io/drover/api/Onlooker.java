@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 
 /** Plays a history, and notes by subject what programs get to see of it. Only {@code sentences} has any wording. */
 public final class Onlooker implements Function<String, Map<String, List<String>>> {
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+    private static final Duration POLL_EVERY = Duration.ofSeconds(2);
     private static final int LOOKS = 150;
     private static final NodeId SELF = new NodeId("onlooker");
 
@@ -81,7 +81,7 @@ public final class Onlooker implements Function<String, Map<String, List<String>
         play = new Play(ScenarioReader.read(scenario, Path.of("history.yaml")), 0);
         play.cluster().onEvent(this::record);
         for (int poll = 1; poll <= LOOKS; poll++) {
-            play.cluster().world().kernel().plan(LOOK_EVERY.toNanos() * poll, this::poll);
+            play.cluster().world().kernel().plan(POLL_EVERY.toNanos() * poll, this::poll);
         }
         play.run().forEach(broken -> note("violations", broken.invariant()));
         play.cluster()

@@ -28,7 +28,7 @@ final class PacedStream<T> {
     /** How many times the client has become ready again. */
     private long taken;
 
-    private boolean isWatched;
+    private boolean isTimed;
     private boolean isOver;
 
     /** Must be called before the service method returns. */
@@ -58,7 +58,7 @@ final class PacedStream<T> {
     synchronized void send(T message) {
         if (!isOver) {
             out.onNext(message);
-            watch();
+            timeStall();
         }
     }
 
@@ -113,11 +113,11 @@ final class PacedStream<T> {
     }
 
     /** Keeps one stall check scheduled while the client is not reading. */
-    private void watch() {
-        if (isWatched || isOver || out.isReady()) {
+    private void timeStall() {
+        if (isTimed || isOver || out.isReady()) {
             return;
         }
-        isWatched = true;
+        isTimed = true;
         long before = taken;
         CompletableFuture.delayedExecutor(timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .execute(() -> poll(before));
@@ -125,9 +125,9 @@ final class PacedStream<T> {
 
     private void poll(long before) {
         synchronized (this) {
-            isWatched = false;
+            isTimed = false;
             if (taken != before || out.isReady()) {
-                watch();
+                timeStall();
                 return;
             }
             fail(new RequestException(RequestError.of(

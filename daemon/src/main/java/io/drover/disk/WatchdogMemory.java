@@ -127,7 +127,7 @@ public record WatchdogMemory(Path folder, boolean hasMoved) {
         }
         WatchdogMemory memory = new WatchdogMemory(next, isOnDisk && WatchdogLock.isHeld(watchdogFolder));
         if (!before.equals(next)) {
-            if (isOnDisk || !memory.isWatched()) {
+            if (isOnDisk || !memory.isGuarded()) {
                 memory.takeFrom(watchdogFolder);
             }
             SharedFiles.keep(pointer, (MOVED_TO + next + "\n").getBytes(StandardCharsets.ISO_8859_1));
@@ -161,7 +161,7 @@ public record WatchdogMemory(Path folder, boolean hasMoved) {
         return owner.equals(Files.getOwner(watchdogFolder)) || owner.getName().equals(System.getProperty("user.name"));
     }
 
-    private boolean isWatched() throws IOException {
+    private boolean isGuarded() throws IOException {
         long beat = Files.exists(deadlines()) ? DeadlineFile.map(deadlines()).beat() : 0;
         return beat != 0 && System.nanoTime() - beat < BEATING.toNanos();
     }

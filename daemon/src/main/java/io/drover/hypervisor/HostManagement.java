@@ -39,7 +39,7 @@ public interface HostManagement {
     String serialNumber();
 
     /** Reads some of what takes a call for each disk. Later surveys include it. */
-    void lookCloser();
+    void surveyCloser();
 
     /**
      * Has the file servers close the VM's files that other hosts hold open, as far as the coordinator's order allows.

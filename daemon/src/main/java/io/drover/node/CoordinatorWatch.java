@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * this node, as a voter, has not seen its agent renew the lease. Runs on the node's loop.
  */
 final class CoordinatorWatch {
-    private static final Duration LOOK_EVERY = Duration.ofMillis(250);
+    private static final Duration POLL_EVERY = Duration.ofMillis(250);
 
     /** Gives the successor time before the next attempt. */
     private static final Duration AGAIN = Duration.ofSeconds(1);
@@ -51,7 +51,7 @@ final class CoordinatorWatch {
     }
 
     void start() {
-        loop.every(LOOK_EVERY, this::poll);
+        loop.every(POLL_EVERY, this::poll);
     }
 
     /** Records that the coordinator answered a report. */

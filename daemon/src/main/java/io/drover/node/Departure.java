@@ -48,7 +48,7 @@ final class Departure {
 
     private static final Duration PROMISE_WAIT_MOST = Duration.ofSeconds(10);
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+    private static final Duration POLL_EVERY = Duration.ofMillis(100);
 
     /** How long to wait for a write before giving up. */
     private static final Duration WRITE_LIMIT = Duration.ofSeconds(1);
@@ -178,7 +178,7 @@ final class Departure {
 
     private void awaitOthers(Instant limit, Set<NodeId> leaving, CompletableFuture<Void> ready) {
         if (isVoteNeeded.test(leaving) && loop.instant().isBefore(limit)) {
-            loop.after(LOOK_AGAIN, () -> awaitOthers(limit, leaving, ready));
+            loop.after(POLL_EVERY, () -> awaitOthers(limit, leaving, ready));
         } else {
             ready.complete(null);
         }
@@ -202,7 +202,7 @@ final class Departure {
             if (failure == null) {
                 known.complete(found.stream().map(Versioned::value).anyMatch(this::stays));
             } else if (!known.isDone()) {
-                loop.after(LOOK_AGAIN, () -> readWhetherOthersStay(known));
+                loop.after(POLL_EVERY, () -> readWhetherOthersStay(known));
             }
         });
     }

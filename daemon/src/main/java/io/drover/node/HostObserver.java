@@ -47,7 +47,7 @@ final class HostObserver {
     private final Runnable changed;
     private final Map<NodeId, Target> targets = new TreeMap<>();
     private final DiskUseChecks disks;
-    private final ProbeTrials trials;
+    private final PracticeProbes trials;
     private Map<NodeId, HostObservation> announced = Map.of();
     private Loop.@Nullable Repeated ticking;
 
@@ -59,7 +59,7 @@ final class HostObserver {
         this.terms = terms;
         this.changed = changed;
         this.disks = new DiskUseChecks(loop, probes);
-        this.trials = new ProbeTrials(loop, probes);
+        this.trials = new PracticeProbes(loop, probes);
     }
 
     void offer(ProbeTrial trial) {

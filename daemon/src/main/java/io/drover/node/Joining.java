@@ -34,7 +34,7 @@ final class Joining {
     /** A dead agent's announcement expires with its session; one that outlasts this belongs to a live agent. */
     private static final Duration OTHER_ENDS_WITHIN = Duration.ofSeconds(30);
 
-    private static final Duration LOOK_IDLE = Duration.ofMillis(50);
+    private static final Duration POLL_EVERY = Duration.ofMillis(50);
 
     /** The initial delay for a node that keeps rejoining. It doubles each time. */
     private static final Duration PAUSE_LEAST = Duration.ofMillis(500);
@@ -221,7 +221,7 @@ final class Joining {
         if (isIdle.getAsBoolean() || !loop.instant().isBefore(timesOutAt)) {
             join();
         } else {
-            loop.after(LOOK_IDLE, () -> joinOnceIdle(isIdle, timesOutAt));
+            loop.after(POLL_EVERY, () -> joinOnceIdle(isIdle, timesOutAt));
         }
     }
 

@@ -63,7 +63,7 @@ record Notifications(
         InstantSource clock,
         Map<String, Notifier> running)
         implements NotifyingAgent {
-    private static final Duration LOOK_EVERY_MAX = Duration.ofSeconds(5);
+    private static final Duration POLL_EVERY_MAX = Duration.ofSeconds(5);
     private static final long PEER_SECONDS = 10;
 
     /** Returns what copies an event to the configured system logs. */
@@ -98,7 +98,7 @@ record Notifications(
                 coordination.noticeBoard(target.name()), config.dataDirectory().resolve("notified." + target.name()));
         Notifier notifier = new Notifier(target, after, sender, told, this);
         EventLoop loop = new EventLoop("drover-notify-" + target.name(), clock, Thread.NORM_PRIORITY);
-        loop.every(TimeOrder.shorter(after.dividedBy(3), LOOK_EVERY_MAX), notifier::poll);
+        loop.every(TimeOrder.shorter(after.dividedBy(3), POLL_EVERY_MAX), notifier::poll);
         running.put(target.name(), notifier);
         return () -> {
             running.remove(target.name(), notifier);

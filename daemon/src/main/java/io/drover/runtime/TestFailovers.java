@@ -7,7 +7,7 @@ import io.drover.coordination.RecordStore;
 import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.testfailover.HostResults;
 import io.drover.hyperv.testfailover.HostTestFailovers;
-import io.drover.hyperv.testfailover.RemovalTrials;
+import io.drover.hyperv.testfailover.RemovalRehearsals;
 import io.drover.hypervisor.Mounts;
 import io.drover.model.node.ProbeStatus;
 import io.drover.model.settings.LeaseTerms;
@@ -37,17 +37,17 @@ final class TestFailovers {
 
     private final AgentConfig config;
     private final HostResults results;
-    private final RemovalTrials removalTrials;
+    private final RemovalRehearsals removalRehearsals;
 
     TestFailovers(AgentConfig config) {
         this.config = config;
         this.results = new HostResults(config.dataDirectory());
-        this.removalTrials = new RemovalTrials(results, InstantSource.system());
+        this.removalRehearsals = new RemovalRehearsals(results, InstantSource.system());
     }
 
     FailoverParts parts(HypervisorConfig.Hyperv hyperv) {
         return FailoverParts.of(new Mounts(hyperv.mounts()), Optional.of(config.dataDirectory()))
-                .with(results::of, removalTrials::request);
+                .with(results::of, removalRehearsals::request);
     }
 
     boolean hasPassedPlannedFailover() {
@@ -84,7 +84,7 @@ final class TestFailovers {
                     closing.add("rehearsal upkeep", new EventLoop("drover-scratch", clock, Thread.NORM_PRIORITY));
             upkeep.execute(own::tend);
             upkeep.every(TEND_EVERY, own::tend);
-            upkeep.every(TEND_EVERY, () -> removalTrials.runIfDue(own, reasons::tell));
+            upkeep.every(TEND_EVERY, () -> removalRehearsals.runIfDue(own, reasons::tell));
             host = Optional.of(own);
         }
         // A leader waits for acts, so the two never share their threads.

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.text.DurationText;
 import io.drover.tls.AuthorityNames;
-import io.drover.tls.TrialKeys;
+import io.drover.tls.LocalKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +96,7 @@ record LocalPlan(
     /** Writes the configuration and keys of each agent. */
     void writeConfigurations(Instant now) throws IOException {
         if (tls) {
-            TrialKeys.write(
+            LocalKeys.write(
                     CLUSTER,
                     AuthorityNames.LOCAL,
                     nodes.stream().map(node -> directory.resolve(node.name())).toList(),

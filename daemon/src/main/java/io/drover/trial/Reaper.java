@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class Reaper {
     private static final Duration GRACE = Duration.ofSeconds(15);
     private static final Duration HARD = Duration.ofSeconds(5);
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_EVERY = Duration.ofMillis(50);
 
     private final Path directory;
 
@@ -50,9 +50,9 @@ final class Reaper {
     private static List<ProcessHandle> end(Collection<ProcessHandle> processes, Duration grace, Runnable meanwhile) {
         List<ProcessHandle> left = alive(processes);
         left.forEach(ProcessHandle::destroy);
-        for (long looks = grace.dividedBy(LOOK); looks > 0 && !alive(left).isEmpty(); looks--) {
+        for (long polls = grace.dividedBy(POLL_EVERY); polls > 0 && !alive(left).isEmpty(); polls--) {
             meanwhile.run();
-            await(left, LOOK);
+            await(left, POLL_EVERY);
         }
         left = alive(left);
         left.forEach(ProcessHandle::destroyForcibly);

@@ -90,7 +90,7 @@ final class HypervPollBench extends Bench {
 
     private void survey(HypervHypervisor host) {
         HostManagement management = host.management().orElseThrow();
-        management.lookCloser();
+        management.surveyCloser();
         long known = management.survey(false).vms().stream()
                 .filter(vm -> vm.traits().isKnown())
                 .count();

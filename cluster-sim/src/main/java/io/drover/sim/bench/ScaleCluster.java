@@ -7,7 +7,7 @@ import io.drover.proto.client.DroverClient;
 import io.drover.runtime.watchdog.WatchdogProcess;
 import io.drover.sim.lab.DroverProgram;
 import io.drover.tls.AuthorityNames;
-import io.drover.tls.TrialKeys;
+import io.drover.tls.LocalKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -55,7 +55,7 @@ final class ScaleCluster implements AutoCloseable {
                 .filter(ScaleCluster::isFree)
                 .limit((long) hosts * PORTS_OF_NODE)
                 .toArray();
-        TrialKeys.write(
+        LocalKeys.write(
                 "scale", AuthorityNames.LOCAL, nodes.stream().map(this::data).toList(), credentials(), Instant.now());
         for (String node : nodes) {
             Files.writeString(config(node), """

@@ -29,7 +29,7 @@ import java.util.function.Function;
 public final class Checks implements Truth, Ensemble.Observer {
     private static final int MOST = 20;
 
-    private static final long LOOK_EVERY = 50_000_000L;
+    private static final long POLL_EVERY = 50_000_000L;
 
     private final SimCluster cluster;
     private final Executions executions;
@@ -357,7 +357,7 @@ public final class Checks implements Truth, Ensemble.Observer {
     private void afterStep() {
         long now = cluster.world().kernel().now();
         noHarm.lookIfRenewalStrayed(now);
-        if (now - lookedAt >= LOOK_EVERY) {
+        if (now - lookedAt >= POLL_EVERY) {
             lookedAt = now;
             reachability.poll(now);
             rivals.poll(now);

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * of life.
  */
 final class FencingHelps extends Invariant {
-    private static final long LOOK_EVERY = 500_000_000L;
+    private static final long POLL_EVERY = 500_000_000L;
 
     /** The age that a probe, its report and the resulting order may have together, in nanoseconds. */
     private static final long NEWS = 20_000_000_000L;
@@ -89,7 +89,7 @@ final class FencingHelps extends Invariant {
 
     @Override
     void poll(long now) {
-        if (now - lookedAt >= LOOK_EVERY) {
+        if (now - lookedAt >= POLL_EVERY) {
             lookedAt = now;
             cluster.fenceable().forEach(this::follow);
         }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 /** No wanted VM stands still or hangs for a minute in which the status has no problem that bears on it. */
 final class HealthyIsTrue extends Invariant {
     private static final long SECOND = 1_000_000_000L;
-    private static final long LOOK_EVERY = 2 * SECOND;
+    private static final long POLL_EVERY = 2 * SECOND;
     private static final long MINUTE = 60 * SECOND;
 
     /** A status takes long to make, and most outages are shorter. */
@@ -43,7 +43,7 @@ final class HealthyIsTrue extends Invariant {
 
     @Override
     void poll(long now) {
-        if (now - lookedAt < LOOK_EVERY) {
+        if (now - lookedAt < POLL_EVERY) {
             return;
         }
         lookedAt = now;

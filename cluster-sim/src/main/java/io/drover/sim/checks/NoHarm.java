@@ -33,7 +33,7 @@ import java.util.Set;
 final class NoHarm extends Invariant {
     private static final long SECOND = 1_000_000_000L;
 
-    private static final long LOOK_EVERY = SECOND / 10;
+    private static final long POLL_EVERY = SECOND / 10;
 
     /** A shorter time in touch may fall between two renewals, or not suffice for a new agent to learn who votes. */
     private static final long IN_TOUCH = 3 * SECOND / 2;
@@ -101,7 +101,7 @@ final class NoHarm extends Invariant {
 
     @Override
     void poll(long now) {
-        if (now - lookedAt >= LOOK_EVERY) {
+        if (now - lookedAt >= POLL_EVERY) {
             lookedAt = now;
             followAll(now);
         }

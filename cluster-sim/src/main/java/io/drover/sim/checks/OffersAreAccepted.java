@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * nanoseconds.
  */
 final class OffersAreAccepted extends Invariant {
-    private static final long LOOK_EVERY = 5_000_000_000L;
+    private static final long POLL_EVERY = 5_000_000_000L;
 
     private static final Map<ActionKind, ActionKind> OPPOSITES = Map.of(
             ActionKind.START_VM, ActionKind.REMOVE_VM,
@@ -52,7 +52,7 @@ final class OffersAreAccepted extends Invariant {
 
     @Override
     void poll(long now) {
-        if (now - lookedAt >= LOOK_EVERY) {
+        if (now - lookedAt >= POLL_EVERY) {
             lookedAt = now;
             cluster.coordinator()
                     .flatMap(agent -> agent.node().seat().view())

@@ -47,7 +47,7 @@ final class OutagesAreTrue extends Invariant {
     private static final long PLAIN_LOSS = Duration.ofSeconds(30).toNanos();
 
     private static final long MOMENT = Duration.ofMillis(100).toNanos();
-    private static final long LOOK_EVERY = 950_000_000L;
+    private static final long POLL_EVERY = 950_000_000L;
     private static final long ASK_EVERY = Duration.ofSeconds(20).toNanos();
 
     private static final Set<GuestEvent> SWITCH_OVER = EnumSet.of(
@@ -112,7 +112,7 @@ final class OutagesAreTrue extends Invariant {
     /** Nothing announces that a guest hangs or waits for its disks, so that is sampled. */
     @Override
     void poll(long now) {
-        if (now - lookedAt >= LOOK_EVERY) {
+        if (now - lookedAt >= POLL_EVERY) {
             lookedAt = now;
             cluster.world().machines().stream()
                     .filter(host -> !host.agent().isResponsive())

@@ -27,7 +27,7 @@ final class ProtectionLevelIsKept extends Invariant {
     /** How long a call that was made under the earlier degree may hang. */
     private static final long AFTERMATH = 90_000_000_000L;
 
-    private static final long LOOK_EVERY = 1_000_000_000L;
+    private static final long POLL_EVERY = 1_000_000_000L;
 
     private final Executions executions;
 
@@ -69,7 +69,7 @@ final class ProtectionLevelIsKept extends Invariant {
 
     @Override
     void poll(long now) {
-        if (now - lookedAt >= LOOK_EVERY) {
+        if (now - lookedAt >= POLL_EVERY) {
             lookedAt = now;
             // A host that has lost its list must assume that a record which it cannot read relies on its lease.
             cluster.plan().vms().stream()

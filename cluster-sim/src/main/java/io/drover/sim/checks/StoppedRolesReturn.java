@@ -33,7 +33,7 @@ final class StoppedRolesReturn extends Invariant {
     /** How long a role may have been off when its stop is decided, in nanoseconds. */
     private static final long POLLED_WITHIN = 30_000_000_000L;
 
-    private static final long LOOK_EVERY = 1_000_000_000L;
+    private static final long POLL_EVERY = 1_000_000_000L;
 
     private final SimWindowsCluster windows;
     private final Map<VmId, Long> stuckAt = new HashMap<>();
@@ -48,7 +48,7 @@ final class StoppedRolesReturn extends Invariant {
     /** The roles that are off because they were asked to stop. */
     private final Set<VmId> owed = new TreeSet<>();
 
-    private long lookedAt = -LOOK_EVERY;
+    private long lookedAt = -POLL_EVERY;
 
     StoppedRolesReturn(SimCluster cluster, Judgements judgements) {
         super("stopped roles return", cluster, judgements);
@@ -58,7 +58,7 @@ final class StoppedRolesReturn extends Invariant {
 
     @Override
     void poll(long now) {
-        if (now - lookedAt < LOOK_EVERY) {
+        if (now - lookedAt < POLL_EVERY) {
             return;
         }
         lookedAt = now;

@@ -33,7 +33,7 @@ import java.util.TreeMap;
  * before the decision. {@link StoppedForAReason} checks that agents stop nothing without such a decision.
  */
 final class StopsAreNeeded extends Invariant {
-    private static final long LOOK_EVERY = 1_000_000_000L;
+    private static final long POLL_EVERY = 1_000_000_000L;
 
     private final Ensemble records;
     private final RestartChances restarts;
@@ -49,7 +49,7 @@ final class StopsAreNeeded extends Invariant {
     /** A request may be stored just before its operation. */
     private final Map<VmId, VmRecord> unjudged = new TreeMap<>();
 
-    private long lookedAt = -LOOK_EVERY;
+    private long lookedAt = -POLL_EVERY;
 
     StopsAreNeeded(SimCluster cluster, Judgements judgements) {
         super("stops are needed", cluster, judgements);
@@ -65,7 +65,7 @@ final class StopsAreNeeded extends Invariant {
 
     @Override
     void poll(long now) {
-        if (now - lookedAt >= LOOK_EVERY) {
+        if (now - lookedAt >= POLL_EVERY) {
             lookedAt = now;
             observe();
         }

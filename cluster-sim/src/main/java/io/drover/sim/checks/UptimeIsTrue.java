@@ -20,7 +20,7 @@ final class UptimeIsTrue extends Invariant {
     /** Only the host's next look at the share can show that such a guest's disks hang. */
     private static final Duration WITHOUT_HEARTBEAT = Duration.ofSeconds(10);
 
-    private static final long LOOK_EVERY = 950_000_000L;
+    private static final long POLL_EVERY = 950_000_000L;
 
     private final Checks.UptimeFigures uptime;
     private final Map<VmId, Long> downSince = new TreeMap<>();
@@ -51,7 +51,7 @@ final class UptimeIsTrue extends Invariant {
     /** Nothing announces that a guest hangs or waits for its disks, so that is sampled. */
     @Override
     void poll(long now) {
-        if (now - lookedAt < LOOK_EVERY) {
+        if (now - lookedAt < POLL_EVERY) {
             return;
         }
         for (VmId vm : cluster.ledger().accounts().keySet()) {

@@ -16,10 +16,10 @@ import java.util.Optional;
 
 /** Knows whether the cluster has left itself with too few voters although no absence of a node made it do so. */
 public final class VoterShortage {
-    private static final long LOOK_EVERY = 1_000_000_000L;
+    private static final long POLL_EVERY = 1_000_000_000L;
 
     /** Enough for the longest promise to end, and for the voters to change, in nanoseconds. */
-    private static final long TO_RETURN = 300 * LOOK_EVERY;
+    private static final long TO_RETURN = 300 * POLL_EVERY;
 
     /** With fewer voters, the loss of one ends the quorum. */
     private static final int ENOUGH = 3;
@@ -58,7 +58,7 @@ public final class VoterShortage {
     }
 
     void poll(long now) {
-        if (now - lookedAt < LOOK_EVERY) {
+        if (now - lookedAt < POLL_EVERY) {
             return;
         }
         lookedAt = now;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class WindowsAlarmsAreTrue extends Invariant {
     private static final long SECOND = 1_000_000_000L;
-    private static final long LOOK_EVERY = 10 * SECOND;
+    private static final long POLL_EVERY = 10 * SECOND;
 
     /** A minute between two readings, and the skips of idle time. */
     private static final long READ_WITHIN = 100 * SECOND;
@@ -51,7 +51,7 @@ final class WindowsAlarmsAreTrue extends Invariant {
             followedAt = now;
             follow(now);
         }
-        if (now - lookedAt >= LOOK_EVERY) {
+        if (now - lookedAt >= POLL_EVERY) {
             lookedAt = now;
             judges();
             problems().stream()

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** The status is not Healthy for long while a Windows cluster has a fault. Times are in nanoseconds. */
 final class WindowsFaultsAreShown extends Invariant {
     private static final long SECOND = 1_000_000_000L;
-    private static final long LOOK_EVERY = 10 * SECOND;
+    private static final long POLL_EVERY = 10 * SECOND;
     private static final long MINUTE = 60 * SECOND;
 
     /** A minute between two readings, a second one that confirms the fault, and the skips of idle time. */
@@ -50,7 +50,7 @@ final class WindowsFaultsAreShown extends Invariant {
     @Override
     void poll(long now) {
         followAbsences(now);
-        if (now - lookedAt < LOOK_EVERY) {
+        if (now - lookedAt < POLL_EVERY) {
             return;
         }
         lookedAt = now;

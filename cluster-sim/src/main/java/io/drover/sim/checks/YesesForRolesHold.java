@@ -23,7 +23,7 @@ import java.util.function.BiPredicate;
  */
 final class YesesForRolesHold extends Invariant {
     private static final long SECOND = 1_000_000_000L;
-    private static final long LOOK_EVERY = 10 * SECOND;
+    private static final long POLL_EVERY = 10 * SECOND;
 
     /** A minute between two surveys, and the time in which unanswered surveys are given up. */
     private static final long LEARNT_WITHIN = 150 * SECOND;
@@ -39,7 +39,7 @@ final class YesesForRolesHold extends Invariant {
 
     @Override
     void poll(long now) {
-        if (now - lookedAt < LOOK_EVERY) {
+        if (now - lookedAt < POLL_EVERY) {
             return;
         }
         lookedAt = now;

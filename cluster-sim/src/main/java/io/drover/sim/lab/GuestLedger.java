@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Runs its own thread until closed. Thread-safe.
  */
 public final class GuestLedger implements AutoCloseable {
-    private static final Duration LOOK_EVERY = Duration.ofMillis(5);
+    private static final Duration POLL_EVERY = Duration.ofMillis(5);
     private static final long SCAN_EVERY_NANOS = Duration.ofMillis(20).toNanos();
     private static final int BUFFER = 64 << 10;
 
@@ -54,7 +54,7 @@ public final class GuestLedger implements AutoCloseable {
 
     private void watch() {
         try {
-            while (!stop.await(LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS)) {
+            while (!stop.await(POLL_EVERY.toMillis(), TimeUnit.MILLISECONDS)) {
                 poll();
             }
         } catch (InterruptedException e) {

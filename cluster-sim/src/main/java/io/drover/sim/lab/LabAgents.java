@@ -5,8 +5,8 @@ import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.tls.AuthorityNames;
+import io.drover.tls.LocalKeys;
 import io.drover.tls.TlsKeys;
-import io.drover.tls.TrialKeys;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class LabAgents implements AutoCloseable {
         Path credentials = root.resolve("admin.pem");
         AuthorityNames hosts = new AuthorityNames(
                 nodes().stream().map(node -> node.site().host()).toList());
-        TrialKeys.write("lab", hosts, names().stream().map(root::resolve).toList(), credentials, Instant.now());
+        LocalKeys.write("lab", hosts, names().stream().map(root::resolve).toList(), credentials, Instant.now());
         for (LabNode node : nodes()) {
             Files.writeString(node.config(), "\ntls: {mode: require}\n", StandardOpenOption.APPEND);
             link(node.name()).close();

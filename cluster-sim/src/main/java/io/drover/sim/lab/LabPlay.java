@@ -38,7 +38,7 @@ final class LabPlay {
     /** A running guest writes a hundred times a second, but a busy machine can lag. */
     private static final Duration SPEAKS = Duration.ofSeconds(2);
 
-    private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+    private static final Duration POLL_EVERY = Duration.ofMillis(200);
 
     /** Minimum time to keep watching after the last act. It outlasts leases, sessions and settling. */
     private static final Duration QUIET = Duration.ofSeconds(30);
@@ -139,7 +139,7 @@ final class LabPlay {
                         + ExpectationCheck.seconds(scenario.until()) + " is left out");
                 break;
             }
-            Waits.pass(LOOK_EVERY);
+            Waits.pass(POLL_EVERY);
         }
         // The scenario may end during a coordinator change, which is no sign of any other problem.
         last = lab.awaitStatus("a coordinator at the end", GetStatusResponse::getQuorate);
@@ -154,10 +154,10 @@ final class LabPlay {
         while (elapsed().compareTo(moment) < 0) {
             Duration left = moment.minus(elapsed());
             // A poll can be slow when no agent answers, so skip it shortly before an act is due.
-            if (left.compareTo(LOOK_EVERY.multipliedBy(20)) > 0) {
+            if (left.compareTo(POLL_EVERY.multipliedBy(20)) > 0) {
                 poll();
             }
-            Duration pause = TimeOrder.shorter(left, LOOK_EVERY);
+            Duration pause = TimeOrder.shorter(left, POLL_EVERY);
             Waits.pass(pause.isNegative() ? Duration.ZERO : pause);
         }
     }

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  */
 final class RecoveryCheck {
     private static final long SECOND = 1_000_000_000L;
-    private static final long LOOK_EVERY = 5 * SECOND;
+    private static final long POLL_EVERY = 5 * SECOND;
 
     /** Longer than the cluster waits before it moves a VM again, or begins a balance. */
     private static final long REST = 12 * 60 * SECOND;
@@ -135,7 +135,7 @@ final class RecoveryCheck {
         long limit = scenario.until().minus(scenario.repairAt().orElseThrow()).toNanos() + extra;
         Optional<String> objection;
         do {
-            cluster.runUntil(kernel.now() + LOOK_EVERY, checks::isBroken);
+            cluster.runUntil(kernel.now() + POLL_EVERY, checks::isBroken);
             objection = checks.isBroken() ? Optional.empty() : objections.get();
         } while (objection.isPresent() && kernel.now() - begun < limit);
         checks.tally().judged(check);

@@ -35,7 +35,7 @@ import java.util.TreeMap;
  */
 final class IdleSkipper {
     private static final long MILLI = 1_000_000L;
-    private static final long LOOK_EVERY = 500 * MILLI;
+    private static final long POLL_EVERY = 500 * MILLI;
     private static final long SHORTEST = 2_000 * MILLI;
     private static final long LONGEST = 6 * 3_600_000 * MILLI;
     private static final long FIRST = 16_000 * MILLI;
@@ -58,14 +58,14 @@ final class IdleSkipper {
 
     /** Skips ahead if possible, but not past {@code end}. Returns whether it has. */
     boolean tryLeap(long end) {
-        if (kernel.now() < Math.max(lookAt, cluster.disturbedAt() + LOOK_EVERY) || !kernel.isQuiet()) {
+        if (kernel.now() < Math.max(lookAt, cluster.disturbedAt() + POLL_EVERY) || !kernel.isQuiet()) {
             return false;
         }
         long latest = Math.min(end, kernel.nextPlanned()) - MILLI;
         if (latest - kernel.now() < SHORTEST) {
             return false;
         }
-        lookAt = kernel.now() + LOOK_EVERY;
+        lookAt = kernel.now() + POLL_EVERY;
         if (hasAnyoneJoined() || !isQuiet()) {
             stride = kernel.now() - leaptTo > CATCHING_UP ? FIRST : stride;
             return false;
@@ -79,7 +79,7 @@ final class IdleSkipper {
         leap(kernel.now() + length);
         leaptTo = kernel.now();
         // Periodic tasks run at least once before the next skip.
-        lookAt = kernel.now() + LOOK_EVERY;
+        lookAt = kernel.now() + POLL_EVERY;
         stride = Math.min(LONGEST, stride * 2);
         return true;
     }

@@ -6,7 +6,7 @@ import io.drover.sim.world.Machine;
 
 /** Supervises an agent's watchdog process as on a real host: restarts it if it dies and replaces it if it hangs. */
 final class WatchdogProtectionLevel {
-    private static final long LOOK_EVERY = 1_000_000_000L;
+    private static final long POLL_EVERY = 1_000_000_000L;
 
     private final Machine machine;
     private final WatchdogCheck check;
@@ -17,7 +17,7 @@ final class WatchdogProtectionLevel {
     }
 
     void begin(Program agent) {
-        agent.every(LOOK_EVERY, LOOK_EVERY, this::poll);
+        agent.every(POLL_EVERY, POLL_EVERY, this::poll);
     }
 
     private void poll() {

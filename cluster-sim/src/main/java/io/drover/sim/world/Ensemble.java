@@ -29,7 +29,7 @@ public final class Ensemble {
     private static final long MILLI = 1_000_000L;
     static final long TICK = 1_000 * MILLI;
     private static final long SYNC_LIMIT = 5 * TICK;
-    static final long LOOK_EVERY = 250 * MILLI;
+    static final long POLL_EVERY = 250 * MILLI;
     private static final long ELECTION_FASTEST = 250 * MILLI;
     private static final long ELECTION_SLOWEST = 1_200 * MILLI;
 
@@ -76,7 +76,7 @@ public final class Ensemble {
         this.writes = new WritePipeline(this, kernel, dice, network);
         hosts.forEach(host -> servers.add(new StoreServer(host)));
         this.members = new StoreMembers(this, journal);
-        kernel.every(LOOK_EVERY, LOOK_EVERY, this::poll);
+        kernel.every(POLL_EVERY, POLL_EVERY, this::poll);
     }
 
     /** Returns a copy of an ensemble that has no leader. It has no hosts until they {@linkplain #admit move} there. */

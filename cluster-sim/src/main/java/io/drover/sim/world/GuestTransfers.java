@@ -19,7 +19,7 @@ public final class GuestTransfers {
     /** How long the last part of a guest's state may take to arrive once its target was told to let it run. */
     private static final long ARRIVAL_LIMIT = 30_000 * MILLI;
 
-    private static final long LOOK_AGAIN = 5 * MILLI;
+    private static final long POLL_EVERY = 5 * MILLI;
 
     private final SimHypervisor host;
     private final HypervisorCalls calls;
@@ -121,7 +121,7 @@ public final class GuestTransfers {
         } else if (meant.state != GuestState.INCOMING || host.kernel.now() > end) {
             done.accept(host.resumeNow(vm, decidedAt));
         } else {
-            calls.after(LOOK_AGAIN, () -> awaitArrival(vm, meant, decidedAt, end, done));
+            calls.after(POLL_EVERY, () -> awaitArrival(vm, meant, decidedAt, end, done));
         }
     }
 

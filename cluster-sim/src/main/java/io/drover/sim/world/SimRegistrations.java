@@ -47,16 +47,16 @@ public final class SimRegistrations {
     /** The registrations whose definition was rolled back, or changed by a host that had imported it in place. */
     private final Map<VmId, Guest> changedUnderneath = new TreeMap<>();
 
-    private final SimRemovalTrial trial;
+    private final SimRemovalRehearsal trial;
     private boolean isTested;
 
     SimRegistrations(SimHypervisor host, HypervisorCalls calls) {
         this.host = host;
         this.calls = calls;
-        this.trial = new SimRemovalTrial(host);
+        this.trial = new SimRemovalRehearsal(host);
     }
 
-    public SimRemovalTrial trial() {
+    public SimRemovalRehearsal trial() {
         return trial;
     }
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
 /** A host's watchdog process: the production code. */
 final class SimWatchdog {
     /** Less frequent than on a real host, where the cost of a poll is negligible. */
-    private static final Duration LOOK_EVERY = Duration.ofMillis(100);
+    private static final Duration POLL_EVERY = Duration.ofMillis(100);
 
     private static final long RENEWED = 500_000;
 
@@ -45,7 +45,7 @@ final class SimWatchdog {
         Watchdog watchdog =
                 new Watchdog(loop, machine.page(), restraint, HardwareWatchdog.NONE, Duration.ZERO, VERSION, log);
         standIn = agentHost.map(host -> new StandIn(machine.id(), loop, machine.page(), host.apply(program), log));
-        loop.every(LOOK_EVERY, () -> {
+        loop.every(POLL_EVERY, () -> {
             watchdog.poll();
             standIn.ifPresent(StandIn::poll);
             restraint.restoreList();

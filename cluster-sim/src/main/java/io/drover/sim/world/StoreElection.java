@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreElection implements Election {
     private static final long AGAIN = 200_000_000L;
     private static final long LATEST_NEWS = 1_500_000_000L;
-    private static final long LOOK_EVERY = 2_000_000_000L;
+    private static final long POLL_EVERY = 2_000_000_000L;
 
     private final StoreClient client;
     private final Program program;
@@ -63,7 +63,7 @@ final class StoreElection implements Election {
                     }
                 },
                 this::attend);
-        program.every(LOOK_EVERY, LOOK_EVERY, this::attend);
+        program.every(POLL_EVERY, POLL_EVERY, this::attend);
     }
 
     /** Delivers connection events to the leader in order, through a queue that is sometimes slow. */
@@ -110,7 +110,7 @@ final class StoreElection implements Election {
                 leaveOthers(queue);
             }
         });
-        program.after(LOOK_EVERY, this::leaveForGood);
+        program.after(POLL_EVERY, this::leaveForGood);
     }
 
     /** Moves to the end of the queue, because another epoch has begun or this one cannot be written. */

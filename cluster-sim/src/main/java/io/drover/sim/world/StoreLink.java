@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Keeps a client's session with the simulated ZooKeeper: finds a server, notices its loss, and reconnects. */
 final class StoreLink {
     private static final long MILLI = 1_000_000L;
-    private static final long LOOK_EVERY = SESSION / 6;
+    private static final long POLL_EVERY = SESSION / 6;
     private static final long SILENCE = SESSION * 2 / 3;
     private static final long CONNECT_FASTEST = 20 * MILLI;
     private static final long CONNECT_SLOWEST = 400 * MILLI;
@@ -60,7 +60,7 @@ final class StoreLink {
         this.whileDisconnected = whileDisconnected;
         this.requests = pipe(host.number(), host.number());
         this.answers = requests;
-        this.looking = program.every(dice.between(1, LOOK_EVERY), LOOK_EVERY, this::poll);
+        this.looking = program.every(dice.between(1, POLL_EVERY), POLL_EVERY, this::poll);
     }
 
     boolean isConnected() {

@@ -6,7 +6,7 @@ import io.drover.engine.watchdog.Deadlines.Duty;
  * Follows a dead or hung watchdog process, and marks its host while guests run that the watchdog process should have paused. Only an agent replaces a watchdog process, and no simulated host has a hardware watchdog.
  */
 final class WatchdogLoss {
-    private static final long LOOK_EVERY = 100_000_000L;
+    private static final long POLL_EVERY = 100_000_000L;
 
     /** A live agent replaces the watchdog process in less than this. */
     private static final long REPLACED_AFTER = 33_000_000_000L;
@@ -34,8 +34,8 @@ final class WatchdogLoss {
         }
         boolean isSameAgent = machine.agent().isResponsive() && machine.agent().life() == agentLife;
         agentLife = machine.agent().life();
-        chance = isSameAgent ? chance + LOOK_EVERY : 0;
-        machine.hypervisor().calls().after(LOOK_EVERY, this::watch);
+        chance = isSameAgent ? chance + POLL_EVERY : 0;
+        machine.hypervisor().calls().after(POLL_EVERY, this::watch);
     }
 
     private boolean isMissed() {

@@ -151,7 +151,7 @@ public final class WritePipeline {
         if (!ensemble.isReached(ensemble.leader, server)) {
             // Retry until the link is restored, as long as the server follows the same leader.
             int mine = ensemble.leadership;
-            kernel.after(Ensemble.LOOK_EVERY, () -> {
+            kernel.after(Ensemble.POLL_EVERY, () -> {
                 if (mine == ensemble.leadership) {
                     propose(server, connection, proposal);
                 }
@@ -170,7 +170,7 @@ public final class WritePipeline {
         if (ofLeadership != ensemble.leadership || ensemble.leader < 0 || !ensemble.reachesMajority(ensemble.leader)) {
             // The proposal stays pending until a new leader settles it or this one regains its majority.
             if (ofLeadership == ensemble.leadership && ensemble.leader >= 0) {
-                kernel.after(Ensemble.LOOK_EVERY, () -> finish(proposal, ofLeadership));
+                kernel.after(Ensemble.POLL_EVERY, () -> finish(proposal, ofLeadership));
             }
             return;
         }

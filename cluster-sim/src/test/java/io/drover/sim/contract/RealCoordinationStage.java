@@ -17,7 +17,7 @@ import org.awaitility.Awaitility;
 /** Three processes of ZooKeeper, proxies in between, and real time. */
 final class RealCoordinationStage implements CoordinationStage {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Duration POLL_EVERY = Duration.ofMillis(20);
 
     private final TestEnsemble ensemble;
     private final ClusterFixture fixture;
@@ -60,7 +60,7 @@ final class RealCoordinationStage implements CoordinationStage {
         Awaitility.await(what)
                 .atMost(LIMIT)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(LOOK_EVERY)
+                .pollInterval(POLL_EVERY)
                 .until(condition::getAsBoolean);
     }
 

@@ -28,7 +28,7 @@ final class VirtualCoordinationStage implements CoordinationStage {
     private static final Machine.Size SIZE = new Machine.Size(64L << 30, 16, 0);
     private static final World.Clocks CLOCKS = new World.Clocks(200, 5_000_000_000L);
     private static final long LIMIT = Duration.ofMinutes(3).toNanos();
-    private static final long LOOK_EVERY = Duration.ofMillis(5).toNanos();
+    private static final long POLL_EVERY = Duration.ofMillis(5).toNanos();
     private static final FaultRates FOUL = new FaultRates(0, 0, 0.1, 80_000_000L, 0, 0, 0, 0.3, 400_000_000L, 0);
 
     private final World world;
@@ -94,7 +94,7 @@ final class VirtualCoordinationStage implements CoordinationStage {
                 throw new AssertionError("not within " + Journal.seconds(LIMIT) + ": " + what + "\n"
                         + String.join("\n", world.journal().lines()));
             }
-            kernel.runUntil(kernel.now() + LOOK_EVERY);
+            kernel.runUntil(kernel.now() + POLL_EVERY);
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 /** Two simulated hosts whose guests count, and virtual time. */
 final class VirtualHosts {
     private static final long LIMIT = Duration.ofMinutes(2).toNanos();
-    private static final long LOOK_EVERY = Duration.ofMillis(5).toNanos();
+    private static final long POLL_EVERY = Duration.ofMillis(5).toNanos();
     private static final long CALL_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long TICK = Duration.ofMillis(10).toNanos();
     private static final World.Clocks CLOCKS = new World.Clocks(200, 5_000_000_000L);
@@ -79,7 +79,7 @@ final class VirtualHosts {
                 throw new AssertionError("not within " + Journal.seconds(LIMIT) + ": " + what + "\n"
                         + String.join("\n", world.journal().lines()));
             }
-            kernel.runUntil(kernel.now() + LOOK_EVERY);
+            kernel.runUntil(kernel.now() + POLL_EVERY);
         }
     }
 

@@ -132,7 +132,7 @@ class DiskReachTest {
         assertThat(host.guests()).hasSize(1);
         HostManagement management = host.management().orElseThrow();
         assertThat(management.survey(false).vms()).hasSize(1);
-        management.lookCloser();
+        management.surveyCloser();
     }
 
     @Test

@@ -11,8 +11,8 @@ import io.drover.hyperv.assumptions.AssumptionTable;
 import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.host.ServiceIdentity;
 import io.drover.hyperv.smb.SmbFileServer;
+import io.drover.hyperv.testfailover.FinishedStep;
 import io.drover.hyperv.testfailover.SingleHostTestFailover;
-import io.drover.hyperv.testfailover.TrialStep;
 import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Mounts;
 import io.drover.model.VmId;
@@ -236,8 +236,8 @@ class HandlesOnSambaTest {
     void aTestFailoverClosesAScratchFileFromEachHost() throws IOException {
         stage.rehearse(Optional.empty());
 
-        assertThat(stage.stepsThat(TrialStep.Verdict.FAILED)).isEmpty();
-        assertThat(stage.stepsThat(TrialStep.Verdict.PASSED))
+        assertThat(stage.stepsThat(FinishedStep.Verdict.FAILED)).isEmpty();
+        assertThat(stage.stepsThat(FinishedStep.Verdict.PASSED))
                 .filteredOn(step -> step.startsWith("closing handles"))
                 .hasSize(2);
         assertThat(stage.changes()).isEmpty();

@@ -3,9 +3,9 @@ package io.drover.sim.hypervadapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.drover.hyperv.testfailover.FinishedStep.Verdict;
 import io.drover.hyperv.testfailover.HostTestFailovers;
 import io.drover.hyperv.testfailover.TestFailoverFailure;
-import io.drover.hyperv.testfailover.TrialStep.Verdict;
 import io.drover.sim.hyperv.host.ReplicaServer.Accepts;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;

@@ -60,7 +60,7 @@ class ReplicationSurveyTest extends EstateFixture {
                 .returns("HV1", Replication::peer)
                 .returns(true, Replication::isReplicaServer);
         for (Hypervisor host : List.of(site.one, site.two)) {
-            management(host).lookCloser();
+            management(host).surveyCloser();
             Replication side = read(host);
             assertThat(side.state()).isEqualTo(ReplicationState.REPLICATING);
             assertThat(side.interval()).hasMinutes(5);

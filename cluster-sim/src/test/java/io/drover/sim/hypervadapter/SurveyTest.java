@@ -165,7 +165,7 @@ class SurveyTest extends EstateFixture {
         moveDefinitionToTheShare();
 
         assertThat(surveyed(site.one).disks()).singleElement().asString().contains(PLACE, ".avhdx");
-        management(site.one).lookCloser();
+        management(site.one).surveyCloser();
 
         assertThat(surveyed(site.one).traits().mobilityLimits()).containsExactly(MobilityLimit.LOCAL_FILES);
         assertThat(smokeTest()).containsEntry("the parents of disks", "an open disk has one");
@@ -235,7 +235,7 @@ class SurveyTest extends EstateFixture {
     void localDisksHaveASizeAndTheirFolderHasRoom() {
         running("C:\\vms\\web", "9.0");
         surveyed(site.one);
-        management(site.one).lookCloser();
+        management(site.one).surveyCloser();
 
         assertThat(surveyed(site.one).disks()).isNotEmpty().allMatch(disk -> disk.size() > 0);
         assertThat(site.one.freeSpace("c:\\not yet").orElseThrow()).isPositive();
@@ -269,7 +269,7 @@ class SurveyTest extends EstateFixture {
     private List<String> localParents() {
         for (int i = 0; i < 4; i++) {
             surveyed(site.one);
-            management(site.one).lookCloser();
+            management(site.one).surveyCloser();
         }
         return surveyed(site.one).traits().localParents();
     }

@@ -4,14 +4,14 @@ import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.failover.TestedAbility;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.guests.KnownRegistrations;
+import io.drover.hyperv.testfailover.FinishedStep;
 import io.drover.hyperv.testfailover.HostResults;
 import io.drover.hyperv.testfailover.HostTestFailovers;
 import io.drover.hyperv.testfailover.Patience;
-import io.drover.hyperv.testfailover.PlannedFailoverTrial;
-import io.drover.hyperv.testfailover.RemovalTrials;
-import io.drover.hyperv.testfailover.TrialPlan;
-import io.drover.hyperv.testfailover.TrialStep;
-import io.drover.hyperv.testfailover.Trials;
+import io.drover.hyperv.testfailover.PlannedFailoverRehearsal;
+import io.drover.hyperv.testfailover.RemovalRehearsals;
+import io.drover.hyperv.testfailover.TestFailoverPlan;
+import io.drover.hyperv.testfailover.TestFailoverSteps;
 import io.drover.hypervisor.Mounts;
 import io.drover.hypervisor.RemovalUrgency;
 import io.drover.model.node.ProbeStatus;
@@ -42,7 +42,7 @@ final class TestFailoverStage implements AutoCloseable {
     static final Optional<Duration> WITH_RESTARTS = Optional.of(Duration.ofSeconds(10));
 
     final EmulatedHosts hosts;
-    final List<TrialStep> steps = new ArrayList<>();
+    final List<FinishedStep> steps = new ArrayList<>();
     final Map<String, HostTestFailovers> agents = new HashMap<>();
     UnaryOperator<ShareFiles> shares = UnaryOperator.identity();
 
@@ -99,24 +99,24 @@ final class TestFailoverStage implements AutoCloseable {
         HOSTS.forEach(host -> hosts.misbehave(host, which, isOn));
     }
 
-    TrialPlan plan(Optional<Duration> watch) {
-        return TrialPlan.of(agents.get("HV1"), agents.get("HV2"), "", vms -> Duration.ofSeconds(30), watch);
+    TestFailoverPlan plan(Optional<Duration> watch) {
+        return TestFailoverPlan.of(agents.get("HV1"), agents.get("HV2"), "", vms -> Duration.ofSeconds(30), watch);
     }
 
     void rehearse(Optional<Duration> watch) {
         rehearse(plan(watch), () -> false);
     }
 
-    void rehearse(TrialPlan plan, BooleanSupplier isCancelled) {
+    void rehearse(TestFailoverPlan plan, BooleanSupplier isCancelled) {
         steps.clear();
-        var _ = new Trials(plan, Trials.newTag(), new Patience(hosts::now, hosts.timer(), isCancelled), steps::add)
+        var _ = new TestFailoverSteps(plan, TestFailoverSteps.newTag(), new Patience(hosts::now, hosts.timer(), isCancelled), steps::add)
                 .run();
     }
 
     void testPlannedFailover(BooleanSupplier isCancelled) {
         steps.clear();
-        PlannedFailoverTrial.of(agents.get("HV1"), agents.get("HV2"))
-                .run(Trials.newTag(), new Patience(hosts::now, hosts.timer(), isCancelled), steps::add);
+        PlannedFailoverRehearsal.of(agents.get("HV1"), agents.get("HV2"))
+                .run(TestFailoverSteps.newTag(), new Patience(hosts::now, hosts.timer(), isCancelled), steps::add);
     }
 
     /** Returns what the hosts' agents report. */
@@ -126,7 +126,7 @@ final class TestFailoverStage implements AutoCloseable {
                 .toList();
     }
 
-    List<String> stepsThat(TrialStep.Verdict verdict) {
+    List<String> stepsThat(FinishedStep.Verdict verdict) {
         return steps.stream()
                 .filter(step -> step.verdict() == verdict)
                 .map(step -> step.name() + " on " + step.node() + ": " + step.detail())
@@ -136,7 +136,7 @@ final class TestFailoverStage implements AutoCloseable {
     /** Asks HV1 for its own test of a removal, and returns the events. */
     List<String> testRemoval(RemovalUrgency urgency) {
         List<String> events = new ArrayList<>();
-        RemovalTrials trials = new RemovalTrials(results.get("HV1"), hosts::now);
+        RemovalRehearsals trials = new RemovalRehearsals(results.get("HV1"), hosts::now);
         trials.request(vmOnShare(), urgency);
         trials.runIfDue(agents.get("HV1"), reason -> events.add(reason.text()));
         return events;

@@ -1,8 +1,8 @@
 package io.drover.sim.hypervadapter;
 
-import static io.drover.hyperv.testfailover.TrialStep.Verdict.FAILED;
-import static io.drover.hyperv.testfailover.TrialStep.Verdict.NOT_TRIED;
-import static io.drover.hyperv.testfailover.TrialStep.Verdict.PASSED;
+import static io.drover.hyperv.testfailover.FinishedStep.Verdict.FAILED;
+import static io.drover.hyperv.testfailover.FinishedStep.Verdict.NOT_TRIED;
+import static io.drover.hyperv.testfailover.FinishedStep.Verdict.PASSED;
 import static io.drover.sim.hypervadapter.TestFailoverStage.WITH_RESTARTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,12 +10,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.hyperv.failover.TestedAbility;
 import io.drover.hyperv.files.ShareFiles;
+import io.drover.hyperv.testfailover.FinishedStep;
 import io.drover.hyperv.testfailover.HostTestFailovers;
 import io.drover.hyperv.testfailover.Scratch;
 import io.drover.hyperv.testfailover.ScratchAct;
-import io.drover.hyperv.testfailover.TrialPlan;
-import io.drover.hyperv.testfailover.TrialStep;
-import io.drover.hyperv.testfailover.Trials;
+import io.drover.hyperv.testfailover.TestFailoverPlan;
+import io.drover.hyperv.testfailover.TestFailoverSteps;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.Equipment;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
@@ -152,13 +152,13 @@ class TestFailoverTest {
         stage.misbehave(Misbehaviour.PLANNED_VM_LEFT_BEHIND, true);
 
         stage.rehearse(
-                TrialPlan.of(
+                TestFailoverPlan.of(
                         stage.agents.get("HV1"), stage.agents.get("HV2"), "", vms -> Duration.ZERO, Optional.empty()),
                 () -> false);
 
         assertThat(stage.steps)
                 .filteredOn(step -> step.verdict() == FAILED)
-                .extracting(TrialStep::name)
+                .extracting(FinishedStep::name)
                 .containsOnly("live migration", "pause in time", "way back");
         assertThat(stage.known()).containsOnly(TestedAbility.PASSED);
         assertThat(stage.changes()).isEmpty();
@@ -224,7 +224,7 @@ class TestFailoverTest {
 
     @Test
     void agentsClearAnAbandonedTestFailoverAwayAndStartTheServiceAgain() throws IOException {
-        String tag = Trials.newTag();
+        String tag = TestFailoverSteps.newTag();
         HostTestFailovers one = stage.agents.get("HV1");
         HostTestFailovers two = stage.agents.get("HV2");
         one.begin(tag, EmulatedHosts.SHARE);
@@ -258,7 +258,7 @@ class TestFailoverTest {
         for (String folder : List.of("C:\\VMs", EmulatedHosts.SHARE + "\\web\\..")) {
             assertThatThrownBy(() -> one.examine(folder, false)).hasMessageContaining("a full path on a share");
         }
-        String tag = Trials.newTag();
+        String tag = TestFailoverSteps.newTag();
         one.begin(tag, EmulatedHosts.SHARE);
 
         assertThatThrownBy(() -> one.act(ScratchAct.DESTROY, new Scratch(tag, 1, TwoHosts.GUID, ""), ""))

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.tls.AuthorityNames;
-import io.drover.tls.TrialKeys;
+import io.drover.tls.LocalKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ interface MonitoringSteps extends SecuredSteps {
     @Test
     default void thePowerShellModuleOperatesTheCluster() throws IOException, InterruptedException {
         // A file of another cluster with the same name.
-        TrialKeys.write("local", AuthorityNames.LOCAL, List.of(), secured().file("stranger.pem"), Instant.now());
+        LocalKeys.write("local", AuthorityNames.LOCAL, List.of(), secured().file("stranger.pem"), Instant.now());
 
         assertThat(PowerShell.run(
                         secured().folder(),

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "Exit code 1: a step has failed."
         })
 final class HostTestFailoverCommand extends WriteCommand {
-    private static final Duration USUAL_WATCH = Duration.ofMinutes(10);
+    private static final Duration USUAL_OBSERVATION = Duration.ofMinutes(10);
 
     /** Far more than all other steps take. */
     private static final Duration STEPS = Duration.ofHours(2);
@@ -122,8 +122,8 @@ final class HostTestFailoverCommand extends WriteCommand {
         return report.getPassed() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
-    private Duration watchTime() {
-        return Objects.requireNonNullElse(watch, USUAL_WATCH);
+    private Duration observationTime() {
+        return Objects.requireNonNullElse(watch, USUAL_OBSERVATION);
     }
 
     private RehearseRequest request(GetStatusResponse status) {
@@ -136,7 +136,7 @@ final class HostTestFailoverCommand extends WriteCommand {
                 .setSecond(host(status, second))
                 .setFolder(folder)
                 .setPlannedFailover(isPlannedFailover);
-        return (restartsService ? request.setWatch(Times.toProto(watchTime())) : request).build();
+        return (restartsService ? request.setWatch(Times.toProto(observationTime())) : request).build();
     }
 
     private static String host(GetStatusResponse status, String name) {
@@ -165,7 +165,7 @@ final class HostTestFailoverCommand extends WriteCommand {
         if (restartsService) {
             lines.add("  the vmms service on " + plan.getFirst()
                     + " is restarted three times, and the test disks are monitored for "
-                    + DurationText.format(watchTime()));
+                    + DurationText.format(observationTime()));
         }
         return Collections.unmodifiableList(lines);
     }
@@ -197,7 +197,7 @@ final class HostTestFailoverCommand extends WriteCommand {
                             }
                             return last;
                         },
-                        STEPS.plus(watchTime()))
+                        STEPS.plus(observationTime()))
                 .orElseThrow(() -> CommandException.of(
                         ExitCode.FAILED,
                         "the test failover was interrupted",

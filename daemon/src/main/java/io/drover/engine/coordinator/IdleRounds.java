@@ -92,7 +92,7 @@ public final class IdleRounds {
     public Optional<List<Proposal>> run(ClusterView view) {
         Input input = new Input(view);
         // A balance does not stay due, so a look ahead could miss it.
-        if (idle == null || !input.isSameAs(idle) || BalancePlanner.isLooking(view) || awaitsReplication(view)) {
+        if (idle == null || !input.isSameAs(idle) || BalancePlanner.mayBegin(view) || awaitsReplication(view)) {
             outlook = new Outlook(view.now(), true);
         } else if (isNothingDue(input)) {
             idle = input;

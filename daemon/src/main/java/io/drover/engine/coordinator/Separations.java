@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class Separations {
     /** A view is costly, and nothing here is urgent. */
-    public static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    public static final Duration POLL_EVERY = Duration.ofSeconds(5);
 
     private List<VmRecord> shared = List.of();
 

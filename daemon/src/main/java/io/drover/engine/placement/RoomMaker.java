@@ -28,7 +28,7 @@ final class RoomMaker {
     private static final int COMPARED = 8;
 
     /** Asking whether a VM may move takes as long as this many looks at a host. */
-    private static final int LOOKS_PER_VM = 20;
+    private static final int COST_PER_VM = 20;
 
     private final Layout layout;
     private final Function<NodeId, List<VmSpec>> movable;
@@ -179,7 +179,7 @@ final class RoomMaker {
 
     private List<VmSpec> residents(NodeId node) {
         List<VmSpec> vms = movable.apply(node);
-        layout.spend((long) vms.size() * LOOKS_PER_VM);
+        layout.spend((long) vms.size() * COST_PER_VM);
         return vms.stream()
                 .filter(vm -> !layout.affinity().isGrouped(vm.id()))
                 .sorted(Comparator.comparingLong(VmSpec::memory).thenComparing(VmSpec.MOST_IMPORTANT_FIRST.reversed()))

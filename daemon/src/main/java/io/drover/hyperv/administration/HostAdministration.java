@@ -10,7 +10,7 @@ import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.host.Capacity;
 import io.drover.hyperv.host.MigrationServiceSettings;
-import io.drover.hyperv.moves.MoveTrials;
+import io.drover.hyperv.moves.MovabilityChecks;
 import io.drover.hyperv.setup.HostView;
 import io.drover.hyperv.setup.MoveTarget;
 import io.drover.hyperv.setup.MoveTrial;
@@ -163,7 +163,7 @@ public final class HostAdministration implements AutoCloseable {
      * @throws HypervisorException if this host cannot be queried
      */
     public List<MoveTrial> trials(HostView source, MoveTarget target) {
-        return new MoveTrials(calls, inventory, source, target).run();
+        return new MovabilityChecks(calls, inventory, source, target).run();
     }
 
     @Override

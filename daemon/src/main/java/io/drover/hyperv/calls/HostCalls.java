@@ -356,21 +356,21 @@ public final class HostCalls {
                         percent = view.percent();
                         end = timer.in(within);
                     }
-                    pause(what, end, untilNextLook(view.percent(), now - begun, now - asked));
+                    pause(what, end, untilNextPoll(view.percent(), now - begun, now - asked));
                 }
             }
         }
     }
 
     /** Returns the nanoseconds to wait. They are fewer than usual if the job's pace says that it ends before. */
-    static long untilNextLook(int percent, long ageNanos, long lookNanos) {
+    static long untilNextPoll(int percent, long ageNanos, long pollNanos) {
         if (percent == 0) {
             return POLL_NANOS;
         }
         long left = ageNanos * (100 - percent) / percent;
         // A job that stalls just before its end is looked at more and more rarely.
         long least = Math.max(POLL_NANOS_MIN, ageNanos / 20);
-        return Math.min(POLL_NANOS, Math.max(least, left - lookNanos));
+        return Math.min(POLL_NANOS, Math.max(least, left - pollNanos));
     }
 
     /** Waits between two polls of the host. Throws a {@link HypervisorException} if the thread is interrupted. */

@@ -9,7 +9,7 @@ import java.time.Duration;
 /** Orders the steps that remove a stale registration. Like {@link StartSequence}, it also runs in the simulator. Blocks. */
 public final class RemovalSequence {
     /** How long a host's test watches its disks after the last restart of vmms, which resumes any merge that was put off. */
-    public static final Duration TEST_WATCH = Duration.ofMinutes(2);
+    public static final Duration TEST_OBSERVATION = Duration.ofMinutes(2);
 
     /** The work on the host of one removal. */
     public interface Host {

@@ -22,17 +22,17 @@ final class SharedListings {
     /** The rest between two listings. It grows with their size, to leave the host time for its work. */
     private static final Duration REST = Duration.ofMillis(40);
 
-    private static final Duration REST_PER_WATCH = Duration.ofMillis(2);
+    private static final Duration REST_PER_FOLLOWER = Duration.ofMillis(2);
 
     /** A listing is late once reading the VMs one by one would have been quicker. */
     private static final Duration LATE = Duration.ofMillis(200);
 
-    private static final Duration LATE_PER_WATCH = Duration.ofMillis(15);
+    private static final Duration LATE_PER_FOLLOWER = Duration.ofMillis(15);
 
     private final Supplier<Map<String, SystemFacts>> list;
     private final Function<String, Optional<SystemFacts>> read;
 
-    private int watches;
+    private int followers;
 
     /** Listings are numbered from 1. One is under way if these two differ. */
     private long begun;
@@ -45,7 +45,7 @@ final class SharedListings {
     private long restEndsNanos = MonotonicClock.SYSTEM.nanos();
 
     /**
-     * When the last listing or watch began. A watch begins when the host has answered a request, so until then a listing
+     * When the last listing or follower began. A follower begins when the host has answered a request, so until then a listing
      * may simply have been queued behind those.
      */
     private long progressNanos;
@@ -55,28 +55,28 @@ final class SharedListings {
         this.read = read;
     }
 
-    synchronized Watch watch(String guid) {
-        watches++;
+    synchronized Follower follow(String guid) {
+        followers++;
         progressNanos = MonotonicClock.SYSTEM.nanos();
-        return new Watch(guid, begun);
+        return new Follower(guid, begun);
     }
 
     /** One thread's wait for one VM. */
-    final class Watch implements AutoCloseable {
+    final class Follower implements AutoCloseable {
         private final String guid;
 
-        /** The last listing that is too old for this watch. */
+        /** The last listing that is too old for this follower. */
         private long outdated;
 
         private long ownReadNanos = MonotonicClock.SYSTEM.nanos();
 
-        private Watch(String guid, long outdated) {
+        private Follower(String guid, long outdated) {
             this.guid = guid;
             this.outdated = outdated;
         }
 
         /**
-         * Returns the VM as it was at some time after the watch began, and no earlier than in the previous answer.
+         * Returns the VM as it was at some time after the follower began, and no earlier than in the previous answer.
          *
          * @return empty if the host does not have the VM
          * @throws HypervisorException if the host does not tell
@@ -116,7 +116,7 @@ final class SharedListings {
         @Override
         public void close() {
             synchronized (SharedListings.this) {
-                watches--;
+                followers--;
             }
         }
     }
@@ -145,11 +145,11 @@ final class SharedListings {
     }
 
     private synchronized long restNanos() {
-        return REST.plus(REST_PER_WATCH.multipliedBy(watches)).toNanos();
+        return REST.plus(REST_PER_FOLLOWER.multipliedBy(followers)).toNanos();
     }
 
     private synchronized long lateNanos() {
-        return LATE.plus(LATE_PER_WATCH.multipliedBy(watches)).toNanos();
+        return LATE.plus(LATE_PER_FOLLOWER.multipliedBy(followers)).toNanos();
     }
 
     private synchronized void await(long nanos) {

@@ -46,12 +46,12 @@ public final class VmPauses {
     /** @param toBegin how long the VM may simply go on running */
     private boolean isSeenPaused(VmId vm, String guid, Predicate<SystemFacts> isMoving, Duration toBegin) {
         long begun = calls.timer().nanos();
-        try (SharedListings.Watch watch = listings.watch(guid)) {
+        try (SharedListings.Follower follower = listings.follow(guid)) {
             while (true) {
                 // A slow listing says nothing about the time after it was asked for.
                 Duration waited = calls.timer().since(begun);
                 Optional<SystemFacts> now =
-                        watch.next().filter(SystemFacts::hasMemory).filter(isMoving.negate());
+                        follower.next().filter(SystemFacts::hasMemory).filter(isMoving.negate());
                 if (now.isEmpty() || now.get().state() == GuestState.PAUSED) {
                     return now.isPresent();
                 } else if (!now.get().isPassing() && waited.compareTo(toBegin) >= 0) {

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskReach {
     private static final Logger LOG = LoggerFactory.getLogger(DiskReach.class);
-    private static final Duration LOOK = Duration.ofSeconds(10);
+    private static final Duration CHECK_MAX = Duration.ofSeconds(10);
 
     private static final Set<String> VIRTUAL_DISKS = Set.of("vhd", "vhdx", "avhd", "avhdx", "vhds");
 
@@ -99,7 +99,7 @@ public final class DiskReach {
     }
 
     private DiskAccess outcome(String what, CimReference job) {
-        Deadline end = calls.timer().in(LOOK);
+        Deadline end = calls.timer().in(CHECK_MAX);
         JobView view = calls.poll(job);
         while (view.stage() == JobView.Stage.RUNNING) {
             calls.pause(what, end);

@@ -156,7 +156,7 @@ public final class HypervManagement implements HostManagement {
     }
 
     @Override
-    public void lookCloser() {
+    public void surveyCloser() {
         // A stale registration names disks that another host has open, and reading them would weaken its SMB lease.
         Set<String> ofOthers = lastPoll.get().stream()
                 .filter(system -> !system.hasMemory())
@@ -165,7 +165,7 @@ public final class HypervManagement implements HostManagement {
                 .flatMap(vm -> vm.disks().stream())
                 .map(disk -> diskKey(disk.path()))
                 .collect(Collectors.toSet());
-        surveyor.lookCloser(disk -> ofOthers.contains(diskKey(disk)));
+        surveyor.surveyCloser(disk -> ofOthers.contains(diskKey(disk)));
         checkConfigurations();
     }
 

@@ -168,8 +168,8 @@ public final class Surveyor {
                                 .noneMatch(parents::hasFailed));
     }
 
-    /** See {@link HostManagement#lookCloser}. */
-    void lookCloser(Predicate<String> isDiskOfOtherHost) {
+    /** See {@link HostManagement#surveyCloser}. */
+    void surveyCloser(Predicate<String> isDiskOfOtherHost) {
         parents.catchUp(isDiskOfOtherHost);
         sizes.catchUp(disk -> Shares.isShared(disk) && isDiskOfOtherHost.test(disk));
     }

@@ -31,7 +31,7 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
     private static final Duration AGENT_REACTS = Duration.ofMinutes(2);
 
     void run() {
-        TrialMoves vm = bench.newVm();
+        ScratchMoves vm = bench.newVm();
         try {
             if (bench.checks.check(Assumption.AGENT_PROTECTS, () -> protect(vm))) {
                 bench.checks.check(
@@ -46,7 +46,7 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
         }
     }
 
-    private String protect(TrialMoves vm) {
+    private String protect(ScratchMoves vm) {
         given(() -> {
             vm.create(bench.host, "");
             // A cluster refuses a VM with a scratch name. The clean-up still finds this one by its GUID.
@@ -67,28 +67,28 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
     }
 
     /** Starts the VM as its owner would, which leaves its automatic actions alone. */
-    private void start(TrialMoves vm) {
+    private void start(ScratchMoves vm) {
         new VmPower(bench.calls, new Inventory(bench.calls)).start(vm.scratch().id(), bench.facts(vm));
     }
 
-    private boolean isDisabled(AutomaticAction action, TrialMoves vm) {
+    private boolean isDisabled(AutomaticAction action, ScratchMoves vm) {
         return action.ofAll(bench.calls).getOrDefault(vm.guid(), 0) == AutomaticAction.NOTHING;
     }
 
-    private boolean runs(TrialMoves vm) {
+    private boolean runs(ScratchMoves vm) {
         return bench.facts(vm).state() == GuestState.RUNNING;
     }
 
-    private void awaitRunning(TrialMoves vm) {
+    private void awaitRunning(ScratchMoves vm) {
         expect(bench.patience.until(AGENT_REACTS, () -> runs(vm) && agent.runsVm()), "the agent does not run the VM");
     }
 
-    private String restartsAfterCrash(TrialMoves vm) {
+    private String restartsAfterCrash(ScratchMoves vm) {
         given(() -> {
             awaitRunning(vm);
             expect(isDisabled(AutomaticAction.RECOVERY, vm), "Hyper-V would restart the VM itself");
             // The agent must have seen this run of the VM to explain its end.
-            TrialMoves.watch(bench.patience, TrialMoves.AFTERMATH, () -> expect(runs(vm), "the VM has stopped"));
+            ScratchMoves.observe(bench.patience, ScratchMoves.AFTERMATH, () -> expect(runs(vm), "the VM has stopped"));
         });
         Optional<Instant> started = lastStateChange(vm);
         Instant crashed = now();
@@ -101,30 +101,30 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
         return "it ran again after " + Duration.between(crashed, now()).toMillis() + " ms";
     }
 
-    private Optional<Instant> lastStateChange(TrialMoves vm) {
+    private Optional<Instant> lastStateChange(ScratchMoves vm) {
         return bench.calls
                 .get("a VM", HostCalls.vm(vm.guid()))
                 .flatMap(system -> system.instant("TimeOfLastStateChange"));
     }
 
     /** A watchdog process that misses its deadline turns the VM off as soon as it has paused, so seeing a pause is not enough. */
-    private String watchdogPauses(TrialMoves vm) {
+    private String watchdogPauses(ScratchMoves vm) {
         MemoryContinuity memory = new MemoryContinuity(bench.calls, vm.guid());
         String observed;
         try {
             given(() -> machine.setAgentFrozen(true));
             AgentUnderTest.WatchdogTimes times = agent.fixWatchdogTimes();
-            observed = timeStop(times, () -> memory.look().state() == GuestState.RUNNING);
+            observed = timeStop(times, () -> memory.poll().state() == GuestState.RUNNING);
             Instant end = times.stoppedBy().plus(STAYS_PAUSED);
             do {
                 rest();
-                expect(memory.look().state() != GuestState.RUNNING, "the VM ran again without a lease");
+                expect(memory.poll().state() != GuestState.RUNNING, "the VM ran again without a lease");
             } while (now().isBefore(end));
         } finally {
             machine.setAgentFrozen(false);
         }
         Instant end = now().plus(AGENT_REACTS);
-        while (!isResumed(memory.look())) {
+        while (!isResumed(memory.poll())) {
             expect(now().isBefore(end), "the agent does not resume the VM");
             rest();
         }
@@ -136,7 +136,7 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
         return vm.state() == GuestState.RUNNING && !vm.isPassing();
     }
 
-    private String watchdogTerminates(TrialMoves vm) {
+    private String watchdogTerminates(ScratchMoves vm) {
         String observed;
         try {
             given(() -> {

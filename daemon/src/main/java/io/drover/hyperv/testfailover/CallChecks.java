@@ -29,7 +29,7 @@ record CallChecks(ScratchBench bench, HypervHypervisor adapter, LocalMachine mac
 
     void run(Supplier<List<String>> smokeTest) {
         AssumptionChecks checks = bench.checks;
-        TrialMoves vm = bench.newVm();
+        ScratchMoves vm = bench.newVm();
         boolean runs = checks.check(Assumption.VM_START, () -> {
             bench.createAndStart(vm);
             return "a generation 2 VM runs";
@@ -69,7 +69,7 @@ record CallChecks(ScratchBench bench, HypervHypervisor adapter, LocalMachine mac
         crash();
     }
 
-    private String probes(TrialMoves vm) {
+    private String probes(ScratchMoves vm) {
         var unusedFacts = adapter.facts();
         var unusedGuests = adapter.guests();
         var unusedLoad = adapter.load();
@@ -85,11 +85,11 @@ record CallChecks(ScratchBench bench, HypervHypervisor adapter, LocalMachine mac
         return findings.isEmpty() ? "no findings" : String.join("; ", findings);
     }
 
-    private String file(TrialMoves vm, String ending) {
+    private String file(ScratchMoves vm, String ending) {
         return DefinitionPath.of(bench.spec(vm).definition()).orElseThrow().beside(ending);
     }
 
-    private String stateFile(TrialMoves vm) throws IOException {
+    private String stateFile(ScratchMoves vm) throws IOException {
         long size = bench.files.size(file(vm, "vmrs"));
         long memory = bench.spec(vm).memory();
         String observed = ByteCount.text(size) + " for " + ByteCount.text(memory) + " of memory";
@@ -98,7 +98,7 @@ record CallChecks(ScratchBench bench, HypervHypervisor adapter, LocalMachine mac
     }
 
     /** Windows checks rights before sharing modes, so a sharing violation also shows that access is granted. */
-    private String sharingModes(TrialMoves vm) throws IOException {
+    private String sharingModes(ScratchMoves vm) throws IOException {
         List<String> modes = new ArrayList<>();
         for (String ending : ENDINGS) {
             modes.add("." + ending + " is " + sharingMode(file(vm, ending)));
@@ -122,7 +122,7 @@ record CallChecks(ScratchBench bench, HypervHypervisor adapter, LocalMachine mac
         }
     }
 
-    private String powerStates(TrialMoves vm) {
+    private String powerStates(ScratchMoves vm) {
         change(vm, ScratchAct.PAUSE, GuestState.PAUSED);
         change(vm, ScratchAct.RESUME, GuestState.RUNNING);
         change(vm, ScratchAct.SAVE, GuestState.SAVED);
@@ -131,14 +131,14 @@ record CallChecks(ScratchBench bench, HypervHypervisor adapter, LocalMachine mac
         return "the host reported each state";
     }
 
-    private void change(TrialMoves vm, ScratchAct act, GuestState expected) {
+    private void change(ScratchMoves vm, ScratchAct act, GuestState expected) {
         vm.act(bench.host, act);
         bench.awaitState(vm, expected);
     }
 
     /** An isolated host saves its VMs, and keeps them registered. */
     private String copySavedVm() {
-        TrialMoves vm = bench.newVm();
+        ScratchMoves vm = bench.newVm();
         given(() -> {
             bench.createAndStart(vm);
             vm.act(bench.host, ScratchAct.SAVE);
@@ -148,7 +148,7 @@ record CallChecks(ScratchBench bench, HypervHypervisor adapter, LocalMachine mac
     }
 
     private void crash() {
-        TrialMoves vm = bench.newVm();
+        ScratchMoves vm = bench.newVm();
         Endings endings = new Endings(bench.calls);
         boolean hasCrashed = bench.checks.check(Assumption.WORKER_FOUND, () -> {
             given(() -> {

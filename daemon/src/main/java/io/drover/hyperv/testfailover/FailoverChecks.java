@@ -25,8 +25,8 @@ final class FailoverChecks {
     private final ScratchBench bench;
     private final TestFailoverHost host;
     private final AssumptionChecks checks;
-    private final Map<TrialMoves, Portrait> portraits = new HashMap<>();
-    private final Map<TrialMoves, Map<String, String>> digests = new HashMap<>();
+    private final Map<ScratchMoves, Portrait> portraits = new HashMap<>();
+    private final Map<ScratchMoves, Map<String, String>> digests = new HashMap<>();
 
     FailoverChecks(ScratchBench bench) {
         this.bench = bench;
@@ -41,7 +41,7 @@ final class FailoverChecks {
                     "the certificate of a listed guardian was not found");
             return "the certificate was found";
         });
-        TrialMoves plain = bench.newVm();
+        ScratchMoves plain = bench.newVm();
         boolean isRemoved = checks.check(Assumption.DEFINITION_RELEASED, () -> {
                     given(() -> {
                         bench.createAndStart(plain);
@@ -61,7 +61,7 @@ final class FailoverChecks {
         if (!isRemoved) {
             return;
         }
-        TrialMoves branched = bench.newVm();
+        ScratchMoves branched = bench.newVm();
         boolean isIntact = checks.check(Assumption.REMOVAL_SPARES_DISKS, () -> removeWithCheckpoints(branched));
         if (!checks.check(Assumption.COPY_STARTS, () -> importCopy(plain))) {
             return;
@@ -78,7 +78,7 @@ final class FailoverChecks {
     }
 
     /** Does to the files what a new owner does while this host is dead. */
-    private void supersede(TrialMoves vm) {
+    private void supersede(ScratchMoves vm) {
         try {
             given(() -> {
                 portraits.put(vm, vm.portrait(host));
@@ -91,7 +91,7 @@ final class FailoverChecks {
         }
     }
 
-    private void awaitCritical(TrialMoves vm) {
+    private void awaitCritical(ScratchMoves vm) {
         if (!bench.patience.until(
                 SETTLING,
                 () -> bench.find(vm).filter(SystemFacts::isStorageLost).isPresent())) {
@@ -100,22 +100,22 @@ final class FailoverChecks {
         }
     }
 
-    private void supersedeAndRemove(TrialMoves vm) {
+    private void supersedeAndRemove(ScratchMoves vm) {
         supersede(vm);
         awaitCritical(vm);
         vm.act(host, ScratchAct.RETIRE);
     }
 
-    private String removeWithCheckpoints(TrialMoves vm) {
+    private String removeWithCheckpoints(ScratchMoves vm) {
         given(() -> {
             vm.create(host, "");
             vm.act(host, ScratchAct.BRANCH);
             supersedeAndRemove(vm);
         });
         Map<String, String> before = Objects.requireNonNull(digests.get(vm));
-        TrialMoves.watch(bench.patience, TrialMoves.AFTERMATH, () -> vm.requireUnchanged(host, before));
+        ScratchMoves.observe(bench.patience, ScratchMoves.AFTERMATH, () -> vm.requireUnchanged(host, before));
         given(() -> vm.act(host, ScratchAct.STOP_SERVICE, ScratchAct.START_SERVICE));
-        TrialMoves.watch(bench.patience, SETTLING, () -> vm.requireUnchanged(host, before));
+        ScratchMoves.observe(bench.patience, SETTLING, () -> vm.requireUnchanged(host, before));
         given(() -> {
             var _ = bench.newVm().control(host, host);
         });
@@ -123,17 +123,17 @@ final class FailoverChecks {
                 + " after the restart";
     }
 
-    private Portrait before(TrialMoves vm) {
+    private Portrait before(ScratchMoves vm) {
         return Objects.requireNonNull(portraits.get(vm));
     }
 
-    private String importCopy(TrialMoves vm) {
+    private String importCopy(ScratchMoves vm) {
         String observed = vm.importCopy(host, before(vm));
         vm.act(host, ScratchAct.TURN_OFF);
         return observed;
     }
 
-    private String referencePoints(TrialMoves vm) {
+    private String referencePoints(ScratchMoves vm) {
         int expected = before(vm).referencePoints();
         if (expected == 0) {
             throw new Inconclusive("the host did not create a reference point");
@@ -153,7 +153,7 @@ final class FailoverChecks {
 
     private String withTpm() {
         String guardian = guardian();
-        TrialMoves vm = bench.newVm();
+        ScratchMoves vm = bench.newVm();
         given(() -> {
             String equipment = vm.create(host, guardian);
             expect(!vm.portrait(host).guardians().isEmpty(), equipment);

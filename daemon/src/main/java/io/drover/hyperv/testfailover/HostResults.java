@@ -56,7 +56,7 @@ public final class HostResults {
         return isProved ? TestedAbility.PASSED_WITH_CHECKPOINTS : at(vm.definition());
     }
 
-    /** Returns whether a {@link RemovalTrial} could tell anything new about a share. */
+    /** Returns whether a {@link RemovalRehearsal} could tell anything new about a share. */
     synchronized boolean lacksRemovalResult(String share) {
         return !hasFault(share) && removals.sparesCheckpoints(share, build).isEmpty();
     }

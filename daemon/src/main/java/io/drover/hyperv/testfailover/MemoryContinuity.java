@@ -31,7 +31,7 @@ final class MemoryContinuity {
      *
      * @throws TestFailoverFailure if it is off or gone
      */
-    SystemFacts look() {
+    SystemFacts poll() {
         SystemFacts now =
                 inventory.one(guid).orElseThrow(() -> TestFailoverFailure.wrong("the host does not list the VM"));
         expect(now.state() != GuestState.OFF, "the VM was turned off");

@@ -29,8 +29,8 @@ record RefusalChecks(ScratchBench bench, HypervHypervisor adapter) {
         bench.checks.check(Assumption.PROCESSOR_LIMIT, this::withTooManyProcessors);
     }
 
-    private TrialMoves stoppedVm() {
-        TrialMoves vm = bench.newVm();
+    private ScratchMoves stoppedVm() {
+        ScratchMoves vm = bench.newVm();
         given(() -> {
             bench.createAndStart(vm);
             vm.act(bench.host, ScratchAct.TURN_OFF);
@@ -39,7 +39,7 @@ record RefusalChecks(ScratchBench bench, HypervHypervisor adapter) {
     }
 
     private String withoutDisk() throws IOException {
-        TrialMoves vm = stoppedVm();
+        ScratchMoves vm = stoppedVm();
         String disk = bench.spec(vm).disks().get(0).path();
         try {
             bench.files.rename(disk, disk + ".away");
@@ -58,14 +58,14 @@ record RefusalChecks(ScratchBench bench, HypervHypervisor adapter) {
     }
 
     private String withTooManyProcessors() {
-        TrialMoves vm = stoppedVm();
+        ScratchMoves vm = stoppedVm();
         given(() -> new VmSizes(bench.calls)
                 .apply(bench.spec(vm).withCpus(adapter.facts().cpus() + 1), vm.guid()));
         return describe(refusalOfStart(vm));
     }
 
     /** Returns at least one error, in the host's order. */
-    private List<HostError> refusalOfStart(TrialMoves vm) {
+    private List<HostError> refusalOfStart(ScratchMoves vm) {
         CimResult answer = bench.calls.call(
                 "cannot start the VM",
                 CimInvocation.of(HostCalls.vm(vm.guid()), "RequestStateChange")

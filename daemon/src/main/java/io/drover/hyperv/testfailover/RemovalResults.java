@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 
-/** The result of this host's last conclusive {@link RemovalTrial} with each share. Not thread-safe. */
+/** The result of this host's last conclusive {@link RemovalRehearsal} with each share. Not thread-safe. */
 final class RemovalResults {
     private static final String PASSED = "passed on ";
     private static final String FAILED = "failed on ";

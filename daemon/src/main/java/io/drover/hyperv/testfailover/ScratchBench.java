@@ -39,11 +39,11 @@ final class ScratchBench {
     }
 
     /** Names a VM, which is not defined yet. */
-    TrialMoves newVm() {
-        return new TrialMoves(tag, ++vms, patience);
+    ScratchMoves newVm() {
+        return new ScratchMoves(tag, ++vms, patience);
     }
 
-    void createAndStart(TrialMoves vm) {
+    void createAndStart(ScratchMoves vm) {
         vm.create(host, "");
         vm.act(host, ScratchAct.START);
     }
@@ -53,19 +53,19 @@ final class ScratchBench {
         return readiness.guardians().stream().findFirst().orElse("");
     }
 
-    VmSpec spec(TrialMoves vm) {
+    VmSpec spec(ScratchMoves vm) {
         return vm.scratch().spec(readiness.folder() + "\\" + ScratchNames.folder(tag));
     }
 
-    Optional<SystemFacts> find(TrialMoves vm) {
+    Optional<SystemFacts> find(ScratchMoves vm) {
         return new Inventory(calls).one(vm.guid());
     }
 
-    SystemFacts facts(TrialMoves vm) {
+    SystemFacts facts(ScratchMoves vm) {
         return find(vm).orElseThrow(() -> TestFailoverFailure.wrong("the host does not list the VM"));
     }
 
-    void awaitState(TrialMoves vm, GuestState state) {
+    void awaitState(ScratchMoves vm, GuestState state) {
         patience.require(
                 "the VM does not reach the state " + state,
                 () -> find(vm).filter(now -> now.state() == state && !now.isPassing())

@@ -90,7 +90,7 @@ public final class SingleHostTestFailover implements AutoCloseable {
             return;
         }
         TestFailoverHost.Readiness readiness = host.examine("", true);
-        String tag = Trials.newTag();
+        String tag = TestFailoverSteps.newTag();
         try {
             host.begin(tag, readiness.folder());
             test.accept(new ScratchBench(host, readiness, tag, calls, parts, checks));

@@ -59,7 +59,7 @@ public final class TestVm implements AutoCloseable {
         try {
             clear(false);
             begunAt = clock.instant();
-            String tag = Trials.newTag();
+            String tag = TestFailoverSteps.newTag();
             note.beginLocally(
                     tag, new ScratchBuilder(calls).localDefaultFolder().orElse(ORIGINAL_FOLDER));
             createAndStart(tag);

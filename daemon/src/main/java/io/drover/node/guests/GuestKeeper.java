@@ -54,7 +54,7 @@ public final class GuestKeeper {
     /** How long {@link #standDown} may take. */
     public static final Duration STAND_DOWN_LIMIT = Duration.ofSeconds(10);
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
+    private static final Duration POLL_EVERY = Duration.ofMillis(20);
 
     /** A step that fails each time must not make the node join without a pause. */
     private static final Duration REJOIN_AFTER = Duration.ofSeconds(1);
@@ -209,7 +209,7 @@ public final class GuestKeeper {
 
     private void awaitStandDown(Instant limit, CompletableFuture<Boolean> done) {
         if (core.facts().isStandingDown() && !isClosed && loop.instant().isBefore(limit)) {
-            loop.after(LOOK_AGAIN, () -> awaitStandDown(limit, done));
+            loop.after(POLL_EVERY, () -> awaitStandDown(limit, done));
         } else {
             done.complete(!core.facts().isStandingDown());
         }

@@ -71,7 +71,7 @@ public final class CoordinatorSeat implements Election.Listener {
     private static final Duration TICK = Duration.ofMillis(500);
 
     /** The interval used while a node is silent, when every extra tick is downtime for its VMs. */
-    private static final Duration WATCHFUL_TICK = Duration.ofMillis(100);
+    private static final Duration FAST_TICK = Duration.ofMillis(100);
 
     /** How long requests may keep the engine from its round. A failover takes several rounds, and waits for each. */
     private static final Duration REQUESTS_TURN = Duration.ofMillis(100);
@@ -111,8 +111,8 @@ public final class CoordinatorSeat implements Election.Listener {
     /** Refusals already logged. */
     private final Set<String> refused = new HashSet<>();
 
-    private long nextLookAt;
-    private boolean isLookPlanned;
+    private long nextRoundAt;
+    private boolean isRoundPlanned;
 
     /** When the engine goes before the waiting requests; empty until one is decided after the engine's last round. */
     private OptionalLong engineDueAt = OptionalLong.empty();
@@ -142,7 +142,7 @@ public final class CoordinatorSeat implements Election.Listener {
         this.observer = observer;
         this.clockOff = clockOff;
         this.clock = new CoordinatorClock(loop, clockOff);
-        this.nextLookAt = loop.nanos();
+        this.nextRoundAt = loop.nanos();
         this.mirror = new RecordMirror(loop, store, log, FULL_READ, this::changed, this::letOthersLead);
         fencing.onAnswer(this::changed);
     }
@@ -202,8 +202,8 @@ public final class CoordinatorSeat implements Election.Listener {
                     Severity.INFO, EventKind.COORDINATOR_ELECTED, won.coordinator(), "is the coordinator now"));
             ticking.add(loop.every(TICK, this::takeUpAgain));
             ticking.add(loop.every(TICK, this::checkClock));
-            ticking.add(loop.every(Separations.LOOK_EVERY, () -> view().ifPresent(separations::poll)));
-            ticking.add(loop.every(WATCHFUL_TICK, () -> {
+            ticking.add(loop.every(Separations.POLL_EVERY, () -> view().ifPresent(separations::poll)));
+            ticking.add(loop.every(FAST_TICK, () -> {
                 if (isSeated() && isAnyoneSilent()) {
                     changed();
                 }
@@ -295,7 +295,7 @@ public final class CoordinatorSeat implements Election.Listener {
             }));
         }
         int left = attempts;
-        loop.after(WATCHFUL_TICK, () -> moveTimes(mine, step, moved, left));
+        loop.after(FAST_TICK, () -> moveTimes(mine, step, moved, left));
     }
 
     private void handOver(String why) {
@@ -458,7 +458,7 @@ public final class CoordinatorSeat implements Election.Listener {
 
     /** Coalesces a burst of changes into one round. Requests are not delayed. */
     private void changed() {
-        long wait = nextLookAt - loop.nanos();
+        long wait = nextRoundAt - loop.nanos();
         if (wait <= 0 || !requests.isEmpty()) {
             long begun = loop.nanos();
             if (isSeated() && storing == 0) {
@@ -467,11 +467,11 @@ public final class CoordinatorSeat implements Election.Listener {
             tellListeners();
             // Leave as much time as the round took for other work, such as requests and reports.
             long ended = loop.nanos();
-            nextLookAt = ended + (ended - begun);
-        } else if (!isLookPlanned) {
-            isLookPlanned = true;
+            nextRoundAt = ended + (ended - begun);
+        } else if (!isRoundPlanned) {
+            isRoundPlanned = true;
             loop.after(Duration.ofNanos(wait), () -> {
-                isLookPlanned = false;
+                isRoundPlanned = false;
                 changed();
             });
         }

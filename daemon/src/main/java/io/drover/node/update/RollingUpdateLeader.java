@@ -35,7 +35,7 @@ public final class RollingUpdateLeader {
     private final Log log;
     private ClusterSettings settings = ClusterSettings.UNSTORED;
     private boolean isLeading;
-    private int lastLook;
+    private int lastPoll;
     private String lastRefusal = "";
 
     /** What a leader needs besides its seat. The stages may complete on any thread, and fail. */
@@ -63,12 +63,12 @@ public final class RollingUpdateLeader {
 
     /** Replaces the look that is planned. A cluster that has neither a run nor a window needs none. */
     private void pollIn(Duration delay) {
-        int poll = ++lastLook;
+        int poll = ++lastPoll;
         if (settings.openOrder().isPresent()
                 || hasLiveTerminal()
                 || !settings.maintenance().window().equals(MaintenanceWindow.NONE)) {
             loop.after(delay, () -> {
-                if (poll == lastLook) {
+                if (poll == lastPoll) {
                     poll();
                 }
             });

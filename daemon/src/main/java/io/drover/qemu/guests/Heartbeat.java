@@ -32,7 +32,7 @@ final class Heartbeat {
     /** How often to look for an agent that may be starting. Others may be waiting for the guest. */
     private static final Duration WHILE_BOOTING = Duration.ofSeconds(2);
 
-    private static final int BOOTING_LOOKS = 60;
+    private static final int BOOTING_POLLS = 60;
     private static final int MISSES = 3;
 
     private final Path socket;
@@ -40,7 +40,7 @@ final class Heartbeat {
     private boolean isAsking;
     private Deadline due = MonotonicClock.SYSTEM.in(Duration.ZERO);
     private Vitals vitals = Vitals.UNKNOWN;
-    private int looks;
+    private int polls;
     private int misses;
 
     /** The guest's disk requests at the last miss; negative before the first. */
@@ -83,7 +83,7 @@ final class Heartbeat {
     synchronized void forget() {
         rest();
         vitals = Vitals.UNKNOWN;
-        looks = 0;
+        polls = 0;
         due = MonotonicClock.SYSTEM.in(Duration.ZERO);
     }
 
@@ -122,7 +122,7 @@ final class Heartbeat {
         if (!port.path("frontend-open").asBoolean() || (isMissed && vitals == Vitals.UNKNOWN)) {
             rest();
             vitals = Vitals.UNKNOWN;
-            due = MonotonicClock.SYSTEM.in(looks++ < BOOTING_LOOKS ? WHILE_BOOTING : EVERY);
+            due = MonotonicClock.SYSTEM.in(polls++ < BOOTING_POLLS ? WHILE_BOOTING : EVERY);
         } else if (!isMissed) {
             send();
         } else if (isFree) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * disk that has failed, so it finds them among the processes, by their plain names, and keeps its connections open.
  */
 public final class QemuRestraint implements Restraint {
-    private static final Duration LOOK_DEADLINE = Duration.ofSeconds(1);
+    private static final Duration POLL_DEADLINE = Duration.ofSeconds(1);
 
     private final Path root;
     private final GuestProcesses finder;
@@ -67,7 +67,7 @@ public final class QemuRestraint implements Restraint {
 
     private static CompletableFuture<Boolean> ask(QemuGuest guest) {
         return guest.observe(guest.connection())
-                .orTimeout(LOOK_DEADLINE.toNanos(), TimeUnit.NANOSECONDS)
+                .orTimeout(POLL_DEADLINE.toNanos(), TimeUnit.NANOSECONDS)
                 .handle((now, failure) -> {
                     if (guest.isFlushing() || (failure != null && guest.isFrozen())) {
                         return false;

@@ -285,7 +285,7 @@ public final class HostGuests implements Guests, GuestMoves {
         @Override
         public CompletionStage<Survey> survey() {
             return workers.call(() -> {
-                host.lookCloser();
+                host.surveyCloser();
                 return host.survey(false);
             });
         }

@@ -1,11 +1,11 @@
 package io.drover.runtime.testfailover;
 
 import io.drover.hyperv.failover.TestedAbility;
+import io.drover.hyperv.testfailover.FinishedStep;
 import io.drover.hyperv.testfailover.HostResult;
 import io.drover.hyperv.testfailover.Scratch;
 import io.drover.hyperv.testfailover.TestFailoverFailure;
 import io.drover.hyperv.testfailover.TestFailoverFailure.Blame;
-import io.drover.hyperv.testfailover.TrialStep;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.RehearsalOutcome;
 import io.drover.proto.v1.RehearsalResult;
@@ -68,7 +68,7 @@ final class TestFailoverCodec {
                 .orElse(TestedAbility.UNTESTED);
     }
 
-    static RehearsalStep toProto(TrialStep step) {
+    static RehearsalStep toProto(FinishedStep step) {
         return RehearsalStep.newBuilder()
                 .setName(step.name())
                 .setNode(step.node())

@@ -5,13 +5,13 @@ import io.drover.api.ProblemTrailer;
 import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
+import io.drover.hyperv.testfailover.FinishedStep;
 import io.drover.hyperv.testfailover.HostTestFailovers;
 import io.drover.hyperv.testfailover.Patience;
-import io.drover.hyperv.testfailover.PlannedFailoverTrial;
+import io.drover.hyperv.testfailover.PlannedFailoverRehearsal;
 import io.drover.hyperv.testfailover.TestFailoverFailure;
-import io.drover.hyperv.testfailover.TrialPlan;
-import io.drover.hyperv.testfailover.TrialStep;
-import io.drover.hyperv.testfailover.Trials;
+import io.drover.hyperv.testfailover.TestFailoverPlan;
+import io.drover.hyperv.testfailover.TestFailoverSteps;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
@@ -117,16 +117,16 @@ public final class TestFailoverServer extends RehearsalServiceGrpc.RehearsalServ
                 .setFirst(first.name())
                 .setSecond(second.name())
                 .setPlannedFailover(request.getPlannedFailover());
-        Consumer<TrialStep> steps = step ->
+        Consumer<FinishedStep> steps = step ->
                 out.accept(report.addSteps(TestFailoverCodec.toProto(step)).build());
         Consumer<String> trial;
         if (request.getPlannedFailover()) {
-            PlannedFailoverTrial planned = PlannedFailoverTrial.of(first, second);
+            PlannedFailoverRehearsal planned = PlannedFailoverRehearsal.of(first, second);
             trial = tag -> planned.run(tag, new Patience(clock, MonotonicClock.SYSTEM, isCancelled), steps);
         } else {
-            TrialPlan plan = plan(request, first, second);
+            TestFailoverPlan plan = plan(request, first, second);
             report.setFolder(plan.folder());
-            trial = tag -> new Trials(plan, tag, new Patience(clock, MonotonicClock.SYSTEM, isCancelled), steps)
+            trial = tag -> new TestFailoverSteps(plan, tag, new Patience(clock, MonotonicClock.SYSTEM, isCancelled), steps)
                     .run()
                     .forEach((node, result) -> report.addResults(TestFailoverCodec.toProto(node, result)));
         }
@@ -137,8 +137,9 @@ public final class TestFailoverServer extends RehearsalServiceGrpc.RehearsalServ
         out.accept(report.build());
     }
 
-    private TrialPlan plan(RehearseRequest request, RemoteTestFailoverHost first, RemoteTestFailoverHost second) {
-        return TrialPlan.of(
+    private TestFailoverPlan plan(
+            RehearseRequest request, RemoteTestFailoverHost first, RemoteTestFailoverHost second) {
+        return TestFailoverPlan.of(
                 first,
                 second,
                 request.getFolder().isEmpty()
@@ -155,7 +156,7 @@ public final class TestFailoverServer extends RehearsalServiceGrpc.RehearsalServ
                 request,
                 Severity.INFO,
                 "begins" + (request.hasWatch() ? ", and restarts vmms" : "") + (why.isBlank() ? "" : ": " + why));
-        String tag = Trials.newTag();
+        String tag = TestFailoverSteps.newTag();
         try (EventLoop signs = new EventLoop("drover-rehearsal", clock, Thread.NORM_PRIORITY)) {
             signs.every(SIGN_OF_LIFE, () -> hosts.forEach(host -> host.goOn(tag)));
             trial.accept(tag);
@@ -201,7 +202,7 @@ public final class TestFailoverServer extends RehearsalServiceGrpc.RehearsalServ
     /** Returns the folder on a share that holds the most VMs; empty if there is none. */
     private String usualFolder() {
         Map<String, Long> counts = read(RecordKind.VMS)
-                .flatMap(vm -> TrialPlan.folderBeside(vm.spec()).stream())
+                .flatMap(vm -> TestFailoverPlan.folderBeside(vm.spec()).stream())
                 .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
         return counts.entrySet().stream()
                 .max(Map.Entry.comparingByValue())

@@ -56,13 +56,13 @@ public final class WatchdogProcess {
     private static final Logger LOG = LoggerFactory.getLogger(WatchdogProcess.class);
 
     /** A poll costs a few microseconds. */
-    private static final Duration LOOK_EVERY = Duration.ofMillis(25);
+    private static final Duration POLL_EVERY = Duration.ofMillis(25);
 
     /** How often to check whether the agent is running, and whether the watchdog process is still needed. */
     private static final Duration ASK_EVERY = Duration.ofMillis(250);
 
     /** How long to wait for guests that are stopping along with the watchdog process, as in a host shutdown. */
-    private static final Duration LAST_WATCH = Duration.ofSeconds(5);
+    private static final Duration LAST_GUARD = Duration.ofSeconds(5);
 
     /** How often to look for the worker processes of VMs that have started. */
     private static final Duration SELF_TEST_EVERY = Duration.ofSeconds(5);
@@ -146,7 +146,7 @@ public final class WatchdogProcess {
                     Version.build(),
                     new Reasons(reason -> {}));
             Runtime.getRuntime().addShutdownHook(new Thread(this::end, "drover-stop"));
-            watchdog.start(LOOK_EVERY);
+            watchdog.start(POLL_EVERY);
             LocalAgentHost host = new LocalAgentHost(latest, memory, new BootMark(page.boot()), restraint);
             renewals.every(
                     ASK_EVERY, new StandIn(config.node(), renewals, page, host, new Reasons(reason -> {}))::poll);
@@ -156,7 +156,7 @@ public final class WatchdogProcess {
                 LOG.info("watches the guests of {}", config.node());
                 testRenewal(host);
             });
-            threads.execute(() -> watchFolder(memory, folder, () -> list.last().ifPresent(listFile::restore)));
+            threads.execute(() -> guardFolder(memory, folder, () -> list.last().ifPresent(listFile::restore)));
             if (config.hypervisor() instanceof HypervisorConfig.Hyperv
                     && File.separatorChar == '\\'
                     && restraint instanceof PortRestraint port) {
@@ -174,9 +174,9 @@ public final class WatchdogProcess {
                 LockSupport.parkNanos(ASK_EVERY.toNanos());
             }
             watchdog.end();
-            long until = System.nanoTime() + LAST_WATCH.toNanos();
+            long until = System.nanoTime() + LAST_GUARD.toNanos();
             while (watchdog.hasGuests() && System.nanoTime() - until < 0) {
-                LockSupport.parkNanos(LOOK_EVERY.toNanos());
+                LockSupport.parkNanos(POLL_EVERY.toNanos());
             }
             watchdog.release();
             LOG.info("ends: {}", isTold ? "told to" : "the agent has stopped, and there are no guests");
@@ -219,7 +219,7 @@ public final class WatchdogProcess {
      * Limits the log, restores a deleted list, and notices when the agent abandons this watchdog process. Has its own thread,
      * because the disk may hang.
      */
-    private void watchFolder(WatchdogMemory memory, Path folder, Runnable restoreList) {
+    private void guardFolder(WatchdogMemory memory, Path folder, Runnable restoreList) {
         LogFile log = LogFile.asFallback(folder.resolve(Supervisor.LOG_NAME));
         while (!isAbandoned && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(ASK_EVERY.toNanos());
@@ -233,7 +233,7 @@ public final class WatchdogProcess {
     private void end() {
         isTold = true;
         try {
-            if (!ended.await(2 * LAST_WATCH.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!ended.await(2 * LAST_GUARD.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("the watchdog process did not stop cleanly");
             }
         } catch (InterruptedException e) {

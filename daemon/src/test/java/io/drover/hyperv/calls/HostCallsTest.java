@@ -16,7 +16,7 @@ class HostCallsTest {
         "it has stalled just before its end, 99, 4000, 200"
     })
     void jobIsLookedAtSoonerOnlyIfItIsAboutToEnd(String job, int percent, long ageMillis, long waitMillis) {
-        long nanos = HostCalls.untilNextLook(
+        long nanos = HostCalls.untilNextPoll(
                 percent,
                 Duration.ofMillis(ageMillis).toNanos(),
                 Duration.ofMillis(50).toNanos());

@@ -18,7 +18,7 @@ abstract class WatchdogFixture {
     static final BootMark BOOT = new BootMark(5L << 40);
     static final VmId ONE = new VmId("one");
     static final VmId TWO = new VmId("two");
-    static final Duration LOOK_EVERY = Duration.ofMillis(25);
+    static final Duration POLL_EVERY = Duration.ofMillis(25);
 
     final TestLoop loop = new TestLoop();
     final TestLog log = new TestLog();
@@ -40,7 +40,7 @@ abstract class WatchdogFixture {
 
     Watchdog watchdog() {
         Watchdog watchdog = new Watchdog(loop, file, guests, HardwareWatchdog.NONE, Duration.ZERO, "1", log);
-        watchdog.start(LOOK_EVERY);
+        watchdog.start(POLL_EVERY);
         return watchdog;
     }
 

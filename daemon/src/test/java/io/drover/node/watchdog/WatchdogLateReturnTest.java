@@ -37,7 +37,7 @@ class WatchdogLateReturnTest extends WatchdogFixture {
         watchdog.poll();
         until(100);
 
-        watchdog.start(LOOK_EVERY);
+        watchdog.start(POLL_EVERY);
         until(105);
 
         assertThat(guests.deeds).containsExactly("hold one", "hold two");

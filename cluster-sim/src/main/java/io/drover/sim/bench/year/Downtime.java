@@ -29,7 +29,7 @@ import java.util.TreeMap;
  * of that host's locks, and a guest that has lost its memory a start. An outage without such a cause has none.
  */
 final class Downtime implements Truth {
-    private static final long LOOK_EVERY = 100_000_000L;
+    private static final long POLL_EVERY = 100_000_000L;
 
     /** The simulated hypervisors' average. */
     private static final long START = 800_000_000L;
@@ -97,7 +97,7 @@ final class Downtime implements Truth {
         }
         long passed = now - lookedAt;
         lookedAt = now;
-        lookAt = now + LOOK_EVERY;
+        lookAt = now + POLL_EVERY;
         vms.values().forEach(vm -> count(vm, passed));
         wasAnyHostAble = isAnyHostAble();
         vms.forEach(this::see);

@@ -40,7 +40,7 @@ public final class FencingDuties {
         List<NodeView> silent = LostMajority.silentMembers(view);
         for (NodeView node : view.nodes().values()) {
             if (view.findings().fenceable().contains(node.id())
-                    && (silent.contains(node) || isPowerWatched(node, view))) {
+                    && (silent.contains(node) || isPowerPolled(node, view))) {
                 duties.add(new FencingDuty.AskPower(node.id()));
             }
             if (!view.findings().orderedOff().contains(node.id())) {
@@ -97,7 +97,7 @@ public final class FencingDuties {
         return node.fencing() == FencingState.FENCING && !node.fencingProof().isEmpty();
     }
 
-    private static boolean isPowerWatched(NodeView node, ClusterView view) {
+    private static boolean isPowerPolled(NodeView node, ClusterView view) {
         return awaitsPowerOff(node, view)
                 || node.record().powerCycle().isPresent()
                 || (hasMissedRenewal(node, view) && mayRunGuests(node, view));

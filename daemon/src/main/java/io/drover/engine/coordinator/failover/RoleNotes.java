@@ -212,8 +212,8 @@ public final class RoleNotes {
      * may have shut down in good order while there was no coordinator.
      */
     private boolean mayHaveArrivedLive(NotedRole role) {
-        boolean wasUnwatched = host.heard().isEmpty() && !before.isCoordinator() && !before.isIsolated();
-        return runsElsewhere(role) && (wasUnwatched || isBeingMoved(role) || hasLeftAfterIsolation(role));
+        boolean wasUnobserved = host.heard().isEmpty() && !before.isCoordinator() && !before.isIsolated();
+        return runsElsewhere(role) && (wasUnobserved || isBeingMoved(role) || hasLeftAfterIsolation(role));
     }
 
     /** Returns whether the poll that has found a role on its new node also shows this node back. Other polls may lag. */

@@ -42,7 +42,7 @@ public final class SilentHost {
     private final Liveness liveness;
 
     /** A round in which the host has lost its VMs; null until it is needed. Nothing of it is stored. */
-    private @Nullable Round trial;
+    private @Nullable Round dryRun;
 
     private @Nullable Boolean isRoomShort;
     private @Nullable Set<Priority> awaitedPriorities;
@@ -100,7 +100,7 @@ public final class SilentHost {
 
     private boolean isRoomShort() {
         if (isRoomShort == null) {
-            Round round = newTrial();
+            Round round = newDryRun();
             Starts.whatShouldRun(round);
             isRoomShort = keptVms().stream()
                     .flatMap(vm -> round.vm(vm.id()).stream())
@@ -236,10 +236,10 @@ public final class SilentHost {
 
     private boolean wouldStartElsewhere(VmRecord vm) {
         if (vm.desired() != DesiredState.RUNNING
-                || FailoverRules.setback(trial(), vm).isPresent()) {
+                || FailoverRules.setback(dryRun(), vm).isPresent()) {
             return false;
         }
-        Round round = trial();
+        Round round = dryRun();
         VmRecord released = round.vm(vm.id()).orElseThrow();
         Starts.Answer answer = Starts.answer(round, released);
         if (answer instanceof Starts.Answer.Waits waits) {
@@ -253,14 +253,14 @@ public final class SilentHost {
                         .isPresent();
     }
 
-    private Round trial() {
-        if (trial == null) {
-            trial = newTrial();
+    private Round dryRun() {
+        if (dryRun == null) {
+            dryRun = newDryRun();
         }
-        return trial;
+        return dryRun;
     }
 
-    private Round newTrial() {
+    private Round newDryRun() {
         Round round = new Round(view);
         keptVms().stream()
                 .filter(vm -> !Failover.staysWithOwner(view, node.record(), vm))

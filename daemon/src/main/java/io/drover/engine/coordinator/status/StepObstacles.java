@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.automatic.Trial;
+import io.drover.engine.coordinator.scheduling.automatic.DryRun;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StepObstacles {
     private final ClusterView view;
-    private @Nullable Round trial;
+    private @Nullable Round dryRun;
 
     public StepObstacles(ClusterView view) {
         this.view = view;
@@ -28,14 +28,14 @@ public final class StepObstacles {
         boolean isMove = operation.kind() != OperationKind.START && operation.kind() != OperationKind.STOP;
         // Without a coordinator the view has no reports, and every host would seem to be out of contact.
         return isMove && step.state() == StepState.WAITING && view.epoch() > 0
-                ? trial().obstacle(operation.id(), step.vm())
+                ? dryRun().obstacle(operation.id(), step.vm())
                 : Optional.empty();
     }
 
-    private Round trial() {
-        if (trial == null) {
-            trial = Trial.round(view);
+    private Round dryRun() {
+        if (dryRun == null) {
+            dryRun = DryRun.round(view);
         }
-        return trial;
+        return dryRun;
     }
 }

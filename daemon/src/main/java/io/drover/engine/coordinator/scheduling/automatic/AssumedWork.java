@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What hosts do between the rounds of a {@link Trial}: every move succeeds, and whatever ends by itself ends. Pure. */
+/** What hosts do between the rounds of a {@link DryRun}: every move succeeds, and whatever ends by itself ends. Pure. */
 final class AssumedWork {
     private static final Set<OperationKind> MOVING =
             Set.of(OperationKind.DRAIN, OperationKind.EVACUATE, OperationKind.RESUME, OperationKind.MIGRATE);

@@ -45,7 +45,7 @@ public final class BalancePlanner {
     private BalancePlanner() {}
 
     /** Whether a balance may begin now. A plan takes long in a large cluster, so only at the start of a minute. */
-    public static boolean isLooking(ClusterView view) {
+    public static boolean mayBegin(ClusterView view) {
         return view.settings().placement().balance() == BalanceMode.AUTOMATIC
                 && view.now().getEpochSecond() % 60 < 3;
     }
@@ -54,7 +54,7 @@ public final class BalancePlanner {
     public static void advance(Round round) {
         ClusterView view = round.view();
         Instant quietSince = view.now().minus(QUIET);
-        boolean isDue = isLooking(view)
+        boolean isDue = mayBegin(view)
                 && round.isEnabled()
                 && view.since().isBefore(quietSince)
                 && round.vms().unsettled().stream().allMatch(vm -> vm.phase() instanceof Phase.Stopped)

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Words what a {@link Trial} of a new operation has found. Single use. */
+/** Words what a {@link DryRun} of a new operation has found. Single use. */
 public final class MovePreview {
 
     private final Round round;
@@ -48,9 +48,9 @@ public final class MovePreview {
     /** Returns the moves, the VMs that stay and what is lost. */
     public static Plan of(Round round, Operation asked) {
         Operation operation = asked.emptiesNode() ? LeavingSteps.withLeavingVms(round, asked) : asked;
-        Trial trial = Trial.of(round.result(), operation);
-        Plan plan = new Plan(trial.moves(), trial.blocked(), Losses.between(round.view(), trial.after()));
-        List<Obstacle> doubts = LiveChecks.doubts(round, trial.moves());
+        DryRun dryRun = DryRun.of(round.result(), operation);
+        Plan plan = new Plan(dryRun.moves(), dryRun.blocked(), Losses.between(round.view(), dryRun.after()));
+        List<Obstacle> doubts = LiveChecks.doubts(round, dryRun.moves());
         Plan whole = operation.emptiesNode()
                 ? new MovePreview(round, operation)
                         .withOthers(plan, operation.node().orElseThrow())

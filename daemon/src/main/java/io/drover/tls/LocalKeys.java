@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.List;
 
 /** Makes the keys of a cluster whose nodes all run on this machine. */
-public final class TrialKeys {
-    private TrialKeys() {}
+public final class LocalKeys {
+    private LocalKeys() {}
 
     /** Installs a new authority in each data folder, and writes an administrator's credentials. */
     public static void write(

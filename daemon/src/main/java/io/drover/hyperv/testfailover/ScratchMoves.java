@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What the steps of a test failover do with one scratch VM, and expect of it. Each returns what it has seen. */
-final class TrialMoves {
+final class ScratchMoves {
     /** Hyper-V merges only after a removal has ended. */
     static final Duration AFTERMATH = Duration.ofSeconds(3);
 
@@ -22,7 +22,7 @@ final class TrialMoves {
     private final Patience patience;
     private Scratch vm;
 
-    TrialMoves(String tag, int number, Patience patience) {
+    ScratchMoves(String tag, int number, Patience patience) {
         this.patience = patience;
         this.vm = new Scratch(tag, number, UUID.randomUUID().toString(), "");
     }
@@ -67,15 +67,15 @@ final class TrialMoves {
      *
      * @param timeToPause what a lease allows, by the number of VMs
      */
-    Observation timePause(TestFailoverHost host, Supplier<TrialMoves> newVm, IntFunction<Duration> timeToPause) {
-        List<TrialMoves> others =
+    Observation timePause(TestFailoverHost host, Supplier<ScratchMoves> newVm, IntFunction<Duration> timeToPause) {
+        List<ScratchMoves> others =
                 Stream.generate(newVm).limit(PAUSED_AT_ONCE - 1).toList();
-        for (TrialMoves other : others) {
+        for (ScratchMoves other : others) {
             other.create(host, "");
             other.act(host, ScratchAct.START);
         }
         Optional<PauseTimes> times = host.timePause(Stream.concat(Stream.of(this), others.stream())
-                .map(TrialMoves::scratch)
+                .map(ScratchMoves::scratch)
                 .toList());
         others.forEach(other -> other.act(host, ScratchAct.TURN_OFF));
         return times.map(measured -> measured.judge(timeToPause))
@@ -120,13 +120,13 @@ final class TrialMoves {
         act(owner, ScratchAct.MERGE, ScratchAct.TURN_OFF);
         Map<String, String> before = digests(owner);
         act(old, ScratchAct.RETIRE);
-        watch(patience, AFTERMATH, () -> requireUnchanged(owner, before));
+        observe(patience, AFTERMATH, () -> requireUnchanged(owner, before));
         act(owner, ScratchAct.START);
         return "its registration is gone, and the disk's hash is unchanged";
     }
 
     /** Repeats a check for a time. */
-    static void watch(Patience patience, Duration time, Runnable check) {
+    static void observe(Patience patience, Duration time, Runnable check) {
         boolean _ = patience.until(time, () -> {
             check.run();
             return false;

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * The steps of one test failover, and what follows from them for each host. A trial that has failed leaves its VM as it is,
  * and the next one makes another.
  */
-public final class Trials {
+public final class TestFailoverSteps {
     private static final String SCRATCH_VM = "scratch VM";
     private static final String MIGRATION = "live migration";
     private static final String TAKEOVER = "takeover";
@@ -31,12 +31,12 @@ public final class Trials {
     private static final String CHECKPOINTS = "lasting checkpoints";
     private static final String AFTER_FAILURE = "it needs a step that has failed";
 
-    private final TrialPlan plan;
+    private final TestFailoverPlan plan;
     private final TestFailoverHost first;
     private final TestFailoverHost second;
     private final String tag;
     private final Patience patience;
-    private final TrialLog log;
+    private final StepLog log;
     private final Map<String, HostResult> results = new TreeMap<>();
     private int vms;
 
@@ -44,13 +44,13 @@ public final class Trials {
      * @param tag see {@link #newTag}
      * @param patience says whether to stop after the act that is under way
      */
-    public Trials(TrialPlan plan, String tag, Patience patience, Consumer<TrialStep> listener) {
+    public TestFailoverSteps(TestFailoverPlan plan, String tag, Patience patience, Consumer<FinishedStep> listener) {
         this.plan = plan;
         this.first = plan.first();
         this.second = plan.second();
         this.tag = tag;
         this.patience = patience;
-        this.log = new TrialLog(patience, listener);
+        this.log = new StepLog(patience, listener);
     }
 
     public static String newTag() {
@@ -105,8 +105,8 @@ public final class Trials {
         } else {
             log.skip(CHECKPOINTS, first.name(), takesOver ? withoutCheckpoints() : AFTER_FAILURE);
         }
-        boolean isWatched = log.step("control", first.name(), () -> newVm().control(first, second));
-        conclude(first, plan.ofFirst(), takesOver, sparesCheckpoints && isWatched, faults);
+        boolean passesControl = log.step("control", first.name(), () -> newVm().control(first, second));
+        conclude(first, plan.ofFirst(), takesOver, sparesCheckpoints && passesControl, faults);
         conclude(second, plan.ofSecond(), takesOver, false, faults);
     }
 
@@ -140,11 +140,11 @@ public final class Trials {
         }
     }
 
-    private TrialMoves newVm() {
-        return new TrialMoves(tag, ++vms, patience);
+    private ScratchMoves newVm() {
+        return new ScratchMoves(tag, ++vms, patience);
     }
 
-    private boolean start(TrialMoves vm, TestFailoverHost host) {
+    private boolean start(ScratchMoves vm, TestFailoverHost host) {
         return log.step(SCRATCH_VM, host.name(), () -> {
             String seen = vm.create(host, plan.guardian());
             vm.act(host, ScratchAct.START);
@@ -153,7 +153,7 @@ public final class Trials {
     }
 
     private void migrations() {
-        TrialMoves vm = newVm();
+        ScratchMoves vm = newVm();
         if (start(vm, first) && log.step(MIGRATION, second.name(), () -> vm.migrate(first, second))) {
             log.step(MIGRATION, first.name(), () -> migrateAndTurnOff(vm, second, first));
         } else {
@@ -161,7 +161,7 @@ public final class Trials {
         }
     }
 
-    private static String migrateAndTurnOff(TrialMoves vm, TestFailoverHost source, TestFailoverHost target) {
+    private static String migrateAndTurnOff(ScratchMoves vm, TestFailoverHost source, TestFailoverHost target) {
         String seen = vm.migrate(source, target);
         vm.act(target, ScratchAct.TURN_OFF);
         return seen;
@@ -169,9 +169,9 @@ public final class Trials {
 
     /** Returns whether each host has taken the VM over and retired its registration. */
     private boolean failovers() {
-        TrialMoves vm = newVm();
+        ScratchMoves vm = newVm();
         boolean isThere = start(vm, first) && failOver(vm, first, second);
-        TrialMoves other = isThere ? vm : newVm();
+        ScratchMoves other = isThere ? vm : newVm();
         boolean isBack = (isThere || start(other, second)) && failOver(other, second, first);
         if (isBack) {
             log.step(WAY_BACK, second.name(), () -> migrateAndTurnOff(other, first, second));
@@ -182,7 +182,7 @@ public final class Trials {
     }
 
     /** Plays a host that lives, but has lost its lease. */
-    private boolean failOver(TrialMoves vm, TestFailoverHost old, TestFailoverHost owner) {
+    private boolean failOver(ScratchMoves vm, TestFailoverHost old, TestFailoverHost owner) {
         closeHandle(vm, old);
         log.measure("pause in time", old.name(), () -> vm.timePause(old, this::newVm, plan.timeToPause()));
         boolean waits = log.step("takeover waits", owner.name(), () -> {
@@ -196,7 +196,7 @@ public final class Trials {
     }
 
     /** The right is optional, so a host without it does not fail. */
-    private void closeHandle(TrialMoves vm, TestFailoverHost host) {
+    private void closeHandle(ScratchMoves vm, TestFailoverHost host) {
         String obstacle = (host.name().equals(first.name()) ? plan.ofFirst() : plan.ofSecond()).handleObstacle();
         if (!obstacle.isEmpty()) {
             log.skip(CLOSE_HANDLES, host.name(), obstacle);
@@ -208,14 +208,14 @@ public final class Trials {
         });
     }
 
-    private boolean importOnOwner(TrialMoves vm, TestFailoverHost old, TestFailoverHost owner) {
+    private boolean importOnOwner(ScratchMoves vm, TestFailoverHost old, TestFailoverHost owner) {
         return log.step(TAKEOVER, owner.name(), () -> {
             vm.act(old, ScratchAct.CHECKPOINT, ScratchAct.SAVE);
             return vm.failOver(owner, vm.portrait(old));
         });
     }
 
-    private boolean retire(boolean isImported, TrialMoves vm, TestFailoverHost old, TestFailoverHost owner) {
+    private boolean retire(boolean isImported, ScratchMoves vm, TestFailoverHost old, TestFailoverHost owner) {
         if (!isImported) {
             log.skip(RETIREMENT, old.name(), AFTER_FAILURE);
         }
@@ -224,7 +224,7 @@ public final class Trials {
 
     /** A host whose service has been away finds its definition gone. Only the VM's return shows that nothing is left. */
     private boolean deadHost() {
-        TrialMoves vm = newVm();
+        ScratchMoves vm = newVm();
         boolean isImported = start(vm, first)
                 && log.step(DEAD_HOST, second.name(), () -> {
                     vm.act(first, ScratchAct.CHECKPOINT, ScratchAct.TURN_OFF);
@@ -236,7 +236,7 @@ public final class Trials {
 
     /** If the service is not started here, the clean-up starts it. */
     @CanIgnoreReturnValue
-    private String whileDead(TrialMoves vm, Supplier<String> meanwhile) {
+    private String whileDead(ScratchMoves vm, Supplier<String> meanwhile) {
         try {
             vm.act(first, ScratchAct.STOP_SERVICE);
             return meanwhile.get();
@@ -247,10 +247,10 @@ public final class Trials {
 
     /** Retires two VMs with checkpoints: one is off, and the other has its disks open until the service restarts. */
     private String lastingCheckpoints(Duration watch) {
-        TrialMoves free = newVm();
-        TrialMoves locked = newVm();
-        List<TrialMoves> both = List.of(free, locked);
-        for (TrialMoves vm : both) {
+        ScratchMoves free = newVm();
+        ScratchMoves locked = newVm();
+        List<ScratchMoves> both = List.of(free, locked);
+        for (ScratchMoves vm : both) {
             vm.create(first, "");
             vm.act(first, ScratchAct.BRANCH);
         }
@@ -262,20 +262,20 @@ public final class Trials {
         Map<String, String> freeDisks = free.digests(second);
         List<String> lockedFiles = locked.portrait(second).diskFiles();
         both.forEach(vm -> vm.act(first, ScratchAct.RETIRE));
-        TrialMoves.watch(patience, TrialMoves.AFTERMATH, () -> free.requireUnchanged(second, freeDisks));
+        ScratchMoves.observe(patience, ScratchMoves.AFTERMATH, () -> free.requireUnchanged(second, freeDisks));
         locked.act(second, ScratchAct.TURN_OFF);
-        TrialMoves.requireSame(
+        ScratchMoves.requireSame(
                 "disk files", lockedFiles, locked.portrait(second).diskFiles());
 
         Map<String, String> lockedDisks = locked.digests(second);
         free.act(first, ScratchAct.STOP_SERVICE, ScratchAct.START_SERVICE);
-        TrialMoves.watch(patience, watch, () -> {
+        ScratchMoves.observe(patience, watch, () -> {
             free.requireUnchanged(second, freeDisks);
             locked.requireUnchanged(second, lockedDisks);
         });
-        TrialMoves.requireSame(
+        ScratchMoves.requireSame(
                 "checkpoints", ofFree.checkpoints(), free.portrait(second).checkpoints());
-        TrialMoves.requireSame(
+        ScratchMoves.requireSame(
                 "checkpoints", ofLocked.checkpoints(), locked.portrait(second).checkpoints());
         both.forEach(vm -> vm.act(second, ScratchAct.APPLY));
         return "no disk has changed for " + DurationText.format(watch) + ", and the checkpoints apply";

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param mayRestart whether vmms may be restarted now
  */
-record RemovalTrial(HostTestFailovers host, Patience patience, BooleanSupplier mayRestart) {
+record RemovalRehearsal(HostTestFailovers host, Patience patience, BooleanSupplier mayRestart) {
     /**
      * Returns false if it had to end early, because vmms has become indispensable.
      *
@@ -19,8 +19,8 @@ record RemovalTrial(HostTestFailovers host, Patience patience, BooleanSupplier m
      */
     boolean run(String tag) {
         // A host that merges nothing at all would pass without proving anything.
-        var _ = new TrialMoves(tag, 1, patience).control(host, host);
-        TrialMoves vm = new TrialMoves(tag, 2, patience);
+        var _ = new ScratchMoves(tag, 1, patience).control(host, host);
+        ScratchMoves vm = new ScratchMoves(tag, 2, patience);
         vm.create(host, "");
         vm.act(host, ScratchAct.BRANCH);
         if (!stopService(vm)) {
@@ -28,16 +28,16 @@ record RemovalTrial(HostTestFailovers host, Patience patience, BooleanSupplier m
         }
         Map<String, String> before = vm.digests(host);
         vm.act(host, ScratchAct.COPY, ScratchAct.SUPERSEDE, ScratchAct.START_SERVICE, ScratchAct.RETIRE);
-        TrialMoves.watch(patience, TrialMoves.AFTERMATH, () -> vm.requireUnchanged(host, before));
+        ScratchMoves.observe(patience, ScratchMoves.AFTERMATH, () -> vm.requireUnchanged(host, before));
         if (!stopService(vm)) {
             return false;
         }
         vm.act(host, ScratchAct.START_SERVICE);
-        TrialMoves.watch(patience, RemovalSequence.TEST_WATCH, () -> vm.requireUnchanged(host, before));
+        ScratchMoves.observe(patience, RemovalSequence.TEST_OBSERVATION, () -> vm.requireUnchanged(host, before));
         return true;
     }
 
-    private boolean stopService(TrialMoves vm) {
+    private boolean stopService(ScratchMoves vm) {
         boolean isAllowed = mayRestart.getAsBoolean();
         if (isAllowed) {
             host.stopServiceBesideGuests(vm.scratch());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A host finds out by itself whether it may remove a stale registration with checkpoints. */
 @Tag("integration")
 @Tag("extended")
-class RemovalTrialsTest {
+class RemovalRehearsalsTest {
     private TestFailoverStage stage;
 
     @BeforeEach

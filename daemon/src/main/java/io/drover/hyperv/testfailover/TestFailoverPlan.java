@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
  * @param timeToPause the time that a lease leaves to pause so many VMs
  * @param watch how long disks are watched after the first host's service has been restarted; empty to leave that alone
  */
-public record TrialPlan(
+public record TestFailoverPlan(
         TestFailoverHost first,
         TestFailoverHost second,
         Readiness ofFirst,
@@ -29,14 +29,15 @@ public record TrialPlan(
      * @param folder empty to have the first host choose one
      * @throws TestFailoverFailure if one cannot take part
      */
-    public static TrialPlan of(
+    public static TestFailoverPlan of(
             TestFailoverHost first,
             TestFailoverHost second,
             String folder,
             IntFunction<Duration> timeToPause,
             Optional<Duration> watch) {
         Readiness ofFirst = examine(first, folder, watch.isPresent());
-        return new TrialPlan(first, second, ofFirst, examine(second, ofFirst.folder(), false), timeToPause, watch);
+        return new TestFailoverPlan(
+                first, second, ofFirst, examine(second, ofFirst.folder(), false), timeToPause, watch);
     }
 
     private static Readiness examine(TestFailoverHost host, String folder, boolean restartsService) {

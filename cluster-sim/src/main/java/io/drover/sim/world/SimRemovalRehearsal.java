@@ -5,7 +5,7 @@ import io.drover.hypervisor.RemovalUrgency;
 import io.drover.sim.kernel.Program;
 
 /** What the test of a removal costs a host: two restarts of vmms, and time. It has no test VMs, and passes if it ends. */
-public final class SimRemovalTrial {
+public final class SimRemovalRehearsal {
     private static final long BETWEEN_RESTARTS = 30_000_000_000L;
     private static final int NOBODY = -1;
 
@@ -15,7 +15,7 @@ public final class SimRemovalTrial {
     /** The life of the agent that runs a trial. */
     private int runBy = NOBODY;
 
-    SimRemovalTrial(SimHypervisor host) {
+    SimRemovalRehearsal(SimHypervisor host) {
         this.host = host;
     }
 
@@ -30,7 +30,7 @@ public final class SimRemovalTrial {
         runBy = agent.life();
         agent.after(BETWEEN_RESTARTS, () -> {
             if (restartService()) {
-                agent.after(RemovalSequence.TEST_WATCH.toNanos(), this::pass);
+                agent.after(RemovalSequence.TEST_OBSERVATION.toNanos(), this::pass);
             } else {
                 runBy = NOBODY;
             }

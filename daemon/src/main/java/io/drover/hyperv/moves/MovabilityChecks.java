@@ -27,7 +27,7 @@ import java.util.Set;
  * Runs the pre-move check to test whether a host's VMs could move to another host. The check connects to the target
  * with the credentials a move would use. Nothing is moved.
  */
-public final class MoveTrials {
+public final class MovabilityChecks {
     /** The most VMs to try if each has its own obstacle. A check takes seconds. */
     private static final int VMS_MAX = 4;
 
@@ -51,14 +51,15 @@ public final class MoveTrials {
 
     /** Hosts do not report whether delegation is set. Only Active Directory knows, and agents may not query it. */
     private static final String TICKETS =
-            "; where that is so already, tickets are renewed within 15 minutes, or at the source by: klist purge -li 0x3e7";
+            "; where that is so already, tickets are renewed within 15 minutes, or at the source by: klist purge -li"
+                    + " 0x3e7";
 
     private final HostCalls calls;
     private final Inventory inventory;
     private final HostView source;
     private final MoveTarget target;
 
-    public MoveTrials(HostCalls calls, Inventory inventory, HostView source, MoveTarget target) {
+    public MovabilityChecks(HostCalls calls, Inventory inventory, HostView source, MoveTarget target) {
         this.calls = calls;
         this.inventory = inventory;
         this.source = source;

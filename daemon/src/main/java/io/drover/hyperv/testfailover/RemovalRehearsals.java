@@ -20,10 +20,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Runs a {@link RemovalTrial} when checkpoints keep a stale registration on this host. That restarts vmms, so it waits
+ * Runs a {@link RemovalRehearsal} when checkpoints keep a stale registration on this host. That restarts vmms, so it waits
  * until {@link ServiceRestart} allows one.
  */
-public final class RemovalTrials {
+public final class RemovalRehearsals {
     /** An agent repeats its request far more often than this, for as long as the registration stays. */
     private static final Duration REQUEST_HOLDS = Duration.ofMinutes(1);
 
@@ -41,14 +41,14 @@ public final class RemovalTrials {
     private Instant nextAt = Instant.MIN;
     private int triesInVain;
 
-    public RemovalTrials(HostResults results, InstantSource clock) {
+    public RemovalRehearsals(HostResults results, InstantSource clock) {
         this.results = results;
         this.clock = clock;
     }
 
     /** Notes that a VM's stale registration waits for a trial. Thread-safe; does not block. */
     public void request(VmSpec vm, RemovalUrgency urgency) {
-        TrialPlan.folderBeside(vm)
+        TestFailoverPlan.folderBeside(vm)
                 .ifPresent(folder -> requests.put(vm.id(), new Request(folder, urgency, clock.instant())));
     }
 
@@ -76,11 +76,12 @@ public final class RemovalTrials {
     }
 
     private void run(HostTestFailovers host, Request wanted, String build, BiConsumer<Severity, String> tell) {
-        String tag = Trials.newTag();
+        String tag = TestFailoverSteps.newTag();
         try {
             host.begin(tag, wanted.folder());
             tell.accept(Severity.INFO, "begins, and restarts vmms");
-            if (new RemovalTrial(host, new Patience(clock, host.timer(), () -> false), () -> mayRestart(host, wanted))
+            if (new RemovalRehearsal(
+                            host, new Patience(clock, host.timer(), () -> false), () -> mayRestart(host, wanted))
                     .run(tag)) {
                 results.keepRemovalResult(wanted.share(), build, true);
                 triesInVain = 0;

@@ -18,7 +18,7 @@ import java.util.Set;
  * Probes running hosts now and then, so that a firewall in the way is known before it matters. A trial asks one endpoint
  * after the other, and ends at the first answer. Runs on the node's loop.
  */
-final class ProbeTrials {
+final class PracticeProbes {
     private static final Duration AFTER_ANSWER = Duration.ofMinutes(1);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
@@ -36,7 +36,7 @@ final class ProbeTrials {
     private final Set<NodeId> answered = new HashSet<>();
     private final Set<NodeId> unanswered = new HashSet<>();
 
-    ProbeTrials(Loop loop, HostProbes probes) {
+    PracticeProbes(Loop loop, HostProbes probes) {
         this.loop = loop;
         this.probes = probes;
     }

@@ -1,8 +1,8 @@
 package io.drover.hyperv.testfailover;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.drover.hyperv.testfailover.FinishedStep.Verdict;
 import io.drover.hyperv.testfailover.TestFailoverFailure.Blame;
-import io.drover.hyperv.testfailover.TrialStep.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -11,13 +11,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Runs steps, times them, and remembers what each host has got wrong. */
-final class TrialLog {
+final class StepLog {
     private final Patience patience;
-    private final Consumer<TrialStep> listener;
+    private final Consumer<FinishedStep> listener;
     private final Map<String, String> faults = new HashMap<>();
     private boolean isInterrupted;
 
-    TrialLog(Patience patience, Consumer<TrialStep> listener) {
+    StepLog(Patience patience, Consumer<FinishedStep> listener) {
         this.patience = patience;
         this.listener = listener;
     }
@@ -62,7 +62,7 @@ final class TrialLog {
                 faults.putIfAbsent(node, name + ": " + finding.detail());
             }
         }
-        listener.accept(new TrialStep(
+        listener.accept(new FinishedStep(
                 name,
                 node,
                 verdict,
@@ -74,7 +74,7 @@ final class TrialLog {
 
     void skip(String name, String node, String why) {
         if (!isInterrupted) {
-            listener.accept(new TrialStep(name, node, Verdict.NOT_TRIED, Duration.ZERO, why, ""));
+            listener.accept(new FinishedStep(name, node, Verdict.NOT_TRIED, Duration.ZERO, why, ""));
         }
     }
 

@@ -39,7 +39,7 @@ import java.util.Set;
  * Advances an operation by its real steps, in rounds that are never stored. {@link AssumedWork} stands in for the hosts.
  * No time passes, so a VM that cannot move is noted with its obstacle and left where it is.
  */
-public final class Trial {
+public final class DryRun {
     /** Longer than the head start of a Windows cluster's roles. */
     private static final Duration AGE = Duration.ofHours(1);
 
@@ -57,7 +57,7 @@ public final class Trial {
 
     private ClusterView view;
 
-    private Trial(ClusterView before, OperationId id) {
+    private DryRun(ClusterView before, OperationId id) {
         this.before = before;
         this.id = id;
         // Slots only decide when a VM moves, and each round for one would plan all the others again.
@@ -68,10 +68,10 @@ public final class Trial {
     }
 
     /** Runs an operation of a view to its end. */
-    public static Trial of(ClusterView view, Operation operation) {
-        Trial trial = new Trial(view, operation.id());
-        trial.run(operation);
-        return trial;
+    public static DryRun of(ClusterView view, Operation operation) {
+        DryRun dryRun = new DryRun(view, operation.id());
+        dryRun.run(operation);
+        return dryRun;
     }
 
     /** Returns the operation's moves, and those that make room for them, in the order they begin. */
@@ -138,7 +138,7 @@ public final class Trial {
             return true;
         } else if (obstacles.isEmpty()) {
             operation().steps().stream()
-                    .filter(Trial::isHeld)
+                    .filter(DryRun::isHeld)
                     .forEach(step -> moves.add(move(round, step, round.whyChosen(step.vm()))));
             return false;
         }

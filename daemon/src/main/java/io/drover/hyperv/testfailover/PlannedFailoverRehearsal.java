@@ -8,12 +8,12 @@ import java.util.function.Consumer;
  * A test failover of a planned failover. A scratch VM replicates from the first host to the second, has one failover cancelled,
  * and then goes there and back. Each step needs the one before it.
  */
-public final class PlannedFailoverTrial {
+public final class PlannedFailoverRehearsal {
     private final PlannedFailoverHost first;
     private final PlannedFailoverHost second;
     private final ReplicaEndpoint target;
 
-    private PlannedFailoverTrial(PlannedFailoverHost first, PlannedFailoverHost second, ReplicaEndpoint target) {
+    private PlannedFailoverRehearsal(PlannedFailoverHost first, PlannedFailoverHost second, ReplicaEndpoint target) {
         this.first = first;
         this.second = second;
         this.target = target;
@@ -24,7 +24,7 @@ public final class PlannedFailoverTrial {
      *
      * @throws TestFailoverFailure if they cannot take part
      */
-    public static PlannedFailoverTrial of(PlannedFailoverHost first, PlannedFailoverHost second) {
+    public static PlannedFailoverRehearsal of(PlannedFailoverHost first, PlannedFailoverHost second) {
         ReplicaEndpoint sender = examine(first);
         ReplicaEndpoint target = examine(second).sharedWith(sender);
         if (target.isClosed()) {
@@ -32,7 +32,7 @@ public final class PlannedFailoverTrial {
                     first.name() + " and " + second.name() + " accept no common authentication"
                             + " for replication; choose one with Set-VMReplicationServer -AllowedAuthenticationType");
         }
-        return new PlannedFailoverTrial(first, second, target);
+        return new PlannedFailoverRehearsal(first, second, target);
     }
 
     private static ReplicaEndpoint examine(PlannedFailoverHost host) {
@@ -46,13 +46,13 @@ public final class PlannedFailoverTrial {
     /**
      * Runs the test failover and clears it away. Both hosts keep a pass, or a failure that is due to one of them.
      *
-     * @param tag see {@link Trials#newTag}
+     * @param tag see {@link TestFailoverSteps#newTag}
      * @param patience says whether to stop after the act that is under way
      */
-    public void run(String tag, Patience patience, Consumer<TrialStep> listener) {
+    public void run(String tag, Patience patience, Consumer<FinishedStep> listener) {
 
-        TrialLog log = new TrialLog(patience, listener);
-        TrialMoves vm = new TrialMoves(tag, 1, patience);
+        StepLog log = new StepLog(patience, listener);
+        ScratchMoves vm = new ScratchMoves(tag, 1, patience);
         try {
             boolean hasPassed = log.step("preparation", "", () -> create(tag, vm))
                     && log.step("replication", second.name(), () -> replicate(vm))
@@ -66,36 +66,36 @@ public final class PlannedFailoverTrial {
             }
         } finally {
             for (TestFailoverHost host : List.of(first, second)) {
-                log.always("clean-up", host.name(), () -> Trials.end(host, tag, Optional.empty()));
+                log.always("clean-up", host.name(), () -> TestFailoverSteps.end(host, tag, Optional.empty()));
             }
         }
     }
 
-    private String create(String tag, TrialMoves vm) {
+    private String create(String tag, ScratchMoves vm) {
         first.beginLocally(tag);
         second.beginLocally(tag);
         vm.act(first, ScratchAct.CREATE_PLAIN, ScratchAct.START);
         return "the test VM " + vm.scratch().id() + " runs on " + first.name();
     }
 
-    private String replicate(TrialMoves vm) {
+    private String replicate(ScratchMoves vm) {
         String way = vm.ask(first, ScratchAct.REPLICATE, target.argument()).text();
         awaitReplication(vm, first, second);
         return "it replicates to " + way;
     }
 
-    private static void awaitReplication(TrialMoves vm, TestFailoverHost primary, TestFailoverHost replica) {
+    private static void awaitReplication(ScratchMoves vm, TestFailoverHost primary, TestFailoverHost replica) {
         vm.act(primary, ScratchAct.AWAIT_PRIMARY);
         vm.act(replica, ScratchAct.AWAIT_REPLICA);
     }
 
-    private String cancel(TrialMoves vm) {
+    private String cancel(ScratchMoves vm) {
         vm.act(first, ScratchAct.TURN_OFF, ScratchAct.PREPARE_FAILOVER, ScratchAct.CANCEL_FAILOVER, ScratchAct.START);
         awaitReplication(vm, first, second);
         return "after a cancelled failover, it runs and replicates again";
     }
 
-    private static String move(TrialMoves vm, TestFailoverHost source, TestFailoverHost target) {
+    private static String move(ScratchMoves vm, TestFailoverHost source, TestFailoverHost target) {
         vm.act(target, ScratchAct.TEST_REVERSE_CONNECTION);
         vm.act(source, ScratchAct.TURN_OFF, ScratchAct.PREPARE_FAILOVER);
         vm.act(target, ScratchAct.FAIL_OVER, ScratchAct.REVERSE, ScratchAct.START);

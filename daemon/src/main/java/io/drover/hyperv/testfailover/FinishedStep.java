@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param detail what was seen
  * @param warning why a step that has passed still needs attention; empty if it does not
  */
-public record TrialStep(String name, String node, Verdict verdict, Duration took, String detail, String warning) {
+public record FinishedStep(String name, String node, Verdict verdict, Duration took, String detail, String warning) {
     /** How a step has ended. */
     public enum Verdict {
         PASSED,
