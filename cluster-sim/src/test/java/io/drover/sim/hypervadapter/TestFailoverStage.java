@@ -109,7 +109,11 @@ final class TestFailoverStage implements AutoCloseable {
 
     void rehearse(TestFailoverPlan plan, BooleanSupplier isCancelled) {
         steps.clear();
-        var _ = new TestFailoverSteps(plan, TestFailoverSteps.newTag(), new Patience(hosts::now, hosts.timer(), isCancelled), steps::add)
+        var _ = new TestFailoverSteps(
+                        plan,
+                        TestFailoverSteps.newTag(),
+                        new Patience(hosts::now, hosts.timer(), isCancelled),
+                        steps::add)
                 .run();
     }
 

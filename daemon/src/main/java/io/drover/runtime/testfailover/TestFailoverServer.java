@@ -126,7 +126,8 @@ public final class TestFailoverServer extends RehearsalServiceGrpc.RehearsalServ
         } else {
             TestFailoverPlan plan = plan(request, first, second);
             report.setFolder(plan.folder());
-            trial = tag -> new TestFailoverSteps(plan, tag, new Patience(clock, MonotonicClock.SYSTEM, isCancelled), steps)
+            trial = tag -> new TestFailoverSteps(
+                            plan, tag, new Patience(clock, MonotonicClock.SYSTEM, isCancelled), steps)
                     .run()
                     .forEach((node, result) -> report.addResults(TestFailoverCodec.toProto(node, result)));
         }
