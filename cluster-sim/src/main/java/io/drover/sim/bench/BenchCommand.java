@@ -10,20 +10,12 @@ import picocli.CommandLine.Command;
         subcommands = {
             FailoverBench.class,
             SimulatedFailoverBench.class,
-            MigrationBench.class,
-            ClientBench.class,
-            StatusBench.class,
             AnswersBench.class,
             AgentBench.class,
-            HypervPollBench.class,
             InspectBench.class,
-            SimBench.class,
             YearBench.class,
             ScaleBench.class,
-            PageBench.class,
-            DrainBench.class,
-            PlanBench.class,
-            ScheduleBench.class
+            PlanBench.class
         },
         synopsisSubcommandLabel = "NAME")
 public final class BenchCommand {

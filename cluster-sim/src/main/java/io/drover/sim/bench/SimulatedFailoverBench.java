@@ -12,6 +12,7 @@ import io.drover.model.vm.VmSpec;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.SimCluster;
+import java.lang.management.ManagementFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,12 +131,12 @@ final class SimulatedFailoverBench extends Bench {
         Sample cpu = new Sample();
         // The seed decides which node coordinates.
         for (long seed = 1; first.size() < runs; seed++) {
-            long cpuBefore = SimBench.cpu();
+            long cpuBefore = threadCpuNanos();
             Optional<Moments> found = crash(seed, hasDevices, ofCoordinator);
             if (found.isEmpty()) {
                 continue;
             }
-            cpu.add(millis(SimBench.cpu() - cpuBefore));
+            cpu.add(millis(threadCpuNanos() - cpuBefore));
             Moments moments = found.get();
             double suspected = millis(moments.suspected.orElseThrow());
             double fenced = millis(moments.fenced.orElseThrow());
@@ -252,5 +253,9 @@ final class SimulatedFailoverBench extends Bench {
 
     private ClusterSettings settings() {
         return isHyperv ? ClusterSettings.DEFAULTS.withLease(LeaseTerms.HYPERV) : ClusterSettings.DEFAULTS;
+    }
+
+    private static long threadCpuNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 }
