@@ -36,6 +36,10 @@ import java.util.Set;
 /**
  * Converts VMs to and from protobuf. Every {@code fromProto} throws {@link IllegalArgumentException} if the model
  * rejects a name, number or enum value.
+ *
+ * <p>The stored format spreads some of the model's enums over booleans. Records of every release must still open, so
+ * those stay, and one method for each enum says which boolean wins. A boolean that is only set when true is optional in
+ * the format, and absent from the JSON otherwise.
  */
 public final class VmCodec {
     private static final SettingFields FIELDS =
@@ -189,7 +193,10 @@ public final class VmCodec {
         };
     }
 
-    /** An earlier release carries the keeper along unread. It writes the record before it starts the VM, though. */
+    /**
+     * Decodes a saved state. Its keeper and its loss count only if they were written with the record's present
+     * revision: an earlier release carries both along unread, but raises the revision before it starts the VM.
+     */
     private static SavedState fromProto(io.drover.proto.v1.SavedState message, long revision) {
         boolean isCurrent = message.getRevision() == revision;
         Saver other = message.getByPerson() ? Saver.PERSON : Saver.UNKNOWN;
@@ -200,7 +207,10 @@ public final class VmCodec {
                 isCurrent && message.getLost());
     }
 
-    /** A shutdown has a field of its own, because earlier releases refuse a kind of act that they do not know. */
+    /**
+     * Encodes an outside act. A shutdown has a field of its own, because earlier releases refuse an unknown kind of
+     * act.
+     */
     private static void putOutsideAct(io.drover.proto.v1.VmRecord.Builder message, OutsideAct act) {
         if (act.kind() == OutsideAct.Kind.SHUT_DOWN) {
             message.setShutDownAt(Times.toProto(act.at().orElseThrow()));
@@ -215,7 +225,10 @@ public final class VmCodec {
         }
     }
 
-    /** An earlier release carries the field along when it starts the VM, and it then means nothing. */
+    /**
+     * Returns the shutdown that the record names, if the VM is still meant to be off. An earlier release leaves the
+     * field set when it starts the VM.
+     */
     private static Optional<OutsideAct> shutdownOf(io.drover.proto.v1.VmRecord message) {
         boolean isOff = Enums.DESIRED_STATE.fromProto(message.getDesired()) == DesiredState.OFF;
         return IdCodec.node(message.getStopped().getLastOwner())
@@ -336,35 +349,40 @@ public final class VmCodec {
                 message.getBytes());
     }
 
+    /** Encodes a request to stop. Its way is one of four booleans, or none for a shutdown. */
     public static io.drover.proto.v1.StopRequest toProto(StopRequest request) {
         io.drover.proto.v1.StopRequest.Builder message = io.drover.proto.v1.StopRequest.newBuilder()
-                .setOperation(request.operation().value())
-                .setTurnOff(request.way() == StopRequest.Way.TURN_OFF)
-                .setSave(request.way() == StopRequest.Way.SAVE);
-        if (request.isExtensible() == request.isUrgent()) {
+                .setOperation(request.operation().value());
+        switch (request.way()) {
+            case SHUT_DOWN -> {}
+            case URGENT -> message.setUrgent(true);
+            case TURN_OFF -> message.setTurnOff(true);
+            case SAVE -> message.setSave(true);
+            case PARK -> message.setPark(true);
+        }
+        // A request is extensible unless it is urgent, and only an exception to that is stored.
+        boolean isExtensibleByDefault = !request.isUrgent();
+        if (request.isExtensible() != isExtensibleByDefault) {
             message.setExtensible(request.isExtensible());
         }
-        if (request.way() == StopRequest.Way.URGENT) {
-            message.setUrgent(true);
-        }
-        return (request.way() == StopRequest.Way.PARK ? message.setPark(true) : message).build();
+        return message.build();
     }
 
     public static StopRequest fromProto(io.drover.proto.v1.StopRequest message) {
-        StopRequest request = byWay(message);
+        StopRequest request = new StopRequest(new OperationId(message.getOperation()), wayOf(message));
         return message.hasExtensible() ? request.extensible(message.getExtensible()) : request;
     }
 
-    private static StopRequest byWay(io.drover.proto.v1.StopRequest message) {
-        OperationId operation = new OperationId(message.getOperation());
+    /** Returns the way of the first boolean that is set. */
+    private static StopRequest.Way wayOf(io.drover.proto.v1.StopRequest message) {
         if (message.getPark()) {
-            return new StopRequest(operation, StopRequest.Way.PARK);
-        } else if (message.getUrgent() && !message.getTurnOff() && !message.getSave()) {
-            return new StopRequest(operation, StopRequest.Way.URGENT);
+            return StopRequest.Way.PARK;
+        } else if (message.getTurnOff()) {
+            return StopRequest.Way.TURN_OFF;
+        } else if (message.getSave()) {
+            return StopRequest.Way.SAVE;
         }
-        return message.getSave() && !message.getTurnOff()
-                ? new StopRequest(operation, StopRequest.Way.SAVE)
-                : StopRequest.of(operation, message.getTurnOff());
+        return message.getUrgent() ? StopRequest.Way.URGENT : StopRequest.Way.SHUT_DOWN;
     }
 
     public static io.drover.proto.v1.VmFailure toProto(VmFailure failure) {
@@ -406,6 +424,7 @@ public final class VmCodec {
                 message.getRate());
     }
 
+    /** Returns the outcome of the first boolean that is set. A failure sets none. */
     private static MigrationResult.Outcome outcomeOf(io.drover.proto.v1.MigrationResult message) {
         if (message.getSucceeded()) {
             return MigrationResult.Outcome.SUCCEEDED;

@@ -11,7 +11,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What the watches say about one VM, in 24 bytes for each entry: a tenth of the parsed messages. Not thread-safe. */
+/**
+ * All that the coordinators have recorded about one VM. Not thread-safe.
+ *
+ * <p>An {@link Entry} is a {@link VmFact}, such as a lapse (a time in which the VM did not work) or a failover, with
+ * its period and the {@linkplain ShiftIndex.Head piece of history} that states it. The entries are kept in four
+ * parallel arrays, where each takes 24 bytes: a tenth of the parsed message.
+ */
 final class VmHistory {
 
     /** Numbers the VM in {@link ShiftIndex.Head#members}. */
@@ -22,7 +28,7 @@ final class VmHistory {
     private long[] sinceNanos = {};
     private long[] untilNanos = {};
     private int size;
-    private SoftReference<Resolved> resolved = new SoftReference<>(null);
+    private SoftReference<CachedTimeline> cache = new SoftReference<>(null);
 
     /**
      * One statement of a watch.
@@ -37,7 +43,7 @@ final class VmHistory {
         }
     }
 
-    private record Resolved(List<PeriodMap.Part<DownReason>> gaps, VmTimeline timeline) {}
+    private record CachedTimeline(List<PeriodMap.Part<DownReason>> gaps, VmTimeline timeline) {}
 
     VmHistory(int number) {
         this.number = number;
@@ -49,21 +55,21 @@ final class VmHistory {
 
     void add(ShiftIndex.Head watch, VmFact fact, Instant since, Instant until) {
         if (size == facts.length) {
-            resize();
+            resizeWithRoomToGrow();
         }
         watches[size] = watch;
         facts[size] = fact;
         sinceNanos[size] = nanos(since);
         untilNanos[size] = nanos(until);
         size++;
-        resolved.clear();
+        cache.clear();
     }
 
     private static long nanos(Instant time) {
         return Instant.EPOCH.until(time, ChronoUnit.NANOS);
     }
 
-    private void resize() {
+    private void resizeWithRoomToGrow() {
         int room = size + size / 4 + 4;
         watches = Arrays.copyOf(watches, room);
         facts = Arrays.copyOf(facts, room);
@@ -84,8 +90,8 @@ final class VmHistory {
         }
         if (kept < size) {
             size = kept;
-            resize();
-            resolved.clear();
+            resizeWithRoomToGrow();
+            cache.clear();
         }
     }
 
@@ -109,10 +115,10 @@ final class VmHistory {
 
     /** Returns the VM's timeline, which is kept until its entries or the gaps between watches change. */
     VmTimeline timeline(List<PeriodMap.Part<DownReason>> gaps) {
-        Resolved known = resolved.get();
+        CachedTimeline known = cache.get();
         if (known == null || !known.gaps.equals(gaps)) {
-            known = new Resolved(gaps, new VmTimeline(entries(), gaps));
-            resolved = new SoftReference<>(known);
+            known = new CachedTimeline(gaps, new VmTimeline(entries(), gaps));
+            cache = new SoftReference<>(known);
         }
         return known.timeline;
     }

@@ -238,14 +238,14 @@ public final class Affinity {
     }
 
     /** Scores placing a VM with the given VMs against the rules that are not enforced. Lower is better. */
-    int displeasure(VmId vm, Set<VmId> there) {
-        int displeasure = 0;
+    int softRulePenalty(VmId vm, Set<VmId> there) {
+        int penalty = 0;
         for (VmId other : ratherApart.of(vm).keySet()) {
-            displeasure += there.contains(other) ? 1 : 0;
+            penalty += there.contains(other) ? 1 : 0;
         }
         for (VmId other : ratherTogether.of(vm).keySet()) {
-            displeasure -= there.contains(other) ? 1 : 0;
+            penalty -= there.contains(other) ? 1 : 0;
         }
-        return displeasure;
+        return penalty;
     }
 }

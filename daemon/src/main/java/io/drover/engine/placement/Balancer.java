@@ -207,7 +207,7 @@ public final class Balancer {
     private boolean suits(VmSpec vm, Host source, Host target) {
         Preferences preferences = new Preferences(PlacementGroup.of(vm), all(), affinity);
         return Placement.preferenceRank(vm, target.id()) <= Placement.preferenceRank(vm, source.id())
-                && preferences.displeasure(target) <= preferences.displeasure(source)
+                && preferences.softRulePenalty(target) <= preferences.softRulePenalty(source)
                 && Placement.objections(vm, all(), affinity).apply(target).isEmpty();
     }
 

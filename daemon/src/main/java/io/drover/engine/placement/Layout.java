@@ -113,7 +113,7 @@ final class Layout {
     /** Takes the quick choice, unless the demand has wishes or that host is not sure to suit it. */
     private Optional<Host> shortcut(
             Demand demand, Function<Demand, Optional<Host>> quick, Supplier<Optional<Host>> thorough) {
-        if (!Preferences.areNone(demand.group(), affinity)) {
+        if (!Preferences.isIndifferent(demand.group(), affinity)) {
             return thorough.get();
         }
         Optional<Host> host = quick.apply(demand);

@@ -93,8 +93,8 @@ public final class Placement {
         Fit fit = new Fit(group, hosts, affinity, Set.of(own));
         return hosts.stream()
                 .filter(host -> host.id().equals(own))
-                .flatMap(source ->
-                        hosts.stream().filter(host -> preferences.asked().compare(host, source) < 0))
+                .flatMap(source -> hosts.stream()
+                        .filter(host -> preferences.byOperatorsWishes().compare(host, source) < 0))
                 .filter(host -> host.health() == HealthLevel.HEALTHY
                         && fit.refusal(host).isEmpty())
                 .sorted(preferences.spreading())
@@ -103,7 +103,7 @@ public final class Placement {
 
     /** Returns whether a VM would rather be on some hosts than on others. */
     public static boolean hasPreferences(VmSpec vm, Affinity affinity) {
-        return !Preferences.areNone(PlacementGroup.of(vm), affinity) || affinity.isGrouped(vm.id());
+        return !Preferences.isIndifferent(PlacementGroup.of(vm), affinity) || affinity.isGrouped(vm.id());
     }
 
     /** Returns a node's rank among the preferred owners. Unlisted nodes rank last. */

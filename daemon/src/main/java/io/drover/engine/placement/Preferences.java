@@ -7,9 +7,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What one group of VMs prefers, in this order: better health, a host that is known to suit it, more companions already
- * there, fewer VMs to move, the rules that are not enforced, and a higher rank among the preferred owners. Used by one
- * thread.
+ * Ranks the hosts that one group of VMs may use. Used by one thread. The first difference decides:
+ *
+ * <ol>
+ * <li>better health;
+ * <li>a better {@link #suitability};
+ * <li>more of the group's companions already there;
+ * <li>fewer VMs to move;
+ * <li>a lower {@link #softRulePenalty};
+ * <li>a higher rank among the preferred owners.
+ * </ol>
  */
 final class Preferences {
 
@@ -24,8 +31,11 @@ final class Preferences {
         this.wideRules = WideRule.of(group, hosts, affinity, false);
     }
 
-    /** Returns whether a group that no host has yet cares only about health and {@link #suitability}. */
-    static boolean areNone(PlacementGroup group, Affinity affinity) {
+    /**
+     * Returns whether only health and {@link #suitability} rank the hosts for a group that is not placed yet: the group
+     * is a single VM without companions, preferred owners or soft rules.
+     */
+    static boolean isIndifferent(PlacementGroup group, Affinity affinity) {
         VmSpec first = group.movers().get(0);
         return group.movers().size() == 1
                 && group.companions().isEmpty()
@@ -41,7 +51,7 @@ final class Preferences {
                         .filter(host.vms()::contains)
                         .count())
                 .thenComparingInt(host -> group.newTo(host).movers().size())
-                .thenComparing(asked());
+                .thenComparing(byOperatorsWishes());
     }
 
     /** Returns the worst grade that a host gets for the VMs that it does not have yet. */
@@ -54,9 +64,9 @@ final class Preferences {
         return worst;
     }
 
-    /** Sorts by what an operator has asked for alone: the rules that are not enforced, and then the preferred owners. */
-    Comparator<Host> asked() {
-        return Comparator.comparingInt(this::displeasure)
+    /** Sorts only by what an operator has set: the soft rules, and then the preferred owners. */
+    Comparator<Host> byOperatorsWishes() {
+        return Comparator.comparingInt(this::softRulePenalty)
                 .thenComparingInt(host -> Placement.preferenceRank(group, host.id()));
     }
 
@@ -68,11 +78,15 @@ final class Preferences {
                 .thenComparing(Host::id);
     }
 
-    /** Scores a host against the rules that are not enforced. Lower is better. */
-    int displeasure(Host host) {
+    /**
+     * Scores a host against the soft rules, which are the affinity rules that are not enforced. Each partner that
+     * should be apart, and each broken rule about racks or sites, adds one. Each partner that should be together
+     * subtracts one.
+     */
+    int softRulePenalty(Host host) {
         int sum = 0;
         for (VmSpec vm : group.movers()) {
-            sum += affinity.displeasure(vm.id(), host.vms());
+            sum += affinity.softRulePenalty(vm.id(), host.vms());
         }
         for (WideRule rule : wideRules) {
             sum += rule.objection(host.id()).isPresent() ? 1 : 0;

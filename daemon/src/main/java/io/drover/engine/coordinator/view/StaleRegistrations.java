@@ -9,20 +9,24 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds the registrations that a Hyper-V host has kept of a VM which was imported elsewhere in place. The host refuses to
- * receive such a VM, and starts it only if the registration has recovered, which no report tells. So no VM leaves its owner
- * for such a host, and no forecast counts on it. A VM that is down has nothing to lose, and tries it last. Pure.
+ * Finds stale registrations: what a Hyper-V host keeps of a VM that another host has imported from the same files.
+ * Pure.
  *
- * <p>A registration of an earlier definition bars its host outright: see {@link io.drover.model.report.HostAbilities#retired}.
+ * <p>Such a host refuses to receive the VM. It can start the VM only if the registration has recovered, which no report
+ * tells. So a VM that has an owner never leaves for that host, and no forecast counts on the host. A VM without an
+ * owner is down anyway, so it may be started there, but only after all other hosts.
+ *
+ * <p>A registration of an earlier definition bars its host outright: see {@link
+ * io.drover.model.report.HostAbilities#retired}.
  */
 public final class StaleRegistrations {
     private StaleRegistrations() {}
 
-    /** Returns the VMs that cannot go to a node, by the given records. */
+    /** Returns the VMs that cannot go to a node, because they have an owner and the node has a stale registration. */
     public static Set<VmId> barring(NodeView node, VmIndex vms) {
         return vms.node(node.id()).leftOver().stream()
                 .map(vms::get)
-                .filter(vm -> vm != null && isOwned(vm) && isOn(node, vm))
+                .filter(vm -> vm != null && isOwned(vm) && isStaleOn(node, vm))
                 .map(VmRecord::id)
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -37,7 +41,7 @@ public final class StaleRegistrations {
                 .toList();
     }
 
-    /** Returns whether a VM has an owner to lose. */
+    /** Returns whether a VM has an owner, so that a stale registration bars a host and does not just rank it last. */
     public static boolean isOwned(VmRecord vm) {
         return vm.phase() instanceof Phase.Placed || vm.phase() instanceof Phase.Migrating;
     }
@@ -45,13 +49,16 @@ public final class StaleRegistrations {
     /** Returns the nodes that have a stale registration of a VM. */
     public static Set<NodeId> nodes(ClusterView view, VmRecord vm) {
         return view.nodes().values().stream()
-                .filter(node -> isOn(node, vm))
+                .filter(node -> isStaleOn(node, vm))
                 .map(NodeView::id)
                 .collect(Collectors.toSet());
     }
 
-    /** The real registration of a VM that is off is with its last owner. One that never had an owner has no stale one. */
-    private static boolean isOn(NodeView node, VmRecord vm) {
+    /**
+     * Returns whether a node has the VM registered, but not in memory, while the record names another node. For a VM
+     * that is off, the record names the last owner. A VM that never had an owner has no stale registration.
+     */
+    private static boolean isStaleOn(NodeView node, VmRecord vm) {
         return node.guest(vm.id()).filter(guest -> !guest.isInMemory()).isPresent()
                 && vm.phase().node().filter(owner -> !owner.equals(node.id())).isPresent()
                 && node.report()
