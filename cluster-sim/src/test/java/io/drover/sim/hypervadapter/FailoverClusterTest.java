@@ -107,9 +107,9 @@ class FailoverClusterTest extends EstateFixture {
         assertThat(poll().volumes())
                 .containsExactly(new WindowsCluster.Volume("C:\\ClusterStorage\\Volume1", VolumeState.ONLINE));
         assertThat(smokeTest())
-                .containsEntry("a Windows failover cluster", "2 nodes, 1 roles, 1 volumes")
+                .containsEntry("a Windows failover cluster", "2 nodes, 1 role, 1 volume")
                 .containsEntry("the states in that cluster", "nodes {UP=2}, roles {ONLINE=1}, volumes {ONLINE=1}")
-                .containsEntry("the marks of clustered VMs", "1 VMs")
+                .containsEntry("the marks of clustered VMs", "1 VM")
                 .containsEntry(
                         "its signal networks",
                         "{NETWORK_UP=1} from 1 MSCluster_Network Role=3 State=3; 2 MSCluster_NetworkInterface State=3")

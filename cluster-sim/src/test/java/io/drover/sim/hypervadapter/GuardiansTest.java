@@ -26,7 +26,7 @@ class GuardiansTest extends EstateFixture {
         assertThat(lackOfHv2()).contains("lacks the key of its TPM");
         assertThat(management(site.one).survey(false).abilities().unread()).isEmpty();
         assertThat(objections()).containsExactly("KEY_MISSING");
-        assertThat(smokeTest()).containsEntry("the guardians of TPMs", "2 certificates with a private key, for 1 VMs");
+        assertThat(smokeTest()).containsEntry("the guardians of TPMs", "2 certificates with a private key, for 1 VM");
     }
 
     @Test

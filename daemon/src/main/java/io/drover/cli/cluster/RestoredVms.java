@@ -100,7 +100,7 @@ final class RestoredVms {
                         client,
                         requests,
                         () -> command.context(false),
-                        done -> command.program().note(done + " of " + vms.size() + " VMs done"))
+                        done -> command.program().note(done + " of " + Summaries.count(vms.size(), "VM") + " done"))
                 .iterator();
         Map<VmSpec, VmResult> byVm = new HashMap<>();
         vms.forEach(vm -> byVm.put(vm, results.next()));

@@ -20,7 +20,7 @@ record AdapterReads(HypervHypervisor adapter) {
         Map<String, Supplier<String>> reads = new LinkedHashMap<>();
         reads.put(
                 "the capacity of the host", () -> ByteCount.text(adapter.facts().memory()) + " of memory");
-        reads.put("the states of all VMs", () -> adapter.guests().size() + " VMs");
+        reads.put("the states of all VMs", () -> Summaries.count(adapter.guests().size(), "VM"));
         reads.put("the load of the host", () -> ByteCount.text(adapter.load().memoryFree()) + " free");
         reads.put("the storage of all VMs", this::storage);
         reads.put("the health checks", this::health);

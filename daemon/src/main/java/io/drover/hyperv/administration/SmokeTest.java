@@ -147,7 +147,7 @@ public final class SmokeTest implements AutoCloseable {
         SYSTEM_CLASSES.forEach(each -> ask("A", each, () -> count(CimNamespace.CIMV2, each)));
         ask("A", "the cluster service", () -> new ClusterService(calls).isRunning() ? "runs" : "does not run");
         CLASSES.forEach(each -> ask("C", each, () -> count(CimNamespace.VIRTUALIZATION, each)));
-        ask("C", "GetSummaryInformation", () -> new Inventory(calls).systems().size() + " VMs");
+        ask("C", "GetSummaryInformation", () -> Summaries.count(new Inventory(calls).systems().size(), "VM"));
         new AdapterReads(adapter).all().forEach((name, read) -> ask("C", name, read::get));
         ask(
                 "C",
@@ -276,7 +276,7 @@ public final class SmokeTest implements AutoCloseable {
                 .flatMap(vm ->
                         Stream.concat(vm.devices().stream(), vm.isReplica() ? Stream.of("replica") : Stream.empty()))
                 .collect(Collectors.groupingBy(device -> device, TreeMap::new, Collectors.counting()));
-        return vms.size() + " VMs, "
+        return Summaries.count(vms.size(), "VM") + ", "
                 + vms.stream().filter(vm -> !vm.traits().isKnown()).count() + " unreadable, "
                 + vms.stream().filter(vm -> !vm.guestName().isEmpty()).count() + " with a guest's name; " + counts;
     }
@@ -294,7 +294,7 @@ public final class SmokeTest implements AutoCloseable {
                         "the host lists no guardian of VM '" + vm.name() + "' (expected unless it is shielded)");
             }
         }
-        return own.size() + " certificates with a private key, for " + vms.size() + " VMs";
+        return Summaries.count(own.size(), "certificate") + " with a private key, for " + Summaries.count(vms.size(), "VM");
     }
 
     private String noVm() {

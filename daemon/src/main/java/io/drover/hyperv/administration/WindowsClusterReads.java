@@ -59,7 +59,7 @@ final class WindowsClusterReads {
         for (Signal signal : Signal.values()) {
             reads.put("its signal " + signal.name().toLowerCase(Locale.ROOT), () -> onNode(_ -> signal(signal)));
         }
-        reads.put("the marks of clustered VMs", () -> cluster.marked().size() + " VMs");
+        reads.put("the marks of clustered VMs", () -> Summaries.count(cluster.marked().size(), "VM"));
         reads.put("the disks in storage pools", this::disks);
         return reads;
     }
@@ -82,8 +82,8 @@ final class WindowsClusterReads {
             throw new Unexpected("it answers, but the cluster service is disabled or not listed");
         }
         roles.stream().flatMap(Optional::stream).findFirst().ifPresent(role -> cluster.owners(role.name()));
-        return found.nodes().size() + " nodes, " + roles.size() + " roles, "
-                + found.volumes().size() + " volumes";
+        return Summaries.count(found.nodes().size(), "node") + ", " + Summaries.count(roles.size(), "role") + ", "
+                + Summaries.count(found.volumes().size(), "volume");
     }
 
     private String states(WindowsCluster found) {
