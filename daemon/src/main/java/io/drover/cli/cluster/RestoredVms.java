@@ -7,6 +7,7 @@ import io.drover.cli.command.WriteCommand;
 import io.drover.client.AddedVms;
 import io.drover.client.ClusterClient;
 import io.drover.model.problem.RefusalCode;
+import io.drover.model.text.Summaries;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.DesiredState;

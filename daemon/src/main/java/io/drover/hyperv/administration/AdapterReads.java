@@ -5,6 +5,7 @@ import io.drover.hypervisor.HostManagement;
 import io.drover.model.node.HostAspect;
 import io.drover.model.node.HostFinding;
 import io.drover.model.text.ByteCount;
+import io.drover.model.text.Summaries;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,8 @@ record AdapterReads(HypervHypervisor adapter) {
         Map<String, Supplier<String>> reads = new LinkedHashMap<>();
         reads.put(
                 "the capacity of the host", () -> ByteCount.text(adapter.facts().memory()) + " of memory");
-        reads.put("the states of all VMs", () -> Summaries.count(adapter.guests().size(), "VM"));
+        reads.put(
+                "the states of all VMs", () -> Summaries.count(adapter.guests().size(), "VM"));
         reads.put("the load of the host", () -> ByteCount.text(adapter.load().memoryFree()) + " free");
         reads.put("the storage of all VMs", this::storage);
         reads.put("the health checks", this::health);

@@ -34,6 +34,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.Mounts;
 import io.drover.model.report.HostedVm;
 import io.drover.model.report.Survey;
+import io.drover.model.text.Summaries;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.MobilityLimit;
 import java.time.Duration;
@@ -147,7 +148,10 @@ public final class SmokeTest implements AutoCloseable {
         SYSTEM_CLASSES.forEach(each -> ask("A", each, () -> count(CimNamespace.CIMV2, each)));
         ask("A", "the cluster service", () -> new ClusterService(calls).isRunning() ? "runs" : "does not run");
         CLASSES.forEach(each -> ask("C", each, () -> count(CimNamespace.VIRTUALIZATION, each)));
-        ask("C", "GetSummaryInformation", () -> Summaries.count(new Inventory(calls).systems().size(), "VM"));
+        ask(
+                "C",
+                "GetSummaryInformation",
+                () -> Summaries.count(new Inventory(calls).systems().size(), "VM"));
         new AdapterReads(adapter).all().forEach((name, read) -> ask("C", name, read::get));
         ask(
                 "C",
@@ -294,7 +298,8 @@ public final class SmokeTest implements AutoCloseable {
                         "the host lists no guardian of VM '" + vm.name() + "' (expected unless it is shielded)");
             }
         }
-        return Summaries.count(own.size(), "certificate") + " with a private key, for " + Summaries.count(vms.size(), "VM");
+        return Summaries.count(own.size(), "certificate") + " with a private key, for "
+                + Summaries.count(vms.size(), "VM");
     }
 
     private String noVm() {

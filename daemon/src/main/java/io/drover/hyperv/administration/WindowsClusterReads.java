@@ -15,6 +15,7 @@ import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimResult;
 import io.drover.model.settings.Signal;
+import io.drover.model.text.Summaries;
 import io.drover.model.windows.ObservedPart;
 import io.drover.model.windows.RoleFacts;
 import io.drover.model.windows.RoleState;
@@ -59,7 +60,9 @@ final class WindowsClusterReads {
         for (Signal signal : Signal.values()) {
             reads.put("its signal " + signal.name().toLowerCase(Locale.ROOT), () -> onNode(_ -> signal(signal)));
         }
-        reads.put("the marks of clustered VMs", () -> Summaries.count(cluster.marked().size(), "VM"));
+        reads.put(
+                "the marks of clustered VMs",
+                () -> Summaries.count(cluster.marked().size(), "VM"));
         reads.put("the disks in storage pools", this::disks);
         return reads;
     }
