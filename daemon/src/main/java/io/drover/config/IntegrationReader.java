@@ -77,7 +77,10 @@ public record IntegrationReader(Integration integration, Optional<Path> caFile) 
         }
     }
 
-    /** An integration has the contents where agent.yaml has a file. */
+    /**
+     * Words a problem. It drops "File" from keys, because an integration has the contents where agent.yaml names a
+     * file.
+     */
     private static String text(ConfigProblem problem) {
         return ((problem.key().isEmpty() ? "it " : problem.key() + ": ") + problem.what() + " (expected: "
                         + problem.expected() + ")")

@@ -23,7 +23,7 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom somebody else's server must have its certificate from. There is no trust-all mode.
+ * The authorities that may issue the certificate of a server outside the cluster. There is no trust-all mode.
  *
  * @param caFile empty for the authorities that this system trusts
  */

@@ -220,14 +220,19 @@ public final class Recovery {
         return new Write(next, isResuming, false);
     }
 
-    /** A guest that is still here to take back is not lost, whatever the target had to assume. */
+    /**
+     * Returns the failure that the target's note names, but never a loss: the guest is still here, whatever the target
+     * had to assume.
+     */
     private static AttemptFailure ofNote(MigrationResult note) {
         MigrationResult.Outcome outcome =
                 note.outcome() == MigrationResult.Outcome.LOST ? MigrationResult.Outcome.FAILED : note.outcome();
         return new AttemptFailure(outcome, note.reason(), note.remedy(), note.retryable());
     }
 
-    /** Neither node has the guest. It is unknown whether the move or a host restart caused that. */
+    /**
+     * Takes the VM back as lost, because neither node has the guest. The move or a host's restart may have caused that.
+     */
     private static Verdict takeBackNothing(Attempt attempt, VmRecord record) {
         String why = record.lastMigration().map(MigrationResult::reason).orElse("");
         AttemptFailure ending =

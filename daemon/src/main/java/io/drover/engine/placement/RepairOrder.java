@@ -19,7 +19,7 @@ final class RepairOrder {
     private final Map<VmId, NodeId> at = new HashMap<>();
     private final Affinity affinity;
 
-    private record Going(List<Piece> members, Host target) {}
+    private record UnitMove(List<Piece> members, Host target) {}
 
     RepairOrder(List<Host> hosts, Affinity affinity) {
         this.affinity = affinity;
@@ -28,7 +28,7 @@ final class RepairOrder {
 
     /** Returns the steps in such an order, or empty if there is none. */
     Optional<List<Step>> of(List<RepairUnit> units, Option[] chosen) {
-        List<Going> waiting = new ArrayList<>();
+        List<UnitMove> waiting = new ArrayList<>();
         for (int i = 0; i < units.size(); i++) {
             for (Piece member : units.get(i).members()) {
                 member.at().ifPresent(node -> at.put(member.vm().id(), node));
@@ -39,19 +39,19 @@ final class RepairOrder {
                         .filter(member -> member.at().isPresent()
                                 && !option.placeOf(member).equals(member.at()))
                         .toList();
-                waiting.add(new Going(movers, option.target().get()));
+                waiting.add(new UnitMove(movers, option.target().get()));
             }
         }
         List<Step> steps = new ArrayList<>();
-        boolean goesOn = true;
-        while (goesOn && !waiting.isEmpty()) {
-            goesOn = false;
-            for (Iterator<Going> left = waiting.iterator(); left.hasNext(); ) {
-                Going next = left.next();
-                Optional<List<PlanChecker.Move>> moves = made(next.members(), next.target());
+        boolean hasProgressed = true;
+        while (hasProgressed && !waiting.isEmpty()) {
+            hasProgressed = false;
+            for (Iterator<UnitMove> left = waiting.iterator(); left.hasNext(); ) {
+                UnitMove next = left.next();
+                Optional<List<PlanChecker.Move>> moves = tryMoves(next.members(), next.target());
                 if (moves.isPresent()) {
                     left.remove();
-                    goesOn = true;
+                    hasProgressed = true;
                     if (!moves.get().isEmpty()) {
                         steps.add(new Step(moves.get(), next.target().id()));
                     }
@@ -62,7 +62,7 @@ final class RepairOrder {
     }
 
     /** Applies all of a unit's moves, or none if any is impossible now. */
-    private Optional<List<PlanChecker.Move>> made(List<Piece> movers, Host target) {
+    private Optional<List<PlanChecker.Move>> tryMoves(List<Piece> movers, Host target) {
         List<PlanChecker.Move> moves = new ArrayList<>();
         long needed = 0;
         for (Piece member : movers) {

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A rule about racks or sites, as one party of VMs sees it.
+ * A rule about racks or sites, as one group of VMs sees it.
  *
  * @param partners the nodes of the rule's other VMs, each with one of the VMs on it
  */
 record WideRule(AffinityRule rule, Racks racks, Map<NodeId, VmId> partners) {
 
-    /** Returns the enforced or the other wide rules that name a member of the party. */
+    /** Returns the enforced or the other wide rules that name a member of the group. */
     static List<WideRule> of(PlacementGroup group, Collection<Host> hosts, Affinity affinity, boolean enforced) {
         if (!affinity.hasWideRules()) {
             return List.of();
@@ -32,7 +32,10 @@ record WideRule(AffinityRule rule, Racks racks, Map<NodeId, VmId> partners) {
                 .toList();
     }
 
-    /** A VM must be avoided wherever it may run. It attracts others only where it will stay. */
+    /**
+     * Returns the nodes of the rule's other VMs. A VM to keep away from counts wherever it may run, and a VM to stay
+     * with counts only where it will remain.
+     */
     private static Map<NodeId, VmId> partners(AffinityRule rule, PlacementGroup group, Collection<Host> hosts) {
         boolean separates = rule.kind() == AffinityRule.Kind.SEPARATE;
         Map<NodeId, VmId> found = new TreeMap<>();
@@ -49,7 +52,7 @@ record WideRule(AffinityRule rule, Racks racks, Map<NodeId, VmId> partners) {
         return found;
     }
 
-    /** Returns how the party would break the rule on a node, or empty if it would not. */
+    /** Returns how the group would break the rule on a node, or empty if it would not. */
     Optional<Obstacle> objection(NodeId node) {
         Optional<VmId> near = partners.entrySet().stream()
                 .filter(partner -> racks.share(rule.scope(), node, partner.getKey()))

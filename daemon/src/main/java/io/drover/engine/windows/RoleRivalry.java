@@ -46,6 +46,7 @@ final class RoleRivalry {
     boolean mayBeCrowdedOut(Role role) {
         MoveQuestion move = Objects.requireNonNull(moves.get(role));
         long own = move.vm().memory();
+        // The memory that other roles must take so that no suitable node has room left for this role.
         long toFill = 0;
         List<Host> suitable = new ArrayList<>();
         for (Host host : hosts) {
@@ -64,6 +65,7 @@ final class RoleRivalry {
         return toFill <= rivals;
     }
 
+    /** Returns the nodes that would accept a role and have the memory for it. */
     private List<Host> takers(Map.Entry<Role, MoveQuestion> role) {
         return takers.computeIfAbsent(
                 role.getKey(),

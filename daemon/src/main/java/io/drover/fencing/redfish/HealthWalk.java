@@ -64,7 +64,7 @@ final class HealthWalk {
 
     private boolean isOver;
 
-    /** A part that the account may not read does not count: that would never change. */
+    /** Whether a read has failed for now. A part that the account may not read does not count, because that would last. */
     private boolean isUnanswered;
 
     private HealthWalk(Session session, JsonNode root) {

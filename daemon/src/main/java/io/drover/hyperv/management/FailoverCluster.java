@@ -94,7 +94,10 @@ public final class FailoverCluster {
         }
     }
 
-    /** Returns what was last known if the host does not answer at all, which its probes report. */
+    /**
+     * Returns whether the cluster service is enabled. If the host does not answer at all, returns the last answer,
+     * because the host's health checks report that failure.
+     */
     private Membership askService() {
         try {
             membership = service.isEnabled() ? Membership.MEMBER : Membership.OUTSIDE;
@@ -104,7 +107,10 @@ public final class FailoverCluster {
         return membership;
     }
 
-    /** A provider that is missing or lists no cluster may be damaged, so the service has to agree once. */
+    /**
+     * Returns the cluster's row, or empty outside a cluster. A provider that is missing or lists no cluster may be
+     * damaged, so this throws unless the cluster service has once confirmed that the host is outside.
+     */
     private Optional<CimInstance> cluster() {
         Optional<CimInstance> found =
                 calls.listIfKnown("the Windows cluster", query("SELECT * FROM MSCluster_Cluster")).stream()
@@ -140,7 +146,10 @@ public final class FailoverCluster {
                         || ClusterCodes.role(ClusterCodes.of(group, "State")).isAtRest());
     }
 
-    /** Nodes and roles matter even if the volumes cannot be read. Those that were last listed are unknown then. */
+    /**
+     * Returns the shared volumes. If they cannot be read, returns those last listed as unknown, because nodes and roles
+     * still matter.
+     */
     private List<WindowsCluster.Volume> volumes() {
         try {
             List<CimInstance> rows = windows.list("SELECT Name,FaultState FROM MSCluster_ClusterSharedVolume");
@@ -311,7 +320,10 @@ public final class FailoverCluster {
         });
     }
 
-    /** A paused node that owns nothing needs none, and the storage repair after its own reboot would refuse it. */
+    /**
+     * Returns whether the node has to be asked to drain. A paused node that owns nothing does not, and the storage
+     * repair after its reboot would refuse the request.
+     */
     private boolean needsDrain(WindowsNodeState state) {
         if (state == WindowsNodeState.PAUSED || state == WindowsNodeState.DRAINED) {
             return !windows.list(
@@ -321,7 +333,7 @@ public final class FailoverCluster {
         return state != WindowsNodeState.DRAINING;
     }
 
-    /** A role may run only where all its resources may. */
+    /** Returns a role's preferred and possible owners. A role may run only where all its resources may. */
     public WindowsRole.Owners owners(String role) {
         List<String> preferred = windows.invoke(
                         CimInvocation.of(reference("MSCluster_ResourceGroup", role), "GetPreferredOwners"))
@@ -342,7 +354,10 @@ public final class FailoverCluster {
                 .toList();
     }
 
-    /** Looks at the group itself, because it may have changed, and a coordinator of an earlier version does not. */
+    /**
+     * Removes a role and keeps its VM, or refuses. It reads the role's resources anew, because they may have changed
+     * since the request.
+     */
     void removeRole(String role) {
         RoleRemoval removal = RoleRemoval.of(role, resources(role));
         if (removal instanceof RoleRemoval.Refused refused) {

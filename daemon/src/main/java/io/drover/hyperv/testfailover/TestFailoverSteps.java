@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The steps of one test failover, and what follows from them for each host. A trial that has failed leaves its VM as it is,
- * and the next one makes another.
+ * The steps of one test failover, and what follows from them for each host. A step that has failed leaves its scratch
+ * VM as it is, and later steps create another VM.
  */
 public final class TestFailoverSteps {
     private static final String SCRATCH_VM = "scratch VM";
@@ -195,7 +195,10 @@ public final class TestFailoverSteps {
         return retire(waits && importOnOwner(vm, old, owner), vm, old, owner);
     }
 
-    /** The right is optional, so a host without it does not fail. */
+    /**
+     * Has the file server close a test file. A host without the right to do so skips the step, because the right is
+     * optional.
+     */
     private void closeHandle(ScratchMoves vm, TestFailoverHost host) {
         String obstacle = (host.name().equals(first.name()) ? plan.ofFirst() : plan.ofSecond()).handleObstacle();
         if (!obstacle.isEmpty()) {
@@ -222,7 +225,10 @@ public final class TestFailoverSteps {
         return isImported && log.step(RETIREMENT, old.name(), () -> vm.retire(old, owner));
     }
 
-    /** A host whose service has been away finds its definition gone. Only the VM's return shows that nothing is left. */
+    /**
+     * Fails a VM over while the first host's service is stopped, and then back. Returns whether both succeeded: only
+     * the VM's return shows that the first host has kept nothing of it.
+     */
     private boolean deadHost() {
         ScratchMoves vm = newVm();
         boolean isImported = start(vm, first)
@@ -234,7 +240,10 @@ public final class TestFailoverSteps {
         return retire(isImported, vm, first, second) && retire(importOnOwner(vm, second, first), vm, second, first);
     }
 
-    /** If the service is not started here, the clean-up starts it. */
+    /**
+     * Runs a step while the first host's service is stopped. If the service does not start again here, the clean-up
+     * starts it.
+     */
     @CanIgnoreReturnValue
     private String whileDead(ScratchMoves vm, Supplier<String> meanwhile) {
         try {

@@ -60,7 +60,10 @@ public record PartialReport(long base, Set<Part> omitted, List<Integer> changedG
         return new PartialReport(base.sequence(), omitted, positions, rest.build());
     }
 
-    /** Single guests are replaced, so only a list of another length is sent whole. */
+    /**
+     * Returns the value that must be equal for a part to be omitted. For the guests that is only their number, because
+     * single guests are replaced.
+     */
     private static Function<NodeReport, Object> comparedBy(Part part) {
         return switch (part) {
             case GUESTS -> report -> report.guests().size();

@@ -27,7 +27,10 @@ public final class DurationText {
 
     private DurationText() {}
 
-    /** A comma before three digits may separate thousands, so it is not taken for a decimal mark. */
+    /**
+     * Returns the pattern of an optional number with one of these units. A comma before three digits may separate
+     * thousands, so it is not taken for a decimal mark.
+     */
     private static String part(String units) {
         return "(?:(\\d{1,9}(?:\\.\\d{1,3}|,\\d{1,2})?)\\h*(?:" + units + ")(?![a-z])\\h*)?";
     }

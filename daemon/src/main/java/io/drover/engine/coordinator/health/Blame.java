@@ -23,7 +23,7 @@ import java.util.TreeMap;
 
 /**
  * Finds the hosts on which starts and moves keep failing. A failure counts against a host only when the same VM has then
- * run on another, since the VM itself may be at fault. One guest that begins to run on the host clears it. Not
+ * run on another, since the VM itself may be at fault. Any guest that begins to run on a host clears the host. Not
  * thread-safe.
  */
 final class Blame {
@@ -38,7 +38,9 @@ final class Blame {
      */
     private record Miss(NodeId host, long incarnation, NodeId from, Instant at) {}
 
+    /** The misses of VMs that have not yet run on another host. */
     private final Map<VmId, Miss> unproved = new HashMap<>();
+    /** The misses that count against their hosts. */
     private final Map<VmId, Miss> proved = new TreeMap<>();
     private VmIndex earlier = VmIndex.EMPTY;
 
@@ -82,6 +84,7 @@ final class Blame {
         return isGivenBack ? before.phase().node() : Optional.empty();
     }
 
+    /** Clears the host on which a VM has begun to run, and proves the VM's miss on another host. */
     private void noteArrival(VmRecord vm, ClusterView view) {
         if (!(vm.phase() instanceof Phase.Placed placed) || !Reports.isRunningOn(view, vm.id(), placed.owner())) {
             return;

@@ -35,7 +35,10 @@ final class UpdateResults {
                 .orElse(report);
     }
 
-    /** An agent forgets the result when its host boots, so the record keeps it. */
+    /**
+     * Returns the report with whether the update is applied, and in which boot a reboot is pending. An agent forgets
+     * both when its host boots, so the record keeps them.
+     */
     private static TurnReport withResult(TurnQuestions turn, String bootId) {
         TurnReport report = turn.report();
         Optional<String> thisBoot = Optional.of(bootId);

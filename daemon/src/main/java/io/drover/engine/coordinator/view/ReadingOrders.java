@@ -13,7 +13,8 @@ public final class ReadingOrders {
     }
 
     /**
-     * Changes when a turn begins, when a command or a reboot has been permitted, and when the host has been resumed. It
+     * Returns the name of the point that a rolling update has reached, or an empty text outside a turn. The name
+     * changes when a turn begins, when a command or a reboot has been permitted, and when the host has been resumed. It
      * follows from the records alone, so a new coordinator accepts the same readings.
      */
     static String occasion(ClusterView view) {

@@ -61,7 +61,10 @@ public final class Reports {
                         .isPresent();
     }
 
-    /** Whether a VM is to stay saved. Its host reports that somebody has started it before it has changed the record. */
+    /**
+     * Whether a VM is to stay saved. A VM that somebody has started is not, even before its host has changed the
+     * record.
+     */
     public static boolean isKeptSaved(ClusterView view, VmRecord vm) {
         boolean runs = vm.phase()
                 .node()
