@@ -42,6 +42,7 @@ final class Blame {
     private final Map<VmId, Miss> unproved = new HashMap<>();
     /** The misses that count against their hosts. */
     private final Map<VmId, Miss> proved = new TreeMap<>();
+
     private VmIndex earlier = VmIndex.EMPTY;
 
     /** Takes in the next view, and returns the evidence against each host. */
