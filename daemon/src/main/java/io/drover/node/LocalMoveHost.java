@@ -8,25 +8,18 @@ import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.VmSpec;
-import io.drover.node.guests.GuestKeeper;
 import io.drover.node.move.MoveHost;
 import io.drover.node.port.Permit;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Answers what migrations ask about this node. Runs on the node's loop. */
 final class LocalMoveHost implements MoveHost {
     private final Node node;
-    private @Nullable GuestKeeper keeper;
+
     private Optional<NodeRecord> record = Optional.empty();
 
     LocalMoveHost(Node node) {
         this.node = node;
-    }
-
-    /** Sets the keeper that manages the guests now that the node has joined. */
-    void keeperIs(GuestKeeper next) {
-        keeper = next;
     }
 
     void recordIs(Optional<NodeRecord> next) {
@@ -45,7 +38,9 @@ final class LocalMoveHost implements MoveHost {
 
     @Override
     public ClusterSettings settings() {
-        return keeper == null ? ClusterSettings.UNSTORED : keeper.settings();
+        return node.standing() instanceof Standing.Joined joined
+                ? joined.keeper().settings()
+                : ClusterSettings.UNSTORED;
     }
 
     @Override
@@ -60,43 +55,40 @@ final class LocalMoveHost implements MoveHost {
 
     @Override
     public Optional<String> notAccepting() {
-        if (keeper == null) {
+        if (!(node.standing() instanceof Standing.Joined joined)) {
             return Optional.of("the node has not joined yet");
         }
         return record.filter(own -> own.mode() == NodeMode.PAUSED && !own.isPausedByUpdate())
                         .isPresent()
                 ? Optional.of("the node is paused")
-                : keeper.notReceiving();
+                : joined.keeper().notReceiving();
     }
 
     @Override
     public boolean isLeaseHeld() {
-        return keeper != null && keeper.isLeaseHeld();
+        return node.standing() instanceof Standing.Joined joined
+                && joined.keeper().isLeaseHeld();
     }
 
     @Override
     public Permit permit() {
-        return keeper == null ? () -> false : keeper.permit();
+        return node.standing() instanceof Standing.Joined joined
+                ? joined.keeper().permit()
+                : () -> false;
     }
 
     @Override
     public void began(VmSpec vm) {
-        feed(new NodeEvent.MigrationBegan(vm));
+        node.standing().feed(new NodeEvent.MigrationBegan(vm));
     }
 
     @Override
     public void holds(VmId vm) {
-        feed(new NodeEvent.MigrationHolds(vm));
+        node.standing().feed(new NodeEvent.MigrationHolds(vm));
     }
 
     @Override
     public void ended(VmId vm) {
-        feed(new NodeEvent.MigrationEnded(vm));
-    }
-
-    private void feed(NodeEvent event) {
-        if (keeper != null) {
-            keeper.feed(event);
-        }
+        node.standing().feed(new NodeEvent.MigrationEnded(vm));
     }
 }

@@ -29,15 +29,13 @@ import io.drover.node.lease.NodeLease;
 import io.drover.node.move.MovePorts;
 import io.drover.node.move.Moves;
 import io.drover.node.move.StorageMoves;
-import io.drover.node.port.LocalServer;
 import io.drover.node.port.Loop;
 import io.drover.node.seat.CoordinatorSeat;
 import io.drover.node.seat.FencingRunner;
-import io.drover.node.update.HostAnswers;
-import io.drover.node.update.HostTasks;
+import io.drover.node.update.RollingUpdateLeader;
+import io.drover.node.update.UpdateParts;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,16 +43,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a node's agent: it joins, manages its guests, reports, and takes part in the election. Runs on the node's
- * loop unless noted otherwise.
+ * One run of a node's agent: it joins, manages its guests, reports, and takes part in the election. {@link Standing}
+ * has its states. Runs on the node's loop unless noted otherwise.
  */
 public final class Node {
     /** How long {@link #stop} may take, including the wait for this node's vote to be handed over. */
@@ -79,20 +74,19 @@ public final class Node {
     private final QuorumHandOver handOver;
     private final ShutdownReadiness shutdown;
     private final Reporting reporting;
+    private final UpdateParts updates;
+    private final RollingUpdateLeader updateLeader;
     private final LocalMoveHost moveHost = new LocalMoveHost(this);
 
-    private final List<Consumer<ClusterSettings>> settingsListeners = new ArrayList<>();
-    private volatile @Nullable GuestKeeper keeper;
-    private volatile @Nullable HostFacts facts;
+    private volatile Standing standing = new Standing.NotJoined();
+    private volatile Optional<HostFacts> facts = Optional.empty();
     private volatile Optional<String> hypervisorFailure = Optional.empty();
-
-    private volatile boolean isMember;
-    private volatile long incarnation;
 
     /**
      * Creates a node that has not joined yet.
      *
      * @param lease the node's lease and voter, which do not wait for the node
+     * @param updates the node's part in rolling updates
      * @param decide the engine: {@code Coordinator.decide}
      * @param probes supplies the current probe results
      * @param fatal receives the reason when the process must exit
@@ -101,6 +95,7 @@ public final class Node {
             Identity self,
             NodePorts ports,
             LeaseParts lease,
+            UpdateParts updates,
             Function<ClusterView, List<Proposal>> decide,
             Supplier<List<ProbeStatus>> probes,
             ExitListener fatal) {
@@ -109,8 +104,9 @@ public final class Node {
         this.loop = ports.loop();
         this.store = ports.coordination().records();
         this.lease = lease;
+        this.updates = updates;
         this.records = new RecordReader(loop, store, ports.log(), lease.keeper()::isUnattended);
-        this.joining = new Joining(self, ports, records, this::begin, this::fenced, this::keptOut, fatal);
+        this.joining = new Joining(self, ports, records, this::begin, this::hintAtFencing, this::keptOut, fatal);
         this.seat = new CoordinatorSeat(
                 loop,
                 store,
@@ -137,7 +133,7 @@ public final class Node {
                 loop,
                 store,
                 ports.log(),
-                this::guestsToMove,
+                () -> standing.guestsToMove(),
                 this::mayStay,
                 this::hasLostLease,
                 this::changed);
@@ -147,73 +143,11 @@ public final class Node {
                 store,
                 () -> loop.instant().minus(lease.keeper().clockAhead()),
                 lease.keeper()::isVoteNeeded);
-        this.handOver = new QuorumHandOver(loop, lease.keeper(), departure);
+        this.handOver = new QuorumHandOver(loop, lease.keeper(), departure, ports.parts()::server);
         this.shutdown = new ShutdownReadiness(leave, handOver, self.isWitness(), this::pollGuestsToMove);
-        this.reporting = new Reporting(self, ports, lease, probes, seat, neighbours, moves, storageMoves, leave);
-        closedFor(lease.disk()::listTrouble);
-    }
-
-    /**
-     * Closes the node to new VMs while the supplier returns a reason. Existing VMs stay. Call before starting.
-     *
-     * @param why see {@link io.drover.model.report.HealthReport#closedFor}; called on the node's loop, must not block
-     */
-    public void closedFor(Supplier<Optional<String>> why) {
-        reporting.closedFor(why);
-    }
-
-    /**
-     * Notes the {@linkplain io.drover.model.report.NodeReport#loginServers domain controllers} that the node needs.
-     * Thread-safe.
-     */
-    public void loginServersAre(List<String> names) {
-        reporting.loginServersAre(names);
-    }
-
-    /**
-     * Sets the source of {@link io.drover.model.report.HostAbilities#hasTestedPlannedFailover}. Call it before
-     * {@link #start}.
-     *
-     * @param hasPassed called on the node's loop for each report, must not block
-     */
-    public void plannedFailoverIsTested(BooleanSupplier hasPassed) {
-        reporting.plannedFailoverIsTested(hasPassed);
-    }
-
-    /**
-     * Sets the source of {@link io.drover.model.report.HealthReport#undeliveredAlerts}. Call it before {@link #start}.
-     *
-     * @param troubles called on the node's loop for each report, must not block
-     */
-    public void undeliveredAlertsAre(Supplier<Map<String, String>> troubles) {
-        reporting.undeliveredAlertsAre(troubles);
-    }
-
-    /** See {@link io.drover.model.report.NodeReport#ensembleSize}. Thread-safe. */
-    public void ensembleSizeIs(int size) {
-        reporting.ensembleSizeIs(size);
-    }
-
-    /** Has the cluster's settings told when they are read and when they change. Call it before {@link #start}. */
-    public void tellSettingsTo(Consumer<ClusterSettings> listener) {
-        settingsListeners.add(listener);
-    }
-
-    /** Has rolling updates include this host, with these chores. Call it before {@link #start}. */
-    public void updateHostBy(HostTasks tasks) {
-        tellSettingsTo(tasks::settingsAre);
-        reporting.updatesHost();
-    }
-
-    /** Has this host answer the questions of its turns in rolling updates. Call it before {@link #start}. */
-    public void answerUpdatesBy(HostAnswers answers) {
-        tellSettingsTo(answers::settingsAre);
-        reporting.updatesAre(answers::facts);
-    }
-
-    /** Names the server that a host shutdown withdraws. Call it before {@link #start}. */
-    public void serverIs(LocalServer server) {
-        handOver.serverIs(server);
+        this.reporting =
+                new Reporting(self, ports, lease, updates, probes, seat, neighbours, moves, storageMoves, leave);
+        this.updateLeader = new RollingUpdateLeader(loop, seat, updates.leader(), ports.log());
     }
 
     /** Returns the id of the host's current boot; empty if unknown. */
@@ -235,7 +169,7 @@ public final class Node {
 
     /** Returns the host facts read at startup, or empty before that. Thread-safe. */
     public Optional<HostFacts> facts() {
-        return Optional.ofNullable(facts);
+        return facts;
     }
 
     /** Returns why the hypervisor does not answer, while that keeps the node from joining. Thread-safe. */
@@ -245,7 +179,11 @@ public final class Node {
 
     /** Returns the incarnation the node last joined as, or 0 before it joins. Thread-safe. */
     public long incarnation() {
-        return incarnation;
+        return standing.incarnation();
+    }
+
+    Standing standing() {
+        return standing;
     }
 
     /** Returns the node's latest report; empty before its first. Thread-safe. */
@@ -255,65 +193,51 @@ public final class Node {
 
     /** See {@link GuestKeeper#recentPolls}. Thread-safe. */
     public List<GuestPoll> recentPolls() {
-        return Optional.ofNullable(keeper).map(GuestKeeper::recentPolls).orElse(List.of());
+        return standing instanceof Standing.Joined joined ? joined.keeper().recentPolls() : List.of();
     }
 
     /** Returns whether the node is currently a member. Thread-safe. */
     public boolean isMember() {
-        return isMember;
+        return standing instanceof Standing.Member;
     }
 
     /** Returns whether the node has polled its hypervisor and has no work in progress. */
     public boolean isAtRest() {
-        return isMember
-                && keeper != null
-                && keeper.hasLooked()
-                && keeper.isIdle()
-                && !keeper.holdsHandOver()
+        return standing instanceof Standing.Member member
+                && member.keeper().hasLooked()
+                && member.keeper().isIdle()
+                && !member.keeper().holdsHandOver()
                 && moves.isIdle()
                 && !leave.isLeaving();
     }
 
     /** Returns the new guests that are to be added to the cluster by themselves. */
     public List<VmId> guestsToAdd() {
-        return keeper == null ? List.of() : keeper.toBeAdded();
+        return standing instanceof Standing.Joined joined ? joined.keeper().toBeAdded() : List.of();
     }
 
-    private List<VmId> guestsInMemory() {
-        return keeper == null
-                ? List.of()
-                : keeper.inventory().stream()
-                        .filter(guest -> guest.state().isHere())
-                        .map(GuestStatus::vm)
-                        .toList();
-    }
-
-    /** Returns the guests that the cluster would move or stop if the host shut down, or has saved for a move. */
-    private List<VmId> guestsToMove() {
-        GuestKeeper known = keeper;
-        return known == null
-                ? List.of()
-                : known.inventory().stream()
-                        .filter(guest -> guest.state().isHere() || known.hasMemoryToHandOver(guest.vm()))
-                        .map(GuestStatus::vm)
-                        .filter(vm -> !known.isLeftAlone(vm))
-                        .toList();
-    }
-
+    /** Returns whether Hyper-V may save a VM with its host, so that a shutdown need not wait for the VM. */
     private boolean mayStay(VmId vm) {
-        return keeper != null && ports.moves().hasRegistrations() && keeper.mayBeLeftToHypervisor(vm);
+        return standing instanceof Standing.Joined joined
+                && ports.moves().hasRegistrations()
+                && joined.keeper().mayBeLeftToHypervisor(vm);
     }
 
-    /** A node that has not listed its guests yet has just started, and may still get a lease. */
+    /** Returns whether the lease has run out. A node that has not listed its guests has just started, and may get one. */
     private boolean hasLostLease() {
-        GuestKeeper known = keeper;
-        return known != null
-                && known.hasLooked()
+        return standing.hasLooked()
                 && lease.keeper().left().filter(Duration::isNegative).isPresent();
     }
 
     /** Starts the node. It decides nothing until it has joined. */
     public void start() {
+        followVoters();
+        resumeLease(followSettings());
+        joinOnceHypervisorAnswers(true);
+    }
+
+    /** Keeps the lease informed of who the voters are, and where. */
+    private void followVoters() {
         neighbours.onChange(() -> {
             lease.keeper().addressesAre(neighbours.addresses());
             neighbours.lookUpUnseen(lease.keeper().voters().members(), lease.keeper()::addressWas);
@@ -327,20 +251,28 @@ public final class Node {
                             voters.members(), (voter, address) -> lease.keeper().addressesAre(Map.of(voter, address)));
                     neighbours.lookUpUnseen(voters.members(), lease.keeper()::addressWas);
                 }));
+    }
+
+    /** Passes the cluster's settings on whenever they change. Completes when the lease has its terms. */
+    private CompletionStage<Void> followSettings() {
         CompletableFuture<Void> termsKnown = new CompletableFuture<>();
         records.follow(RecordKey.CONFIG, found -> {
             ClusterSettings settings = found.orElse(ClusterSettings.UNSTORED);
             lease.keeper().termsAre(settings.lease(), settings.longestLease());
             joining.requireLevel(settings.featureLevel());
-
-            settingsListeners.forEach(listener -> listener.accept(settings));
+            ports.parts().settingsAre(settings);
+            updates.tasks().ifPresent(tasks -> tasks.settingsAre(settings));
+            updates.answers().settingsAre(settings);
+            updateLeader.settingsAre(settings);
             termsKnown.complete(null);
         });
-        resumeLease(termsKnown);
-        joinOnceHypervisorAnswers(true);
+        return termsKnown;
     }
 
-    /** An agent with a new data folder needs many calls to join, and the lease of its host's guests is running out. */
+    /**
+     * Renews the last agent's lease before joining, if this agent has a new data folder. Such an agent needs many calls
+     * to join, while the lease of its host's guests is running out.
+     */
     private void resumeLease(CompletionStage<Void> termsKnown) {
         if (!self.folder().isSameRun()) {
             records.read(
@@ -357,7 +289,7 @@ public final class Node {
         loop.when(ports.guests().facts(), (found, failure) -> {
             hypervisorFailure = Optional.ofNullable(failure).map(Throwable::getMessage);
             if (failure == null) {
-                facts = found;
+                facts = Optional.of(found);
                 new ListRecovery(self.id(), loop, store, records, lease).then(joining::start);
                 return;
             }
@@ -368,49 +300,53 @@ public final class Node {
         });
     }
 
-    /** Handles a first join or a rejoin. The new incarnation replaces the previous one. */
-    private void begin(NodeRecord joined, VoterSet voters) {
-        boolean isFirst = keeper == null;
-        Map<VmId, Instant> lateStarts = keeper == null ? Map.of() : keeper.lateStarts();
-        if (keeper != null) {
-            keeper.close();
+    /** Makes the node a member, after a first join or a rejoin. The new incarnation replaces the previous one. */
+    private void begin(NodeRecord record, VoterSet voters) {
+        Standing before = standing;
+        Map<VmId, Instant> lateStarts = Map.of();
+        if (before instanceof Standing.Joined earlier) {
+            lateStarts = earlier.keeper().lateStarts();
+            earlier.keeper().close();
         }
-        moveHost.recordIs(Optional.of(joined));
-        incarnation = joined.incarnation();
-        isMember = true;
-        tell(Severity.INFO, "has joined the cluster");
-        lease.keeper().votersAre(voters);
-        lease.keeper().joined(incarnation);
-        KeeperPorts with =
-                new KeeperPorts(self.id(), loop, store, ports.guests(), ports.moves(), ports.log(), ports.observer());
-        keeper = new GuestKeeper(
-                with,
+        long incarnation = record.incarnation();
+        GuestKeeper keeper = new GuestKeeper(
+                new KeeperPorts(self.id(), loop, store, ports.guests(), ports.moves(), ports.log(), ports.observer()),
                 new NodeLease(lease.keeper(), incarnation, lease.disk()),
                 new KeeperListener(),
                 self.localFolder());
-        moveHost.keeperIs(keeper);
+        moveHost.recordIs(Optional.of(record));
+        standing = new Standing.Member(incarnation, keeper);
+        tell(Severity.INFO, "has joined the cluster");
+        lease.keeper().votersAre(voters);
+        lease.keeper().joined(incarnation);
+
         keeper.start(lateStarts);
         moveHost.facts().bootedAt().map(NodeEvent.HostBooted::new).ifPresent(keeper::feed);
         if (leave.isLeaving()) {
             keeper.feed(new NodeEvent.HostLeaves(true));
         }
         reporting.begin(incarnation, moveHost.facts(), keeper);
-        if (isFirst) {
+        if (before instanceof Standing.NotJoined) {
             records.follow(RecordKey.of(self.id()), moveHost::recordIs);
         }
+        // A witness exists for the nodes that survive a failure, and they can coordinate themselves.
         if (!self.isWitness() && !seat.isCampaigning()) {
-            // A witness exists for the nodes that survive a failure, and they can coordinate themselves.
-            seat.campaign(ports.coordination().election());
-            CoordinatorWatch watch = new CoordinatorWatch(
-                    self.id(),
-                    loop,
-                    lease,
-                    neighbours,
-                    seat,
-                    () -> moveHost.settings().failover().suspectAfter());
-            reporting.onAnswer(watch::answered);
-            watch.start();
+            campaign();
         }
+    }
+
+    /** Stands for election, and replaces a coordinator that falls silent. */
+    private void campaign() {
+        seat.campaign(ports.coordination().election());
+        CoordinatorWatch watch = new CoordinatorWatch(
+                self.id(),
+                loop,
+                lease,
+                neighbours,
+                seat,
+                () -> moveHost.settings().failover().suspectAfter());
+        reporting.onAnswer(watch::answered);
+        watch.start();
     }
 
     /** Withdraws from the election, because a non-member must not decide for the cluster. */
@@ -422,11 +358,9 @@ public final class Node {
         ports.log().tell(Reason.of(severity, EventKind.NODE, self.id(), text));
     }
 
-    private void fenced() {
-        if (keeper != null) {
-            // The core decides when to rejoin.
-            keeper.feed(new NodeEvent.Hinted(WatchedRecord.NODE));
-        }
+    /** Has the keeper read the node's record, from which the keeper decides whether to rejoin. */
+    private void hintAtFencing() {
+        standing.feed(new NodeEvent.Hinted(WatchedRecord.NODE));
     }
 
     /** Signals that the reported state has changed. */
@@ -444,15 +378,14 @@ public final class Node {
      * only once the host is drained and the others no longer depend on it.
      */
     public CompletionStage<HostLeave.Left> hostLeaves(boolean leaves) {
-        if (keeper != null) {
-            keeper.feed(new NodeEvent.HostLeaves(leaves));
-        }
+        standing.feed(new NodeEvent.HostLeaves(leaves));
         return shutdown.check(leaves);
     }
 
     private CompletionStage<List<VmId>> pollGuestsToMove() {
-        CompletionStage<Void> polled =
-                keeper == null ? CompletableFuture.completedFuture(null) : keeper.pollNow(HostLeave.READ_LIMIT);
+        CompletionStage<Void> polled = standing instanceof Standing.Joined joined
+                ? joined.keeper().pollNow(HostLeave.READ_LIMIT)
+                : CompletableFuture.completedFuture(null);
         return polled.thenApply(done -> leave.awaited());
     }
 
@@ -469,67 +402,69 @@ public final class Node {
      * recorded so that it does not have to be proved.
      */
     public CompletionStage<Stopped> stop() {
-        // An agent that has not joined yet may still renew the lease of the last one.
-        boolean hasInherited = keeper == null && lease.keeper().incarnation() > 0;
+        // An agent that has not joined yet may still renew the lease of the last agent.
+        boolean hasInherited =
+                standing instanceof Standing.NotJoined && lease.keeper().incarnation() > 0;
         if (hasInherited) {
             joining.stop();
         }
         if (leave.isLeaving()) {
             lease.keeper().needsNoStandIn();
         }
-        CompletionStage<Set<NodeId>> leaving = (isMember || hasInherited) && !leave.isLeaving()
+        CompletionStage<Set<NodeId>> leaving = (isMember() || hasInherited) && !leave.isLeaving()
                 ? departure.prepare(
                         lease.keeper(),
-                        isMember ? incarnation : lease.keeper().incarnation(),
+                        isMember() ? incarnation() : lease.keeper().incarnation(),
                         standDown(),
-                        this::isEmpty)
+                        () -> standing instanceof Standing.Joined joined && joined.isEmptyBesides(Set.of()))
                 : CompletableFuture.completedStage(Set.of());
-        return leaving.thenCompose(others -> (isMember || hasInherited) && !handOver.hasTimedOut()
+        return leaving.thenCompose(others -> (isMember() || hasInherited) && !handOver.hasTimedOut()
                         ? departure.awaitOthers(lease.keeper().terms().duration(), others)
                         : CompletableFuture.completedStage(null))
                 .thenCompose(_ -> departure.othersStay())
                 .thenCompose(othersStay -> end().thenApply(isOnRecord -> new Stopped(isOnRecord, othersStay)));
     }
 
+    /** Records that the guests run without a lease while the agent is away, and lets the migrations end. */
     private CompletionStage<Void> standDown() {
-        CompletionStage<Void> guestsRest = keeper == null
-                ? CompletableFuture.completedStage(null)
-                : keeper.standDown().thenAccept(isStored -> {
-                    if (!isStored) {
-                        tell(
-                                Severity.WARNING,
-                                "could not record in ZooKeeper that its VMs run without a lease; they are paused"
-                                        + " unless its agent is back within a minute");
-                    }
-                });
-        return guestsRest.runAfterBoth(moves.windDown(GuestKeeper.STAND_DOWN_LIMIT), () -> {});
+        CompletionStage<Boolean> recorded = standing instanceof Standing.Joined joined
+                ? joined.keeper().standDown()
+                : CompletableFuture.completedStage(true);
+        return recorded.thenAccept(this::warnUnlessRecorded)
+                .runAfterBoth(moves.windDown(GuestKeeper.STAND_DOWN_LIMIT), () -> {});
     }
 
-    private boolean isEmpty() {
-        return keeper != null && keeper.hasLooked() && guestsInMemory().isEmpty();
+    private void warnUnlessRecorded(boolean isRecorded) {
+        if (!isRecorded) {
+            tell(
+                    Severity.WARNING,
+                    "could not record in ZooKeeper that its VMs run without a lease; they are paused"
+                            + " unless its agent is back within a minute");
+        }
     }
 
+    /** Ends all work. Completes with whether the records say that nothing remains on this node. */
     private CompletionStage<Boolean> end() {
         seat.withdraw();
         moves.dropAll("the agent stops");
-        // What Hyper-V saves with its host needs no proof, and must not make the shutdown look like a failure.
-        Set<VmId> staying = keeper != null && leave.isLeaving()
-                ? keeper.inventory().stream()
-                        .map(GuestStatus::vm)
-                        .filter(this::mayStay)
-                        .collect(Collectors.toSet())
-                : Set.of();
-        boolean isEmpty = keeper != null && keeper.hasLooked() && staying.containsAll(guestsInMemory());
-        if (keeper != null) {
-            // The watchdog process takes over the guests here. The cluster does not wait for a node that has left, so a
-            // VM
-            // assigned before the departure is recorded must not start.
-            keeper.close();
-        }
-        CompletionStage<Boolean> left =
-                isEmpty ? departure.leave(incarnation, staying) : CompletableFuture.completedStage(false);
+        CompletionStage<Boolean> left = standing instanceof Standing.Joined joined
+                ? endKeeper(joined)
+                : CompletableFuture.completedStage(false);
         ports.coordination().membership().close();
         return left;
+    }
+
+    /** Leaves the guests to the watchdog process, and records the node's departure if none remains. */
+    private CompletionStage<Boolean> endKeeper(Standing.Joined joined) {
+        // What Hyper-V saves with its host needs no proof, and must not make the shutdown look like a failure.
+        Set<VmId> staying = joined.keeper().inventory().stream()
+                .map(GuestStatus::vm)
+                .filter(vm -> leave.isLeaving() && mayStay(vm))
+                .collect(Collectors.toSet());
+        boolean isEmpty = joined.isEmptyBesides(staying);
+        // The cluster does not wait for a node that has left, so a VM that is assigned meanwhile must not start.
+        joined.keeper().close();
+        return isEmpty ? departure.leave(joined.incarnation(), staying) : CompletableFuture.completedStage(false);
     }
 
     /** Passes the guest keeper's requests on to the rest of the node. */
@@ -544,8 +479,11 @@ public final class Node {
         public void rejoin(String why) {
             tell(Severity.WARNING, "rejoins: " + why);
             moves.dropAll("the node rejoins: " + why);
-            isMember = false;
-            joining.again(() -> keeper == null || keeper.isIdle());
+            if (standing instanceof Standing.Member(long incarnation, GuestKeeper keeper)) {
+                standing = new Standing.Rejoining(incarnation, keeper);
+            }
+            joining.again(() -> standing instanceof Standing.Joined joined
+                    && joined.keeper().isIdle());
         }
 
         @Override

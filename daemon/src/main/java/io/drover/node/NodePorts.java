@@ -1,6 +1,7 @@
 package io.drover.node;
 
 import io.drover.coordination.Coordination;
+import io.drover.node.port.AgentParts;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.HostProbes;
@@ -22,6 +23,7 @@ import io.drover.node.port.ReportLine;
  * @param reports sends reports to the coordinator
  * @param power the fencing devices of other nodes
  * @param hosts observes other hosts without their agents
+ * @param parts the rest of this agent
  * @param log messages for operators
  * @param observer collects metrics
  */
@@ -34,5 +36,6 @@ public record NodePorts(
         ReportLine reports,
         Power power,
         HostProbes hosts,
+        AgentParts parts,
         Log log,
         NodeObserver observer) {}

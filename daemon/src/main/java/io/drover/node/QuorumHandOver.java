@@ -6,6 +6,7 @@ import io.drover.node.port.LocalServer;
 import io.drover.node.port.Loop;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,17 +25,14 @@ final class QuorumHandOver {
     private final Loop loop;
     private final LeaseKeeper lease;
     private final Departure departure;
-    private LocalServer server = LocalServer.NONE;
+    private final Supplier<LocalServer> server;
     private @Nullable Attempt current;
 
-    QuorumHandOver(Loop loop, LeaseKeeper lease, Departure departure) {
+    QuorumHandOver(Loop loop, LeaseKeeper lease, Departure departure, Supplier<LocalServer> server) {
         this.loop = loop;
         this.lease = lease;
         this.departure = departure;
-    }
-
-    void serverIs(LocalServer own) {
-        server = own;
+        this.server = server;
     }
 
     /** Begins unless it has begun, and returns whether it has ended. */
@@ -60,7 +58,7 @@ final class QuorumHandOver {
         if (current != null) {
             current = null;
             lease.setLeavingEmpty(false);
-            server.restore();
+            server.get().restore();
         }
     }
 
@@ -88,7 +86,7 @@ final class QuorumHandOver {
                 return;
             }
             loop.after(SERVER_LIMIT, () -> hasEnded = true);
-            loop.when(server.withdraw(), (done, failure) -> awaitOtherServer());
+            loop.when(server.get().withdraw(), (done, failure) -> awaitOtherServer());
         }
 
         /** The stopping agent has no time to reconnect before it records that it has left. */

@@ -23,7 +23,6 @@ import io.drover.model.report.PollReport;
 import io.drover.model.report.ReplicaResult;
 import io.drover.model.report.ResourceReport;
 import io.drover.model.report.StorageFacts;
-import io.drover.model.report.UpdateFacts;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
@@ -34,18 +33,18 @@ import io.drover.node.move.Moves;
 import io.drover.node.move.StorageMoves;
 import io.drover.node.port.Loop;
 import io.drover.node.seat.CoordinatorSeat;
+import io.drover.node.update.UpdateParts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reports this node's state to the coordinator and passes on the orders in the reply. Runs on the node's loop. */
 final class Reporting {
@@ -64,6 +63,7 @@ final class Reporting {
     private final NodePorts ports;
     private final Loop loop;
     private final LeaseParts lease;
+    private final UpdateParts updates;
     private final Supplier<List<ProbeStatus>> probes;
     private final CoordinatorSeat seat;
     private final Neighbours neighbours;
@@ -79,14 +79,7 @@ final class Reporting {
     private final Optional<WindowsNode> windows;
     private final Optional<ReplicaTasks> replicas;
     private final Optional<PlannedFailoverTasks> plannedFailovers;
-    private final List<Supplier<Optional<String>>> closedFor = new ArrayList<>();
-    private volatile List<String> loginServers = List.of();
-    private volatile int ensembleSize;
     private volatile Optional<NodeReport> lastSent = Optional.empty();
-    private boolean updatesHost;
-    private Optional<Supplier<UpdateFacts>> updates = Optional.empty();
-    private BooleanSupplier hasTestedPlannedFailover = () -> false;
-    private Supplier<Map<String, String>> undeliveredAlerts = Map::of;
     private Runnable answered = () -> {};
     private Optional<Subject> subject = Optional.empty();
     private HostLoad load = new HostLoad(0, 0);
@@ -111,6 +104,7 @@ final class Reporting {
             Identity self,
             NodePorts ports,
             LeaseParts lease,
+            UpdateParts updates,
             Supplier<List<ProbeStatus>> probes,
             CoordinatorSeat seat,
             Neighbours neighbours,
@@ -121,6 +115,7 @@ final class Reporting {
         this.ports = ports;
         this.loop = ports.loop();
         this.lease = lease;
+        this.updates = updates;
         this.probes = probes;
         this.seat = seat;
         this.neighbours = neighbours;
@@ -149,44 +144,6 @@ final class Reporting {
     private void replicaChanged(VmId vm) {
         subject.ifPresent(now -> now.keeper.feed(new NodeEvent.RecordHinted(vm)));
         changed();
-    }
-
-    /**
-     * Closes the node to new VMs while the supplier returns a reason. May be called before the node starts.
-     *
-     * @param why see {@link HealthReport#closedFor}; called on the node's loop, must not block
-     */
-    void closedFor(Supplier<Optional<String>> why) {
-        closedFor.add(why);
-    }
-
-    /** See {@link NodeReport#loginServers}. Thread-safe. */
-    void loginServersAre(List<String> names) {
-        loginServers = names;
-    }
-
-    /** See {@link NodeReport#ensembleSize}. Thread-safe. */
-    void ensembleSizeIs(int size) {
-        ensembleSize = size;
-    }
-
-    /** See {@link Node#plannedFailoverIsTested}. */
-    void plannedFailoverIsTested(BooleanSupplier hasPassed) {
-        hasTestedPlannedFailover = hasPassed;
-    }
-
-    /** See {@link Node#undeliveredAlertsAre}. */
-    void undeliveredAlertsAre(Supplier<Map<String, String>> troubles) {
-        undeliveredAlerts = troubles;
-    }
-
-    void updatesAre(Supplier<UpdateFacts> facts) {
-        updates = Optional.of(facts);
-    }
-
-    /** See {@link AbilityReport#updatesHost}. */
-    void updatesHost() {
-        updatesHost = true;
     }
 
     /** See {@link GuestKeeper.Neighbourhood#isOnShare}. */
@@ -448,7 +405,7 @@ final class Reporting {
                         leave.isLeaving(),
                         lease.keeper().skew(),
                         devices.faults(),
-                        undeliveredAlerts.get(),
+                        ports.parts().undeliveredAlerts(),
                         keeper.lastPoll().map(poll -> pollReport(poll, all)).orElse(PollReport.CURRENT)),
                 new AbilityReport(
                         abilities(keeper),
@@ -457,15 +414,15 @@ final class Reporting {
                         now.facts.transport(),
                         now.facts.isQemu(),
                         ports.moves().hasRegistrations(),
-                        updatesHost),
+                        updates.tasks().isPresent()),
                 self.version(),
                 self.grpcAddress(),
                 self.httpAddress(),
-                loginServers,
+                ports.parts().loginServers(),
                 windows.flatMap(WindowsNode::membership),
-                ensembleSize,
+                ports.parts().ensembleSize(),
                 Optional.of(observer.report()),
-                updates.map(Supplier::get));
+                Optional.of(updates.answers().facts()));
     }
 
     private HostAbilities abilities(GuestKeeper keeper) {
@@ -473,7 +430,7 @@ final class Reporting {
         HostAbilities host = found.with()
                 .localFolder(localRoom.latest())
                 .failover(failoverFacts())
-                .hasTestedPlannedFailover(hasTestedPlannedFailover.getAsBoolean() || found.hasTestedPlannedFailover())
+                .hasTestedPlannedFailover(ports.parts().hasTestedPlannedFailover() || found.hasTestedPlannedFailover())
                 .build();
         List<ReplicaResult> planned =
                 plannedFailovers.map(PlannedFailoverTasks::results).orElse(List.of());
@@ -491,10 +448,7 @@ final class Reporting {
     }
 
     private List<String> whyClosed() {
-        List<String> reasons = new ArrayList<>();
-        for (Supplier<Optional<String>> why : closedFor) {
-            why.get().ifPresent(reasons::add);
-        }
-        return reasons;
+        return Stream.concat(lease.disk().listTrouble().stream(), ports.parts().whyClosed().stream())
+                .toList();
     }
 }

@@ -6,6 +6,7 @@
  * <h2>Where is it decided?</h2>
  *
  * <ul>
+ *   <li>Is the node a member? {@link Standing} has the states and their transitions.
  *   <li>When may a drained host go off? {@link ShutdownReadiness}.
  *   <li>When is Hyper-V called about a replica? {@link ReplicaTasks} repeats a call for as long as its order stands.
  *       {@link PlannedFailoverTasks} does so for planned failovers, and never lets two calls for one VM overlap.

@@ -60,7 +60,7 @@ final class Agent implements AutoCloseable {
                 agent.reasons(),
                 agent.clock(),
                 new ConcurrentHashMap<>());
-        host.node().node().undeliveredAlertsAre(notifications::troubles);
+        host.parts().notificationsAre(notifications);
         closing.add("node", host.node());
         followIntegrations(agent, host, api, notifications);
         host.node().start();
@@ -79,7 +79,7 @@ final class Agent implements AutoCloseable {
                 agent.metrics().fencing(),
                 (target, sender) -> notifications.start(host.coordination(), target, sender),
                 agent.security().map(AgentTls::logins));
-        host.warnings().add(api.integrations().follow(users, api.service(), host.node())::warning);
+        host.warnings().add(api.integrations().follow(users, api.service(), host.parts())::warning);
     }
 
     /** Handles the node's request to exit the process. */

@@ -37,6 +37,7 @@ import io.drover.node.Node;
 import io.drover.node.NodePorts;
 import io.drover.node.port.ForcedStops;
 import io.drover.node.port.NodeObserver;
+import io.drover.node.update.UpdateParts;
 import io.drover.node.watchdog.WatchdogList;
 import io.drover.runtime.host.HostGuests;
 import io.drover.runtime.host.HostMemory;
@@ -104,6 +105,8 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
             DroverMetrics metrics,
             NodeObserver observer,
             LeaseParts lease,
+            LaterParts parts,
+            UpdateParts updates,
             InstantSource clock,
             Folder folder,
             String bootId,
@@ -147,14 +150,16 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                         reports,
                         power,
                         hostProbes,
+                        parts,
                         reasons,
                         observer),
                 lease,
+                updates,
                 view -> Coordinator.decide(view, config.initialSettings()),
                 statuses,
                 ending);
-        node.tellSettingsTo(settings -> probes.follow(settings.health()));
-        node.tellSettingsTo(settings -> bmcHealth.follow(settings.health()));
+        parts.tellSettingsTo(settings -> probes.follow(settings.health()));
+        parts.tellSettingsTo(settings -> bmcHealth.follow(settings.health()));
         this.migrations = new MigrationServer(node.moves(), place, targets);
         metrics.probesFrom(statuses);
         coordination.onConnection(now -> {
@@ -192,11 +197,11 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                 bootId);
     }
 
-    /** Returns the node, which must be called on its loop. */
     TargetInquiries targets() {
         return targets;
     }
 
+    /** Returns the node, which must be called on its loop. */
     Node node() {
         return node;
     }

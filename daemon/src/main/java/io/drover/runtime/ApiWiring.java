@@ -12,7 +12,6 @@ import io.drover.config.AgentConfig;
 import io.drover.node.port.Irreversible;
 import io.drover.runtime.ensemble.AgentEnsemble;
 import io.drover.runtime.process.Closing;
-import io.drover.runtime.update.AgentRollingUpdate;
 import io.drover.transport.InventoryServer;
 import io.grpc.BindableService;
 import io.grpc.Channel;
@@ -41,6 +40,7 @@ record ApiWiring(
         Path data = agent.data().path();
         CompletableFuture<AgentEnsemble> ensemble = new CompletableFuture<>();
         AgentAccess access = access(agent, lease, host, ensemble);
+        host.parts().accessIs(access);
         EventArchive archive = new EventArchive(data.resolve("event-archive"));
         Histories histories = closing.add(
                 "histories",
@@ -101,13 +101,7 @@ record ApiWiring(
                         () -> lease.parts().access().otherAddresses().stream()
                                 .<Channel>map(host.channels()::to)
                                 .toList()),
-                AgentRollingUpdate.of(
-                        config,
-                        node.node(),
-                        host.loop(),
-                        access,
-                        TestVmWiring.open(agent, host.testFailovers()),
-                        agent.reasons()),
+                host.updates(),
                 new HostServer(node)));
         if (!config.isWitness()) {
             services.add(node.migrationService());

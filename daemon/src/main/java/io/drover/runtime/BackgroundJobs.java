@@ -87,7 +87,7 @@ record BackgroundJobs(AgentBasics agent, LeaseWiring lease, NodeWiring host, Api
         }
         if (agent.config().hypervisor() instanceof HypervisorConfig.Hyperv hyperv) {
             EventLoop lookups = agent.newLoop("lookups", "drover-lookups");
-            Runnable lookUp = () -> node().loginServersAre(DomainControllers.neededFor(hyperv));
+            Runnable lookUp = () -> host.parts().loginServersAre(DomainControllers.neededFor(hyperv));
             lookups.execute(lookUp);
             lookups.every(LOOK_UP_EVERY, lookUp);
         }

@@ -35,7 +35,7 @@ final class ChildProcesses {
         AgentConfig config = agent.config();
         ScheduledExecutorService executor = openExecutor(agent, host.hypervisor());
         if (!config.isWitness()) {
-            startWatchdog(agent, memory, host.node(), executor);
+            startWatchdog(agent, memory, host.parts(), executor);
         }
         Path folder = agent.data().path().resolve("zookeeper");
         List<String> command = command(ZOOKEEPER_FLAGS, "zookeeper", agent.configFile());
@@ -58,10 +58,10 @@ final class ChildProcesses {
                 leave,
                 agent.clock(),
                 agent.reasons(),
-                host.node().node()::ensembleSizeIs);
+                host.parts()::ensembleSizeIs);
         agent.closing().add("ensemble", ensemble);
         host.warnings().add(ensemble::warning);
-        host.node().node().serverIs(ensemble);
+        host.parts().serverIs(ensemble);
         return ensemble;
     }
 
@@ -81,7 +81,7 @@ final class ChildProcesses {
     }
 
     private static void startWatchdog(
-            AgentBasics agent, WatchdogMemory memory, AgentNode node, ScheduledExecutorService executor) {
+            AgentBasics agent, WatchdogMemory memory, LaterParts parts, ScheduledExecutorService executor) {
         Path folder = WatchdogProcess.folder(agent.data().path());
         Supervisor watchdog = new Supervisor(
                 "guard", command(List.of(), "guard", agent.configFile()), folder, executor, agent.clock());
@@ -93,7 +93,7 @@ final class ChildProcesses {
             watchdog.replace("it reads its deadlines from the data folder");
         }
         WatchdogCheck check = WatchdogProcess.check(memory);
-        node.node().closedFor(check::trouble);
+        parts.watchdogIs(check);
         var _ = executor.scheduleWithFixedDelay(
                 () -> check.reasonToReplace().ifPresent(watchdog::replace), 1, 1, TimeUnit.SECONDS);
     }

@@ -60,7 +60,7 @@ final class IntegrationWiring {
     }
 
     /** Starts to follow the cluster's settings. Call it before the node starts. */
-    IntegrationFollower follow(IntegrationUsers users, ClusterServiceServer service, AgentNode node) {
+    IntegrationFollower follow(IntegrationUsers users, ClusterServiceServer service, LaterParts parts) {
         IntegrationFollower follower = new IntegrationFollower(files, peers, users, clock);
         FormerBmc formerBmc = new FormerBmc(
                 self,
@@ -72,11 +72,10 @@ final class IntegrationWiring {
         thread.execute(follower::poll);
         thread.every(IntegrationFollower.POLL_EVERY, follower::poll);
         thread.every(IntegrationFollower.POLL_EVERY, formerBmc::poll);
-        node.node()
-                .tellSettingsTo(settings -> thread.execute(() -> {
-                    follower.settingsAre(settings);
-                    formerBmc.integrationsAre(settings.integrations());
-                }));
+        parts.tellSettingsTo(settings -> thread.execute(() -> {
+            follower.settingsAre(settings);
+            formerBmc.integrationsAre(settings.integrations());
+        }));
         return follower;
     }
 }

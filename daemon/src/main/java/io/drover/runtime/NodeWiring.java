@@ -21,6 +21,7 @@ import io.drover.runtime.host.HostPower;
 import io.drover.runtime.process.Closing;
 import io.drover.runtime.process.EventLoop;
 import io.drover.runtime.process.Workers;
+import io.drover.runtime.update.AgentRollingUpdate;
 import io.drover.tls.NodeTls;
 import io.drover.transport.Channels;
 import io.drover.trial.simulated.SimulatedHypervisor;
@@ -48,6 +49,8 @@ record NodeWiring(
         HostPower power,
         Optional<FileMoves> files,
         AgentNode node,
+        LaterParts parts,
+        AgentRollingUpdate updates,
         List<Supplier<Optional<ProbeStatus>>> warnings) {
     /** Opens all of them. The node is not started yet. */
     static NodeWiring open(AgentBasics agent, LeaseWiring lease, ExitListener exit) {
@@ -71,6 +74,14 @@ record NodeWiring(
                         new FileMoves(config, agent.configFile(), hypervisor, host, coordination.records())));
         List<Supplier<Optional<ProbeStatus>>> warnings = new CopyOnWriteArrayList<>(
                 List.of(() -> agent.security().map(AgentTls::probe), testFailovers::warning));
+        LaterParts parts = new LaterParts(testFailovers);
+        AgentRollingUpdate updates = new AgentRollingUpdate(
+                config,
+                lease.memory().bootId(),
+                loop,
+                parts::agent,
+                TestVmWiring.open(agent, testFailovers),
+                agent.reasons());
         AgentNode node = new AgentNode(
                 config,
                 loop,
@@ -84,14 +95,27 @@ record NodeWiring(
                 agent.metrics(),
                 lease.meter(),
                 lease.parts(),
+                parts,
+                updates.parts(),
                 agent.clock(),
                 agent.folder(),
                 lease.memory().bootId(),
                 () -> warnings.stream().flatMap(warning -> warning.get().stream()),
                 exit);
-        node.node().plannedFailoverIsTested(testFailovers::hasPassedPlannedFailover);
+
         return new NodeWiring(
-                loop, workers, testFailovers, hypervisor, channels, coordination, power, files, node, warnings);
+                loop,
+                workers,
+                testFailovers,
+                hypervisor,
+                channels,
+                coordination,
+                power,
+                files,
+                node,
+                parts,
+                updates,
+                warnings);
     }
 
     private static EventLoop openLoop(AgentBasics agent) {

@@ -15,6 +15,7 @@ import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.problem.RequestError;
+import io.drover.node.port.AgentParts;
 import io.drover.node.port.NodeObserver;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,6 +56,7 @@ class JoiningTest {
                     (address, report, orders) -> {},
                     new Alone(),
                     new Alone(ENDPOINT),
+                    new AgentParts() {},
                     log,
                     new NodeObserver() {}),
             new RecordReader(loop, records, log),

@@ -13,6 +13,10 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.update.ClusterSnapshot;
+import io.drover.engine.update.RollingUpdateStep;
+import io.drover.engine.update.StepResult;
 import io.drover.hypervisor.HostLoad;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
@@ -37,9 +41,13 @@ import io.drover.model.vm.VmSpec;
 import io.drover.node.lease.LeaseKeeper;
 import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.VoterAccess;
+import io.drover.node.port.AgentParts;
 import io.drover.node.port.Disk;
 import io.drover.node.port.LocalServer;
 import io.drover.node.port.NodeObserver;
+import io.drover.node.update.HostAnswers;
+import io.drover.node.update.RollingUpdateLeader;
+import io.drover.node.update.UpdateParts;
 import io.drover.node.watchdog.WatchdogPage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -101,6 +109,7 @@ class NodeTest {
     private LocalVoter localVoter;
     private WatchdogPage page;
     private LeaseKeeper keeper;
+    private LocalServer server = LocalServer.NONE;
     private Node node;
 
     @BeforeEach
@@ -140,9 +149,23 @@ class NodeTest {
                         (address, report, orders) -> reports.add(report),
                         new Alone(),
                         new Alone(),
+                        new AgentParts() {
+                            @Override
+                            public LocalServer server() {
+                                return server;
+                            }
+                        },
                         log,
                         observer),
                 new LeaseParts(localVoter, access, keeper, disk),
+                new UpdateParts(
+                        Optional.empty(),
+                        new HostAnswers(
+                                SELF,
+                                loop,
+                                new HostAnswers.Ports(
+                                        Optional.empty(), Optional.empty(), Optional::empty, Optional::empty)),
+                        new NoUpdates()),
                 view -> List.of(),
                 List::of,
                 why -> {
@@ -195,7 +218,7 @@ class NodeTest {
     void shutdownWaitsForTheServerWhichReturnsIfItIsCancelled() {
         List<String> calls = new ArrayList<>();
         CompletableFuture<Void> withdrawn = new CompletableFuture<>();
-        node.serverIs(new LocalServer() {
+        server = new LocalServer() {
             @Override
             public CompletionStage<Void> withdraw() {
                 calls.add("withdraw");
@@ -206,7 +229,7 @@ class NodeTest {
             public void restore() {
                 calls.add("restore");
             }
-        });
+        };
         NodeId other = new NodeId("b");
         records.put(RecordKey.of(other), NodeRecord.unseen(other, false).joined());
         NodeRecord own = records.find(RecordKey.of(SELF)).orElseThrow().value();
@@ -387,5 +410,17 @@ class NodeTest {
 
         assertThat(node.incarnation()).isEqualTo(before + 1);
         assertThat(node.isAtRest()).isTrue();
+    }
+
+    private static final class NoUpdates implements RollingUpdateLeader.Ports {
+        @Override
+        public ClusterSnapshot snapshot(ClusterView view) {
+            throw new AssertionError("no update runs");
+        }
+
+        @Override
+        public CompletionStage<StepResult.CommandState> task(long run, RollingUpdateStep.Execute step) {
+            throw new AssertionError("no update runs");
+        }
     }
 }

@@ -7,12 +7,12 @@ import io.drover.engine.update.RollingUpdateStep;
 import io.drover.engine.update.StepResult;
 import io.drover.model.problem.RequestException;
 import io.drover.model.update.RollingUpdateTask;
-import io.drover.node.Node;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.update.HostAnswers;
 import io.drover.node.update.HostTasks;
 import io.drover.node.update.RollingUpdateLeader;
+import io.drover.node.update.UpdateParts;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
 import java.util.List;
@@ -36,22 +36,22 @@ final class AgentUpdates implements RollingUpdateLeader.Ports, HostTasks.Command
     private final HostTasks tasks;
     private List<Object> lastProgress = List.of();
 
-    AgentUpdates(SimCluster cluster, Machine machine, Node node, Loop loop, Log log) {
+    AgentUpdates(SimCluster cluster, Machine machine, Loop loop, Log log) {
         this.cluster = cluster;
         this.machine = machine;
         this.loop = loop;
         this.tasks = new HostTasks(machine.id(), loop, this, log);
-        node.updateHostBy(tasks);
+    }
+
+    /** Returns what the node is constructed with. */
+    UpdateParts parts() {
         HostUpdates updates = cluster.updates();
-        node.answerUpdatesBy(new HostAnswers(
-                machine.id(),
-                loop,
-                new HostAnswers.Ports(
-                        Optional.of(() -> updates.checks().check(machine.id(), loop)),
-                        Optional.of(() -> updates.checks().startTestVm(machine.id(), loop)),
-                        () -> updates.installed(machine.id()),
-                        tasks::applied)));
-        node.tellSettingsTo(new RollingUpdateLeader(loop, node.seat(), this, log)::settingsAre);
+        HostAnswers.Ports asked = new HostAnswers.Ports(
+                Optional.of(() -> updates.checks().check(machine.id(), loop)),
+                Optional.of(() -> updates.checks().startTestVm(machine.id(), loop)),
+                () -> updates.installed(machine.id()),
+                tasks::applied);
+        return new UpdateParts(Optional.of(tasks), new HostAnswers(machine.id(), loop, asked), this);
     }
 
     @Override

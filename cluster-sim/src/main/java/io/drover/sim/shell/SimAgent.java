@@ -15,7 +15,9 @@ import io.drover.node.NodePorts;
 import io.drover.node.lease.LeaseKeeper;
 import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.VoterAccess;
+import io.drover.node.port.AgentParts;
 import io.drover.node.port.Disk;
+import io.drover.node.port.LocalServer;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;
@@ -61,6 +63,14 @@ public final class SimAgent {
         this.lease = lease(cluster, calls, log);
         TreeSet<NodeId> fenceable = new TreeSet<>(cluster.fenceable());
         fenceable.remove(self);
+        Optional<WatchdogCheck> watchdog = cluster.isWitness(self)
+                ? Optional.empty()
+                : Optional.of(new WatchdogCheck(machine.page(), "sim", loop::nanos));
+        watchdog.ifPresent(check -> new WatchdogProtectionLevel(machine, check).begin(program));
+        this.server = cluster.plan()
+                .replaceAfter()
+                .map(after -> new AgentServer(cluster.world(), machine, store.client(), after));
+        this.updates = new AgentUpdates(cluster, machine, loop, log);
         this.node = new Node(
                 new Identity(
                         self,
@@ -82,6 +92,7 @@ public final class SimAgent {
                         calls,
                         new AgentPower(cluster, program, fenceable),
                         new AgentHostProbes(cluster, machine),
+                        new Parts(watchdog, new SimLocalServer(cluster.world().eras(), machine)),
                         log,
                         new NodeObserver() {
                             @Override
@@ -96,20 +107,18 @@ public final class SimAgent {
                             }
                         }),
                 lease,
+                updates.parts(),
                 cluster::decide,
                 this::probes,
                 why -> cluster.failed(self, why));
-        if (!cluster.isWitness(self)) {
-            WatchdogCheck check = new WatchdogCheck(machine.page(), "sim", loop::nanos);
-            node.closedFor(check::trouble);
-            new WatchdogProtectionLevel(machine, check).begin(program);
-        }
-        this.server = cluster.plan()
-                .replaceAfter()
-                .map(after -> new AgentServer(cluster.world(), machine, store.client(), after));
-        this.updates = new AgentUpdates(cluster, machine, node, loop, log);
-        node.serverIs(new SimLocalServer(cluster.world().eras(), machine));
         node.start();
+    }
+
+    private record Parts(Optional<WatchdogCheck> watchdog, LocalServer server) implements AgentParts {
+        @Override
+        public Optional<String> whyClosed() {
+            return watchdog.flatMap(WatchdogCheck::trouble);
+        }
     }
 
     private LeaseParts lease(SimCluster cluster, AgentCalls calls, Log log) {

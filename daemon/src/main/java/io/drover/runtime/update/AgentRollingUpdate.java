@@ -1,6 +1,5 @@
 package io.drover.runtime.update;
 
-import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
 import io.drover.api.UpdateWording;
 import io.drover.config.AgentConfig;
@@ -8,18 +7,18 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.update.ClusterSnapshot;
 import io.drover.engine.update.RollingUpdateStep;
 import io.drover.engine.update.StepResult;
+import io.drover.model.NodeId;
 import io.drover.model.update.RollingUpdateTask;
 import io.drover.model.update.TestStart;
-import io.drover.node.Node;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.update.HostAnswers;
 import io.drover.node.update.HostTasks;
 import io.drover.node.update.RollingUpdateLeader;
+import io.drover.node.update.UpdateParts;
 import io.drover.proto.v1.ChoreServiceGrpc;
 import io.drover.proto.v1.RunChoreRequest;
 import io.drover.proto.v1.RunChoreResponse;
-import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
@@ -28,6 +27,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** An agent's part in rolling updates: it serves its own host's chores, and asks for those of others. Thread-safe. */
@@ -36,38 +36,41 @@ public final class AgentRollingUpdate extends ChoreServiceGrpc.ChoreServiceImplB
     private static final Duration CALL = Duration.ofSeconds(10);
 
     private final Loop loop;
-    private final ClusterAccess cluster;
+    private final Function<NodeId, Optional<Channel>> agents;
     private final Optional<HostTasks> tasks;
+    private final HostAnswers answers;
 
-    private AgentRollingUpdate(Loop loop, ClusterAccess cluster, Optional<HostTasks> tasks) {
-        this.loop = loop;
-        this.cluster = cluster;
-        this.tasks = tasks;
-    }
-
-    /** Attaches itself to a node that has not started yet, and returns the service. */
-    public static BindableService of(
+    /**
+     * Creates the service.
+     *
+     * @param agents returns the channel to a node's agent, if that can be reached
+     * @param testVm see {@link HostAnswers.Ports#testVm}
+     */
+    public AgentRollingUpdate(
             AgentConfig config,
-            Node node,
+            String bootId,
             Loop loop,
-            ClusterAccess cluster,
+            Function<NodeId, Optional<Channel>> agents,
             Optional<Supplier<CompletionStage<TestStart>>> testVm,
             Log log) {
         Path folder = config.dataDirectory().resolve("maintenance");
-        Optional<TaskCommands> commands = config.maintenance().map(own -> new TaskCommands(own, folder, node.bootId()));
-        Optional<HostTasks> tasks = commands.map(own -> new HostTasks(config.node(), loop, own, log));
-        tasks.ifPresent(node::updateHostBy);
-        node.answerUpdatesBy(new HostAnswers(
+        Optional<TaskCommands> commands = config.maintenance().map(own -> new TaskCommands(own, folder, bootId));
+        this.loop = loop;
+        this.agents = agents;
+        this.tasks = commands.map(own -> new HostTasks(config.node(), loop, own, log));
+        this.answers = new HostAnswers(
                 config.node(),
                 loop,
                 new HostAnswers.Ports(
                         commands.flatMap(own -> own.check(loop::wallTime)),
                         testVm,
                         () -> commands.flatMap(TaskCommands::installed),
-                        () -> tasks.flatMap(HostTasks::applied))));
-        AgentRollingUpdate own = new AgentRollingUpdate(loop, cluster, tasks);
-        node.tellSettingsTo(new RollingUpdateLeader(loop, node.seat(), own, log)::settingsAre);
-        return own;
+                        () -> tasks.flatMap(HostTasks::applied)));
+    }
+
+    /** Returns what the node is constructed with. */
+    public UpdateParts parts() {
+        return new UpdateParts(tasks, answers, this);
     }
 
     @Override
@@ -107,7 +110,7 @@ public final class AgentRollingUpdate extends ChoreServiceGrpc.ChoreServiceImplB
 
     @Override
     public CompletionStage<StepResult.CommandState> task(long run, RollingUpdateStep.Execute step) {
-        Optional<Channel> agent = cluster.agent(step.node());
+        Optional<Channel> agent = agents.apply(step.node());
         if (agent.isEmpty()) {
             return CompletableFuture.failedStage(
                     Status.UNAVAILABLE.withDescription("it is unreachable").asRuntimeException());
