@@ -64,21 +64,45 @@ public final class Coordinator {
     private Coordinator() {}
 
     /**
-     * Runs one round.
+     * Runs one round. Each phase sees the decisions of the phases before it.
      *
      * @param initial the settings of a new cluster
      * @return the proposals to store, each separately, in the order to try them
      */
     public static List<Proposal> decide(ClusterView view, ClusterSettings initial) {
         Round round = new Round(view);
+        // Nothing is decided from records that are outdated, or not yet upgraded.
         if (SafeMode.advance(round) || Upgrades.advance(round, initial)) {
             return round.proposals();
         }
+        settleNodes(round);
+        settleVmRecords(round);
+        advanceOperations(round);
+        reactToHosts(round);
+        settleStartsAndStops(round);
+        improvePlacement(round);
+        advanceClusterChanges(round);
+        keepRecords(round);
+        return round.proposals();
+    }
+
+    /**
+     * Decides which nodes are fenced, vote or are quarantined. This comes first, because a VM can be taken only from a
+     * node that is known to be gone, and given only to a node that is known to be fit.
+     */
+    private static void settleNodes(Round round) {
         Fencing.advance(round);
         Voters.advance(round);
         VoterSpread.advance(round);
         Quarantine.advance(round);
         PowerCycles.advance(round);
+    }
+
+    /**
+     * Brings the VMs' records in line with what has happened, and releases the VMs of fenced nodes. This precedes all
+     * placement, so that a VM which has lost its host is planned for and started in the same round.
+     */
+    private static void settleVmRecords(Round round) {
         CopyRecords.advance(round);
         LastOwners.advance(round);
         ReplicaRecords.advance(round);
@@ -88,15 +112,29 @@ public final class Coordinator {
         GuestShutdowns.advance(round);
         FailedVmRetries.advance(round);
         ProtectionUpgrades.advance(round);
+    }
+
+    /**
+     * Plans the room for the VMs that must start or leave a node, and takes the next step of each stored operation.
+     * This precedes new operations, because an operation is stored before anything is done for it.
+     */
+    private static void advanceOperations(Round round) {
         UpdatePauses.openIfNeeded(round);
-        // The moves that make room begin before that room is reserved.
+        // The moves that make room begin before the joint plan reserves that room.
         Operations.advanceOthers(round);
         ClusterStop.advance(round);
         JointPlan.advance(round);
         Operations.advanceLeaving(round);
         MoveFigures.amend(round);
         Operations.closeDrains(round);
-        // The drain's first moves come next round: an operation is stored before anything is done for it.
+    }
+
+    /**
+     * Begins to empty the hosts that shut down or fail, and brings VMs back to the hosts that return. The operations
+     * that this creates take their first steps in the next round. It precedes the starts, so that no VM starts on a
+     * host that has just been closed.
+     */
+    private static void reactToHosts(Round round) {
         ShutdownDrain.advance(round);
         RebootFailback.advance(round);
         HostFaults.advance(round);
@@ -105,30 +143,56 @@ public final class Coordinator {
         UnheardFailingHosts.advance(round);
         WindowsDrains.advance(round);
         StoppedRoles.advance(round);
+    }
+
+    /**
+     * Assigns the VMs that should run, and ends the stops that are needless or have failed. This follows the joint
+     * plan, which has reserved their places, and precedes the optional moves, which must not take their room.
+     */
+    private static void settleStartsAndStops(Round round) {
         Starts.whatShouldRun(round);
         UpdatePauses.close(round);
         Starts.reassignUnclaimed(round);
         StopRequests.advance(round);
         StopFailures.advance(round);
+    }
+
+    /**
+     * Moves running VMs to better places, for the most binding reason first. These moves can wait, so they get the room
+     * and the migration slots that the earlier phases have left.
+     */
+    private static void improvePlacement(Round round) {
         RuleRepair.advance(round);
         Failback.advance(round);
         AntiAffinityRepair.advance(round);
         BalancePlanner.advance(round);
+    }
+
+    /**
+     * Advances rolling updates, and the changes of failover, lease and quorum that wait for a condition. This follows
+     * the phases that place VMs, because proposals are stored in their order, and no VM should wait for these.
+     */
+    private static void advanceClusterChanges(Round round) {
         HostTurns.advance(round);
         HostTrials.advance(round);
         FailoverSuspension.advance(round);
         LeaseChanges.advance(round);
-
         QuorumForcing.advance(round);
         MissedUpdates.advance(round);
         TurnReports.advance(round, HostAfterUpdate::ofGuests);
+    }
+
+    /**
+     * Returns nodes to service, notes what a later coordinator must know, and forgets old operations. This comes last,
+     * so that no VM is assigned to a node whose return may fail to be stored, and no note moves a node's other writes
+     * earlier.
+     */
+    private static void keepRecords(Round round) {
         ShutdownDrain.takeBack(round);
-        // Last, so that they do not move the round's other node writes earlier.
         UnmanagedGuestNotes.advance(round);
         HostIdentities.advance(round);
         RoleNotes.advance(round);
         RoleRecords.advance(round);
         OperationHistory.forgetOld(round);
-        return round.proposals();
     }
 }
