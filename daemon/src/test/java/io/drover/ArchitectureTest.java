@@ -16,10 +16,15 @@ import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.drover.api.ClusterAccess;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
 import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.VmRecord;
 import io.drover.platform.polling.MonotonicClock;
@@ -350,6 +355,54 @@ class ArchitectureTest {
                 .check(PRODUCTION);
     }
 
+    /**
+     * Decisions belong in the engine, so a reader looks for none in {@code api} and {@code cli} unless the map says so. A
+     * class there decides if it {@linkplain #refuses refuses a request}, {@linkplain #submits submits one to the
+     * coordinator}, or {@linkplain #combinesChanges combines several changes}.
+     */
+    @Test
+    void theMapNamesEachDecidingClassOfTheApiAndTheCommand() throws IOException {
+        Set<String> named = MapTest.namedClasses();
+
+        assertThat(PRODUCTION.that(resideInAnyPackage(inDrover("api.."), inDrover("cli.."))).stream()
+                        .filter(type -> refuses(type) || submits(type) || combinesChanges(type))
+                        .map(ArchitectureTest::topLevelName)
+                        .distinct())
+                .contains("VmMoves", "Authorization", "NodeRemoval")
+                .filteredOn(name -> !named.contains(name))
+                .as("move the decision to the engine, or list it under \"Where is it decided?\" in its package-info")
+                .isEmpty();
+    }
+
+    /** Returns whether one of a class's methods makes an error, and names the kind {@code REFUSED}. */
+    private static boolean refuses(JavaClass type) {
+        return type.getCodeUnits().stream()
+                .map(JavaCodeUnit::getAccessesFromSelf)
+                .anyMatch(accesses -> accesses.stream().anyMatch(access -> is(access, ErrorKind.class, "REFUSED"))
+                        && accesses.stream()
+                                .anyMatch(access -> is(access, RequestError.class, "of")
+                                        || is(access, RequestError.class, JavaConstructor.CONSTRUCTOR_NAME)));
+    }
+
+    private static boolean submits(JavaClass type) {
+        return type.getAccessesFromSelf().stream()
+                .anyMatch(access ->
+                        isIn(access, ClusterAccess.class) && access.getName().startsWith("submit"));
+    }
+
+    /** Returns whether a class builds two or more kinds of changing request, which are those that have a context. */
+    private static boolean combinesChanges(JavaClass type) {
+        return type.getAccessesFromSelf().stream()
+                        .filter(access -> access.getName().equals("setContext"))
+                        .map(access -> access.getTargetOwner().getName())
+                        .filter(owner -> owner.startsWith(inDrover("proto")))
+                        // The request about several VMs is of the same kind as that about one.
+                        .map(owner -> owner.replace("VmsRequest", "VmRequest"))
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
     @Test
     void wallClockIsReadOnlyThroughAnInjectedSource() {
         noClasses()
@@ -411,9 +464,13 @@ class ArchitectureTest {
     private static List<String> classesWith(Predicate<JavaAccess<?>> isMeant) {
         return PRODUCTION.stream()
                 .filter(type -> type.getAccessesFromSelf().stream().anyMatch(isMeant))
-                .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
+                .map(ArchitectureTest::topLevelName)
                 .distinct()
                 .toList();
+    }
+
+    private static String topLevelName(JavaClass type) {
+        return type.getName().replaceAll(".*\\.|\\$.*", "");
     }
 
     @Test

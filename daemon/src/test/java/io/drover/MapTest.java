@@ -42,6 +42,9 @@ class MapTest {
     private static final Pattern NAMED_PAGE = Pattern.compile("([\\w/-]+\\.md)\\b");
     private static final Pattern PACKAGE_LINK = Pattern.compile("\\]\\(\\.\\./([\\w/-]+/package-info\\.java)\\)");
 
+    private static final Pattern CLASS_LINK = Pattern.compile("/([A-Z]\\w+)\\.java\\)");
+    private static final String DECISIONS = "<h2>Where is it decided?</h2>";
+
     private record Arrow(String from, String to) {}
 
     private final String page;
@@ -103,7 +106,7 @@ class MapTest {
     void thePageLeadsToThePackagesThatListTheirDecisions() throws IOException {
         String section = page.split("## Where is the rest decided\\?", -1)[1].split("\\R## ", -1)[0];
         List<Path> listing = descriptions().entrySet().stream()
-                .filter(each -> each.getValue().contains("<h2>Where is it decided?</h2>"))
+                .filter(each -> each.getValue().contains(DECISIONS))
                 .map(Map.Entry::getKey)
                 .toList();
 
@@ -126,6 +129,18 @@ class MapTest {
         assertThat(names).contains("DesiredStates", "KnownRecord");
         assertThat(found(LINK, Files.readString(MAIN.resolve("io/drover/engine/agent/package-info.java"))))
                 .containsAll(names);
+    }
+
+    /** Returns the simple names of the classes that the page links to, or that a package lists as deciding. */
+    static Set<String> namedClasses() throws IOException {
+        Set<String> names =
+                new HashSet<>(found(CLASS_LINK, Files.readString(Documentation.ROOT.resolve("docs/develop.md"))));
+        descriptions().values().stream()
+                .filter(text -> text.contains(DECISIONS))
+                .map(text -> text.substring(text.indexOf(DECISIONS)))
+                .flatMap(list -> Stream.concat(found(LINK, list).stream(), found(NAMED_CLASS, list).stream()))
+                .forEach(name -> names.add(name.substring(name.lastIndexOf('.') + 1)));
+        return names;
     }
 
     private static List<String> found(Pattern pattern, String text) {

@@ -13,6 +13,7 @@
  *   <li>Does the cluster begin a rolling update? {@link RollingUpdateOrders}.
  *   <li>May a host reboot for its update? {@link HostTurns}.
  *   <li>Which hosts have missed a maintenance window? {@link MissedUpdates}.
+ *   <li>In which order are the parts of a request about several VMs decided? {@link SeveralVms}.
  * </ul>
  */
 @NullMarked
